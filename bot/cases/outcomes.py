@@ -84,7 +84,10 @@ def record_of(case: DecisionCase, terms: Terms | None = None) -> Record:
         stands_in=case.stands_in,
         recused=frozenset(case.conflicts),
         unruled=frozenset(case.unruled),
-        proxies=tuple(Proxy(grantor=g, holder=p.holder, instruction=p.instruct) for g, p in case.proxies.items()),
+        proxies=tuple(
+            Proxy(grantor=seat, holder=proxy.holder, instruction=proxy.instruct, binding=proxy.instruct is not None)
+            for seat, proxy in case.proxies.items()
+        ),
         positions=case.positions,
         lacks_authority=frozenset(case.lacks_authority),
         unreasoned=frozenset(case.without_reason),

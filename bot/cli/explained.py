@@ -237,10 +237,11 @@ def _render_votes(terms: Terms, record: Record, wording: Words) -> Iterator[str]
         choice = "" if proxy.instruction is None else wording.say(f"choice-{proxy.instruction}")
         named = {
             "seat": numbered_title_of(terms, proxy.grantor),
-            "holder": numbered_title_of(terms, proxy.holder),
+            "holder": numbered_title_of(terms, proxy.holder) if proxy.holder else "",
             "choice": choice,
         }
-        yield wording.say("case-proxy" if choice else "case-proxy-free", **named)
+        key = "case-proxy" if proxy.holder else "case-proxy.unheld"
+        yield wording.say(key if choice else "case-proxy-free", **named)
     for choice in Choice:
         seats = _sort_seats(terms, [ballot.seat for ballot in record.ballots if ballot.choice is choice])
         if seats:

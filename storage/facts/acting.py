@@ -44,7 +44,7 @@ class Mandate:
     given_by: str
     given_at: datetime
     holder: str | None = None
-    """The seat that holds the proxy, or None for an alternate."""
+    """The seat that holds the proxy. None for an alternate, and for lodged votes whose proxy has no holder now."""
     instruction: Choice | None = None
     """How the proxy must vote. None for a free proxy or an alternate."""
     authority: bool | None = None
@@ -82,6 +82,8 @@ class Mandate:
     """The IDs of the meetings and votes that a period leaves out, separated by commas."""
     takes_over: bool | None = None
     """Whether a newly named deputy is to cover the member's present absences. None if the member was not asked."""
+    keeps_votes: bool | None = None
+    """Set once it is ended or declined. Before 0.8.0 it was not, and the member was told that their votes had gone."""
 
     @property
     def exception_ids(self) -> frozenset[str]:
@@ -131,7 +133,7 @@ class LodgedProxy:
     grantor: str
     """The seat that gives the proxy."""
     holder: str
-    """The seat that holds the proxy."""
+    """The seat that holds the proxy. It is empty, with `holder_person`, if a lodged vote has no holder."""
     holder_person: str
     instruction: Choice | None
     lodged_by: str
@@ -144,6 +146,8 @@ class LodgedProxy:
     """Who said that the motion asks a different question from its agenda item. The proxy is then ended."""
     unconfirmed_from: str | None = None
     """If the member's word may be needed, what stands without it: a `Choice`, `NO_VOTE` or `ASSUMED`."""
+    is_binding: bool | None = None
+    """The member chose the vote, so no cover overrides it. It is not set on what closed before 0.8.0."""
 
 
 FREE, NO_VOTE = "free", "none"
@@ -154,7 +158,7 @@ ASSUMED = "assumed"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProxyInstruction:
-    """How a proxy votes on one agenda item. Rows are append-only, and a change is a new row."""
+    """A member's vote on one agenda item. It outlasts its `mandate`. A change is a new row."""
 
     team: str
     id: str

@@ -9,7 +9,7 @@ from sqlalchemy import bindparam, select, text, update
 
 from storage import tables as t
 from storage.database.connection import Prepared
-from storage.facts.acting import Mandate, MandateKind, ProxyInstruction, ProxyVote
+from storage.facts.acting import Mandate, MandateKind, OfferState, ProxyInstruction, ProxyVote
 from storage.queries.ballots import parse_action_ts
 from storage.queries.offers import OfferQueries
 from storage.queries.row_mapper import RowMapper
@@ -24,6 +24,11 @@ _SELECT_ACTIVE = Prepared(
     MANDATES.select().where(_m.body == bindparam("body"), _is_active).order_by(_m.seat, _m.rank, _m.number)
 )
 _SELECT_ALL = Prepared(MANDATES.select().where(_m.body == bindparam("body")).order_by(_m.number))
+_SELECT_MEETING_PROXIES = Prepared(
+    MANDATES.select()
+    .where(_m.body == bindparam("body"), text("kind = 'proxy'"), _m.meeting == bindparam("meeting"))
+    .order_by(_m.number)
+)
 _SELECT_BY_PERSON = Prepared(
     MANDATES.select()
     .where((_m.person == bindparam("person")) | (_m.given_by == bindparam("person")), _is_active)
@@ -82,12 +87,18 @@ class MandateQueries(OfferQueries):
         """Return all of a body's mandates, including declined and ended ones, oldest first."""
         return tuple(map(_follow_move, self._all(MANDATES, _SELECT_ALL, body=body)))
 
+    def meeting_proxies(self, body: str, meeting: str) -> tuple[Mandate, ...]:
+        """Return every proxy that was given for one meeting, including declined and ended ones, oldest first."""
+        return tuple(map(_follow_move, self._all(MANDATES, _SELECT_MEETING_PROXIES, body=body, meeting=meeting)))
+
     def mandates_of(self, person: str) -> tuple[Mandate, ...]:
         """Return the offered and accepted mandates that a person has given or received, in every body."""
         return tuple(map(_follow_move, self._all(MANDATES, _SELECT_BY_PERSON, person=person)))
 
     def update_mandate(self, mandate: str, **changes: Any) -> None:
         """Update fields of a mandate. The database rejects changes to what was given and to whom."""
+        if changes.get("state") in (OfferState.ENDED, OfferState.DECLINED):
+            changes["keeps_votes"] = True
         MANDATES.update(self._link, self.team, mandate, changes)
 
     def add_proxy_instruction(self, instruction: ProxyInstruction) -> None:

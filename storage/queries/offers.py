@@ -162,6 +162,11 @@ class OfferQueries(BallotQueries):
         """Return the decisions on which a person has ever cast a ballot or given a proxy."""
         return self._in_languages(self._all(DECISIONS, _SELECT_VOTED_ON, by=person))
 
+    def bind_proxy(self, proxy: LodgedProxy) -> None:
+        """Store that an instructed proxy is accepted and binding."""
+        changes = {"is_binding": True, "state": OfferState.ACCEPTED, "answered_at": proxy.answered_at}
+        PROXIES.update(self._link, self.team, proxy.id, changes)
+
     def answer_proxy(self, proxy: str, state: OfferState, at: datetime) -> None:
         """Set a proxy's state. A seat can have only one accepted proxy per decision, so end any earlier one first."""
         PROXIES.update(self._link, self.team, proxy, {"state": state, "answered_at": at})

@@ -244,6 +244,7 @@ class Proxies(Row, table=True):
     mandate: str | None
     set_aside_by: str | None = None
     unconfirmed_from: str | None = None
+    is_binding: bool | None = None
     __table_args__ = (
         UniqueConstraint("team", "id"),
         owned("decisions", "decision"),

@@ -72,6 +72,7 @@ _UNDONE = {
     "end_mandate > name_alternate": "alternates/test_cover_over.py::test_a_deputy_who_is_named_again_can_change_their_vote",
     "give_standing_proxy > end_mandate": "alternates/test_proxies_for_a_time.py::test_a_proxy_for_a_period_goes_with_each_decision_of_it",
     "give_proxy answer_proxy > revoke_proxy": "votes/test_proxy_votes.py::test_taken_back_it_counts_no_more",
+    "withdraw_proxy_votes > report_absence": "meetings/test_lodged_votes.py::test_a_withdrawn_vote_can_be_lodged_again",
     "revoke_proxy > give_proxy": "votes/test_proxies.py::test_the_grantor_takes_it_back_until_the_close_and_the_holder_is_told",
     "report_absence > come_back": "participation/test_deputies.py::test_an_absence_needs_no_acceptance_or_last_day_and_ends_when_the_member_is_back",
     "record_absence > come_back": "participation/test_stored_absences.py::test_coming_back_from_cover_ends_the_absence_and_tells_the_officer",

@@ -137,7 +137,7 @@ def hindered(count: Count, channel: Any, enough: Any) -> str:
     lacking = {*count.record["lacks_authority"]}
     if count.record.get("edition", 1) not in (1, 2, 3):
         lacking |= {seat for seat, alternate in count.acting.items() if alternate["attends"]} & count.present
-    lacking &= count.in_post & (count.terms.voters - count.recused)
+    lacking &= count.in_post & (count.terms.voters - count.recused - count.instructed)
     return "deferred" if lacking and count.terms.form.get("deferral") else ""
 
 
@@ -148,10 +148,10 @@ def voted_on(count: Count, kind: Any, vote: Any, sets: dict[str, frozenset[str]]
         against = [
             ballot["seat"]
             for ballot in record["ballots"]
-            if ballot["choice"] == "against" and ballot["seat"] in count.present
+            if ballot["choice"] == "against" and ballot["seat"] in count.present - count.instructed
         ]
         lodged = {proxy["grantor"] for proxy in record["proxies"] if proxy["instruction"] == "against"} & count.lodged
-        objecting = {*record["objections"]} & (count.in_post - count.recused)
+        objecting = {*record["objections"]} & (count.in_post - count.recused - count.instructed)
         if "block" in (terms.ballots.get("reasons") or ()):
             objecting -= {*record.get("unreasoned", ())}
         return "no-consensus" if against or lodged or objecting else "carried"

@@ -446,12 +446,14 @@ def at_meeting(terms: Terms, record: Any, kind: str, vote: Any) -> Any:
         "objections": None,
     }
     # Releases up to 0.2.0 took a unanimous count for a consensus, and their answers lack `needs_majority`.
-    return motion if vote.get("needs_majority") or len(ballots) < len(voters) else as_agreed(terms, motion)
+    silent = {*voters} - {ballot["seat"] for ballot in ballots} - Count(terms, motion).instructed
+    return motion if vote.get("needs_majority") or silent else as_agreed(terms, motion)
 
 
 def as_agreed(terms: Terms, motion: Any) -> Any:
     """Return a record as a consensus if all its ballots are in favour and no proxy is against."""
-    ballots, counted = motion["ballots"], Count(terms, motion).lodged
+    count = Count(terms, motion)
+    ballots, counted = [ballot for ballot in motion["ballots"] if ballot["seat"] not in count.instructed], count.lodged
     proxy_against = any(
         proxy["instruction"] == "against" and proxy["grantor"] in counted for proxy in motion["proxies"]
     )

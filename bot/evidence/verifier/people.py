@@ -31,7 +31,8 @@ class Count:
         self.present = self.there()
         own = {entry["seat"] for entry in record["ballots"] if entry["capacity"] == "self" and self.counts(entry)}
         self.in_person = self.present - (frozenset(self.acting) - own)
-        self.lodged = self.add_proxies()
+        self.lodged = self.add_proxies(own)
+        self.instructed = self.lodged & {proxy["grantor"] for proxy in record["proxies"] if proxy.get("binding")}
         self.able = self.able_to_vote()
         if self.rules["proxies"].get("counts_as_present"):
             self.present |= self.lodged
@@ -84,15 +85,18 @@ class Count:
             present -= acting
         return present if stay else present - self.recused
 
-    def add_proxies(self) -> frozenset[str]:
-        """Add the valid proxy votes to `votes`, and return the seats that gave them."""
+    def add_proxies(self, own: set[str]) -> frozenset[str]:
+        """Add the valid proxy votes to `votes`, and return the seats that gave them.
+
+        A binding vote gives way only to a member's `own` ballot, and has no limit for its holder.
+        """
         rule, carried, taken = self.rules["proxies"], dict[str, int](), dict[str, str]()
         limit, in_all = (rule.get("per_holder", 1), rule.get("at_most")) if rule else (0, 0)
         for proxy in self.record["proxies"]:
-            seat, holder = proxy["grantor"], proxy["holder"]
-            if seat in self.votes or not self.may_lodge(proxy) or proxy["instruction"] is None:
+            seat, holder, binds = proxy["grantor"], proxy["holder"], proxy.get("binding")
+            if seat in (own if binds else self.votes) or not self.may_lodge(proxy) or proxy["instruction"] is None:
                 continue
-            if carried.get(holder, 0) < limit and len(taken) != in_all:
+            if (binds or carried.get(holder, 0) < limit) and len(taken) != in_all:
                 carried[holder] = carried.get(holder, 0) + 1
                 taken[seat] = str(proxy["instruction"])
         self.votes.update(taken)
@@ -102,9 +106,12 @@ class Count:
         seat, holder = proxy["grantor"], proxy["holder"]
         if seat not in self.terms.voters or seat in self.vacant or seat in self.barred or proxy["recused"]:
             return False
+        is_absent = seat not in self.present - frozenset(self.record["vouched"])
+        if proxy.get("binding"):
+            return is_absent or seat in self.acting
         if self.rules["proxies"] and (holder == seat or holder not in self.terms.voters):
             return False
-        return seat not in self.acting and seat not in self.present - frozenset(self.record["vouched"])
+        return is_absent and seat not in self.acting
 
     def able_to_vote(self) -> frozenset[str]:
         """Return the seats or organisations whose vote someone taking part could cast, whether or not they did."""

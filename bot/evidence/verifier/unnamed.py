@@ -50,7 +50,7 @@ def able_to_vote(terms: Terms, record: Any) -> list[str]:
     for name in {record["decision_class"], record["opened_as"]} - {""}:
         count = Count(terms.on(terms.classes[name]), trial)
         able |= count.lodged & free_proxies(record)
-        able |= {ballot["seat"] for ballot in trial["ballots"] if count.counts(ballot)}
+        able |= {ballot["seat"] for ballot in trial["ballots"] if count.counts(ballot)} - count.instructed
     return sorted(able & seats)
 
 

@@ -113,7 +113,8 @@ async def _render(
     away, words = await desk.read(read_away_options, query), await desk.words(tap)
     if away is not None:
         is_new_apology = cover == NO_ONE and "cover" not in (entered or {}) and DEPUTY not in away.obstacles
-        cover = DEPUTY if is_new_apology and away.named_deputy else cover
+        if is_new_apology and away.named_deputy:
+            cover = PROXY if away.has_holder else DEPUTY
         return render_form(away, words, cover, entered)
     return pages.page(words, "refusal", [words.say("away-not-found" if ":" in query.target else "acting-nobody")])
 

@@ -7,6 +7,7 @@ from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import respond_to_meeting_form
 from bot.handlers.core.stored_minutes import disown_and_store, lodge_and_store
 from bot.rules.facts.findings import Refusal
+from bot.services.alternates.lodged_votes import WithdrawProxyVotes, withdraw_proxy_votes
 from bot.services.meetings.proxy_votes import ProxyVotesLodged
 from bot.services.meetings.recorded_proxy_votes import DisownProxyVotes, RecordProxyVotes
 from bot.services.read_models.proxy_votes import (
@@ -84,5 +85,15 @@ async def disown(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
-ACTIONS = {"proxyvotes.record": open_form, "proxyvotes.member": change_member, "proxyvotes.disown": disown}
+async def withdraw(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.run(withdraw_proxy_votes, WithdrawProxyVotes(act=tap.act, meeting=tap.value))
+    return None
+
+
+ACTIONS = {
+    "proxyvotes.record": open_form,
+    "proxyvotes.member": change_member,
+    "proxyvotes.disown": disown,
+    "proxyvotes.withdraw": withdraw,
+}
 VIEWS = {"proxyvotes.record": submit_form}

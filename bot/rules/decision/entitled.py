@@ -26,8 +26,9 @@ def list_entitled(terms: Terms, record: Record) -> tuple[str, ...]:
     candidates = _find_candidates(record)
     terms = as_for(terms, record.decision_class, record.opened_as)
     trial = assign_votes(record, dict.fromkeys(candidates, Choice.FOR))
-    by_proxy = find_proxy_voters(record).intersection(build_roll(terms, trial).proxied)
-    counted = by_proxy.union(count_ballots(build_facts(terms, trial, None)))
+    roll = build_roll(terms, trial)
+    by_proxy = find_proxy_voters(record).intersection(roll.proxied)
+    counted = by_proxy.union(count_ballots(build_facts(terms, trial, None))) - roll.instructed
     return tuple(seat.id for seat in terms.seats if seat.id in candidates & counted)
 
 
@@ -46,7 +47,9 @@ def set_aside_lost_votes(counted: Record, now: Record) -> Record:
     """Return `now`, noting who could vote when the count was taken and no longer can. It may include their votes."""
     if now.unnamed is None:
         return now
-    lost = _find_candidates(counted) - _find_candidates(now)
+    instructed = {proxy.grantor for proxy in counted.proxies if proxy.binding and not proxy.recused}
+    instructed &= {alternate.seat for alternate in counted.alternates} - counted.recused
+    lost = _find_candidates(counted) - instructed - _find_candidates(now)
     return replace(now, unnamed=replace(now.unnamed, set_aside=now.unnamed.set_aside | lost))
 
 

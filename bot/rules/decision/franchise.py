@@ -7,6 +7,7 @@ from collections.abc import Set as AbstractSet
 from dataclasses import dataclass
 from datetime import datetime
 
+from bot.rules.conduct.acting import are_deputies_voteless, find_casting_only
 from bot.rules.decision.lodged import count_proxies, list_uncast_proxies
 from bot.rules.decision.rights import (
     NOT_THE_LEAD,
@@ -15,6 +16,7 @@ from bot.rules.decision.rights import (
     build_facts,
     count_ballots,
     find_able_to_vote,
+    split_alternates,
 )
 from bot.rules.facts.record import Capacity, Channel, Choice, Record
 from bot.rules.facts.sets import COUNTS_IN, IN_PERSON, MAY_VOTE, QUORUM_STAND_IN, STANDING_IN, VOTING, Sets
@@ -54,6 +56,8 @@ class Roll:
     """The voting units that have a seat which is present and not barred."""
     is_consensus: bool = False
     """Whether agreement is sought without a vote, so that everyone who does not abstain gives a view."""
+    instructed: frozenset[str] = frozenset()
+    """Seats whose binding vote counts. An alternate in one of them counts as present, but decides nothing."""
 
 
 def build_roll(terms: Terms, record: Record, closes_at: datetime | None = None) -> Roll:
@@ -95,6 +99,7 @@ def build_roll(terms: Terms, record: Record, closes_at: datetime | None = None) 
         quorum_stand_in=_find_quorum_stand_in(terms, record, present) - represented,
         voters_present=_get_organisations(terms, voters_present) if by_organisation else voters_present,
         is_consensus=terms.consensus is not None and record.objections is not None,
+        instructed=frozenset(proxy.grantor for proxy in record.proxies if proxy.binding and proxy.grantor in proxied),
     )
 
 
@@ -108,6 +113,25 @@ def find_proxies_against(terms: Terms, record: Record) -> tuple[str, ...]:
     """Return the seats whose proxy counts and votes against. While there is one, there is no consensus."""
     against = {proxy.grantor for proxy in record.proxies if proxy.instruction is Choice.AGAINST}
     return tuple(sorted(against.intersection(build_roll(terms, record).proxied)))
+
+
+def find_voteless(terms: Terms, record: Record) -> frozenset[str]:
+    """Return the seats in which the person who takes part has no ordinary vote.
+
+    These are a chair who only breaks ties, and alternates who have no vote, only attend, are over the terms' limit or
+    act for a member who has given a binding vote.
+    """
+    seats = {alternate.seat for alternate in record.alternates if alternate.attends or are_deputies_voteless(terms)}
+    seats |= {alternate.seat for alternate in split_alternates(terms, record)[1]}
+    seats |= find_instructed_alternates(terms, record)
+    return frozenset(seats.union(filter(None, [find_casting_only(terms, record.presiding)])))
+
+
+def find_instructed_alternates(terms: Terms, record: Record) -> frozenset[str]:
+    """Return the seats in which the member's binding vote counts instead of their alternate's."""
+    seats = {proxy.grantor for proxy in record.proxies if proxy.binding}
+    seats &= {alternate.seat for alternate in record.alternates}
+    return build_roll(terms, record).instructed & seats if seats else frozenset()
 
 
 def _find_stand_in(facts: Facts, present: frozenset[str]) -> frozenset[str]:

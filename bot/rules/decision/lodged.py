@@ -14,7 +14,7 @@ from bot.rules.decision.rights import (
     RECUSED,
     Facts,
 )
-from bot.rules.facts.record import Channel, Choice, Proxy, Record
+from bot.rules.facts.record import Capacity, Channel, Choice, Proxy, Record
 
 
 def can_cast_free_proxy(holder: str, present: Collection[str], acting: Collection[str] = ()) -> bool:
@@ -41,31 +41,38 @@ def count_proxies(
 ) -> tuple[tuple[str, ...], tuple[str, ...]]:
     """Add the proxies that count to `counted`, and record the reasons for refused ones in `facts.refused`.
 
-    Return the seats whose proxy counts, and the seats whose proxy was overridden by a ballot.
+    Return the seats whose proxy counts, and the seats whose proxy was overridden by a ballot. A binding vote takes the
+    place of an alternate's ballot, which then counts only as presence.
     """
-    rule = facts.terms.proxies
-    max_per_holder, max_total = (0, 0) if rule is None else (rule.per_holder, rule.at_most)
-    count_by_holder: dict[str, int] = {}
-    accepted: list[str] = []
+    accepted: list[Proxy] = []
     replaced: list[str] = []
     for proxy in facts.record.proxies:
-        if proxy.grantor in counted:
-            replaced.append(proxy.grantor)
-            continue
         reason = _find_refusal_reason(facts, proxy, present)
-        if reason is None and proxy.instruction is None:
-            continue
-        if reason is None and (count_by_holder.get(proxy.holder, 0) >= max_per_holder or len(accepted) == max_total):
+        if reason is None and proxy.instruction is not None and _is_over_limit(facts, proxy, accepted):
             reason = PROXY_OVER_LIMIT
-        if reason is not None:
+        if proxy.grantor in counted and (reason is not None or not _outranks_ballot(facts, proxy)):
+            replaced.append(proxy.grantor)
+        elif reason is not None:
             facts.refused.setdefault(proxy.grantor, reason)
-            continue
-        count_by_holder[proxy.holder] = count_by_holder.get(proxy.holder, 0) + 1
-        accepted.append(proxy.grantor)
-    for proxy in facts.record.proxies:
-        if proxy.grantor in accepted and proxy.instruction is not None:
+        elif proxy.instruction is not None:
+            accepted.append(proxy)
             counted[proxy.grantor] = proxy.instruction
-    return tuple(accepted), tuple(replaced)
+            if _outranks_ballot(facts, proxy):
+                facts.refused.pop(proxy.grantor, None)
+    return tuple(proxy.grantor for proxy in accepted), tuple(replaced)
+
+
+def _outranks_ballot(facts: Facts, proxy: Proxy) -> bool:
+    return proxy.binding and any(
+        ballot.seat == proxy.grantor and ballot.capacity is Capacity.ALTERNATE for ballot in facts.record.ballots
+    )
+
+
+def _is_over_limit(facts: Facts, proxy: Proxy, accepted: Collection[Proxy]) -> bool:
+    rule = facts.terms.proxies
+    if rule is None or len(accepted) == rule.at_most:
+        return True
+    return not proxy.binding and sum(other.holder == proxy.holder for other in accepted) >= rule.per_holder
 
 
 def list_uncast_proxies(facts: Facts, present: frozenset[str], proxied: Collection[str]) -> list[str]:
@@ -94,7 +101,10 @@ def _find_refusal_reason(facts: Facts, proxy: Proxy, present: frozenset[str]) ->
         return NOT_ENTITLED
     if seat.id in facts.record.recused or proxy.recused:
         return RECUSED
-    if facts.terms.proxies is not None and (proxy.holder == seat.id or proxy.holder not in facts.terms.voters):
+    if proxy.binding and seat.id in facts.notified:
+        return None
+    has_holder = proxy.holder != seat.id and proxy.holder in facts.terms.voters
+    if facts.terms.proxies is not None and not (has_holder or proxy.binding):
         return NOT_ENTITLED
     if seat.id in facts.notified:
         return ALTERNATE_ACTING

@@ -163,6 +163,7 @@ def _find_obstacle(case: _Case) -> _Verdict | None:
     if quorum.met is None:
         return Result.UNDETERMINED, ()
     without_authority = record.lacks_authority | find_attending_only(record).intersection(case.roll.acting)
+    without_authority -= case.roll.instructed
     lacking = without_authority & case.roll.in_post & terms.voters - case.roll.recused
     if not lacking or terms.deferral is None:
         return None

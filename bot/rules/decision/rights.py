@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Literal
 
-from bot.rules.conduct.acting import are_deputies_voteless, find_casting_only, get_deputy_limit
+from bot.rules.conduct.acting import find_casting_only, get_deputy_limit
 from bot.rules.facts.record import THIRD_EDITION, Alternate, Ballot, Capacity, Channel, Choice, Record
 from bot.rules.terms.parts import Terms
 
@@ -108,16 +108,6 @@ def split_alternates(terms: Terms, record: Record) -> tuple[list[Alternate], lis
     recognised = [alternate for alternate in record.alternates if is_recognised(terms, alternate)]
     limit = get_deputy_limit(terms)
     return recognised[:limit], [] if limit is None else recognised[limit:]
-
-
-def find_voteless(terms: Terms, record: Record) -> frozenset[str]:
-    """Return the seats in which the person who takes part has no ordinary vote.
-
-    These are a chair who only breaks ties, and alternates who have no vote, only attend or are over the terms' limit.
-    """
-    seats = {alternate.seat for alternate in record.alternates if alternate.attends or are_deputies_voteless(terms)}
-    seats |= {alternate.seat for alternate in split_alternates(terms, record)[1]}
-    return frozenset(seats.union(filter(None, [find_casting_only(terms, record.presiding)])))
 
 
 def build_facts(terms: Terms, record: Record, closes_at: datetime | None) -> Facts:

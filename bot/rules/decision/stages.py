@@ -24,9 +24,9 @@ def evaluate_consensus(terms: Terms, record: Record, roll: Roll, vote: Rule) -> 
     objecting = (record.objections or frozenset()) & roll.in_post - roll.recused
     if needs_reason(terms, "block"):
         objecting -= record.unreasoned
-    against = [
-        ballot.seat for ballot in record.ballots if ballot.choice is Choice.AGAINST and ballot.seat in roll.present
-    ]
+    objecting -= roll.instructed
+    voters = roll.present - roll.instructed
+    against = [ballot.seat for ballot in record.ballots if ballot.choice is Choice.AGAINST and ballot.seat in voters]
     against += [
         proxy.grantor
         for proxy in record.proxies

@@ -38,7 +38,7 @@ def _find_gaps(terms: Terms, record: Record) -> Iterator[tuple[str, Collection[s
         yield "two-alternates", _find_duplicates([alternate.seat for alternate in record.alternates])
     if record.proxies:
         yield "proxies", {proxy.grantor for proxy in record.proxies} - seats
-        yield "proxy-holders", {proxy.holder for proxy in record.proxies} - places
+        yield "proxy-holders", {proxy.holder for proxy in record.proxies if not proxy.binding} - places
         yield "two-proxies", _find_duplicates([proxy.grantor for proxy in record.proxies])
     if record.attempt < 1:
         yield "attempt", (str(record.attempt),)

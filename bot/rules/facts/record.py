@@ -121,16 +121,19 @@ class Ballot:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Proxy:
-    """A vote lodged in advance for a seat that no one attends. A record lists them in the order they were lodged."""
+    """A vote lodged in advance for a member who is absent. A record lists them in the order they were lodged."""
 
     grantor: str
     holder: str
+    """Empty if the vote is `binding` and no one holds the proxy."""
     instruction: Choice | None
     """None if the holder is free to choose and has not chosen, in which case the proxy is not a vote."""
     unruled: bool = False
     """The person who gave the proxy, or chose its vote, has declared an interest that has no ruling yet."""
     recused: bool = False
     """The person who gave the proxy, or chose its vote, is barred by their own interest, so it does not count."""
+    binding: bool = False
+    """The member chose the vote, so it needs no holder and counts instead of an alternate's. False before 0.8.0."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

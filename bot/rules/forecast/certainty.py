@@ -151,7 +151,9 @@ def _apply_choices(record: Record, chosen: Mapping[str, Choice | None]) -> Recor
     ]
     unchanged = [ballot for ballot in record.ballots if ballot.seat not in chosen]
     proxies = tuple(
-        replace(proxy, instruction=chosen.get(proxy.grantor) or proxy.instruction) if proxy.grantor in lodged else proxy
+        replace(proxy, instruction=chosen.get(proxy.grantor) or proxy.instruction)
+        if proxy.grantor in lodged or proxy.binding
+        else proxy
         for proxy in record.proxies
     )
     return replace(record, ballots=(*unchanged, *new_ballots), proxies=proxies)

@@ -6,8 +6,7 @@ from dataclasses import replace
 
 from bot.rules.conduct.acting import find_casting_only
 from bot.rules.conduct.actors import IN_ORDER, not_met
-from bot.rules.decision.franchise import build_roll, find_proxies_against
-from bot.rules.decision.rights import find_voteless
+from bot.rules.decision.franchise import build_roll, find_instructed_alternates, find_proxies_against, find_voteless
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, enumerate_rulings, judge_votes
 from bot.rules.facts.findings import Finding, Outcome, Result
 from bot.rules.facts.record import (
@@ -186,7 +185,7 @@ def _as_agreed(terms: Terms, record: Record, vote: MeetingVote) -> Record:
     """Return an uncounted answer as a consensus if all voters agreed, no proxy is against, and the terms allow one."""
     cleared = {alternate.seat for alternate in record.alternates if alternate.cleared}
     voteless = {alternate.seat for alternate in record.alternates if alternate.recused or alternate.attends}
-    voters = terms.voters - (record.recused - cleared) - voteless
+    voters = terms.voters - (record.recused - cleared) - voteless - find_instructed_alternates(terms, record)
     ballots = tuple(ballot for ballot in record.ballots if ballot.seat in voters)
     agreed = all(ballot.choice is Choice.FOR for ballot in ballots) and not find_proxies_against(terms, record)
     agreed = agreed and voters.isdisjoint(vote.not_voting) and not vote.needs_majority

@@ -16,6 +16,7 @@ from bot.services.common.cover import (
     lasts,
     list_cover_at,
     list_cover_moments,
+    list_meeting_cover,
     list_register,
 )
 from bot.services.common.looking import LIVE_OFFER_STATES
@@ -28,7 +29,7 @@ from bot.services.people.meeting_cover import list_ended_since
 from bot.services.people.meeting_dates import date_decision
 from bot.services.people.moves import reseat_cover
 from bot.services.people.on_decision import get_seat_holders
-from bot.services.people.proxy_instructions import apply_instructions, load_instructions
+from bot.services.people.proxy_instructions import add_unheld, apply_instructions, load_instructions
 from bot.services.people.recusals import Recusals, list_asked_about, recusals_on
 from bot.services.people.seats import judged_as_of
 from bot.services.people.second_seats import carry_proxy, map_carried_seats
@@ -72,6 +73,7 @@ def carry_over(tx: Transaction, decision: Decision, meeting: str | None = None, 
     if held is not None:
         mandates = [mandate for mandate in mandates if held.id not in mandate.exception_ids]
         mandates += [m for m in list_ended_since(tx, held, tx.sitting(held.id)) if m.kind is MandateKind.PROXY]
+        mandates = add_unheld(tx, mandates, held, holders)
     if held is not None and meeting is None:  # How a proxy votes depends on the item, which is not known yet.
         mandates = [mandate for mandate in mandates if mandate.kind is not MandateKind.PROXY]
     _apply_mandates(tx, decision, holders, _instruct(tx, decision, mandates), decision.opened_at, set_aside=set_aside)
@@ -206,9 +208,13 @@ def restore_mandates(tx: Transaction, decision: Decision, earlier: Recusals) -> 
         return
     tabled, now = tx.tabled(decision.id), tx.now()
     meeting = tabled.meeting if tabled else None
+    cover = list(tx.mandates(decision.body))
+    if meeting is not None and (held := tx.meeting(meeting)) is not None:
+        seated = {elector.seat: elector.person for elector in tx.electorate(decision.id)}
+        cover += [m for m in add_unheld(tx, list_meeting_cover(tx, held), held, seated) if not m.person]
     freed = [
         mandate
-        for mandate in _instruct(tx, decision, _reseat(tx, decision, tx.mandates(decision.body)))
+        for mandate in _instruct(tx, decision, _reseat(tx, decision, cover))
         if _is_barred(mandate, earlier) or mandate.seat in ruled.for_alternates - earlier.for_alternates
         if tabled is None or mandate.kind is MandateKind.PROXY
         if (
@@ -378,7 +384,7 @@ def _apply_proxies(
 ) -> list[Mandate]:
     """Lodge proxies on a decision in the order in which they were given, and return the mandates used.
 
-    Each seat gives at most one, and no one holds more than the terms allow.
+    Each seat gives at most one, and no one holds more than the terms allow. An instructed vote needs no holder.
     """
     carried: list[Mandate] = []
     terms = tx.terms_on(decision)
@@ -386,18 +392,20 @@ def _apply_proxies(
     for mandate in sorted(mandates, key=lambda entry: (entry.given_at, entry.id)):
         holder, live = mandate.holder or "", [p for p in tx.proxies(decision.id) if p.state in LIVE_OFFER_STATES]
         held_count = sum(proxy.holder == holder for proxy in live)
-        in_order = may_give_proxy(terms, by=mandate.seat, holder=holder, holder_has=held_count)
+        is_allowed = bool(holder) and may_give_proxy(terms, by=mandate.seat, holder=holder, holder_has=held_count).met
         gave = any(proxy.grantor == mandate.seat for proxy in live)
-        if not in_order.met or gave or holder not in tx.elector_seats(decision.id, mandate.person):
+        is_held = is_allowed and holder in tx.elector_seats(decision.id, mandate.person)
+        if gave or not (is_held or (mandate.instruction and terms.proxies is not None)):
             continue
         proxy = LodgedProxy(
             team=decision.team,
             id=tx.new_id(),
             decision=decision.id,
             grantor=mandate.seat,
-            holder=holder,
-            holder_person=mandate.person,
+            holder=holder if is_held else "",
+            holder_person=mandate.person if is_held else "",
             instruction=mandate.instruction,
+            is_binding=mandate.instruction is not None,
             lodged_by=mandate.given_by,
             lodged_at=at,
             state=OfferState.ACCEPTED,

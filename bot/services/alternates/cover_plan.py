@@ -257,7 +257,7 @@ def _plan_vote(
     if not seats or any(tx.live_ballots_for(vote.id, seats[0], facts.member)):
         return periods
     nominations = [nomination for seat in seats for nomination in nominations_for(tx, vote, seat)]
-    has_proxy = any(proxies_of(tx, vote, seat) for seat in seats)
+    has_proxy = any(proxy.instruction is None for seat in seats for proxy in proxies_of(tx, vote, seat))
     arranged = {nomination.person for nomination in nominations if nomination.mandate is None}
     giving_way = [
         cover for cover in called if has_proxy or arranged - {cover.person} or cover.person in wishes.declined

@@ -10,7 +10,15 @@ from bot.services.alternates.applied_mandates import LIMIT, join_open_votes
 from bot.services.alternates.ending_absences import mark_cover_ended
 from bot.services.alternates.mandate_messages import refresh_mandate_messages, tell_mandate
 from bot.services.alternates.offers import end_nomination, end_proxy
-from bot.services.common.cover import ENDED_ON_REQUEST, NOT_NEEDED, is_in_force, list_current_cover, list_register
+from bot.services.common.cover import (
+    ENDED_ON_REQUEST,
+    NOT_NEEDED,
+    RENEWED,
+    WITHDRAWN,
+    is_in_force,
+    list_current_cover,
+    list_register,
+)
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.people.on_decision import is_meeting_over
 from bot.services.people.recusals import recusals_on
@@ -45,13 +53,13 @@ def end(
 
 
 def end_on_open_votes(tx: Transaction, mandate: Mandate, why: str, *, keeps_votes: bool = False) -> None:
-    """End what a mandate gave on open decisions. With `keeps_votes`, a proxy that has been cast still counts."""
+    """End what a mandate gave on open decisions. With `keeps_votes`, a free proxy that was cast still counts."""
     listed = tx.decisions(body=mandate.body, state=DecisionState.OPEN, limit=LIMIT)
     for decision_id in sorted(decision.id for decision in listed):
         decision = tx.lock_decision(decision_id, exclusive=True)
         if decision is not None and decision.state is DecisionState.OPEN and not is_meeting_over(tx, decision):
             _end_on_decision(tx, decision, mandate, why, keeps_votes=keeps_votes)
-    if why in (ENDED_ON_REQUEST, NOT_NEEDED) and mandate.is_for_absence:
+    if why in (ENDED_ON_REQUEST, WITHDRAWN, NOT_NEEDED) and mandate.is_for_absence:
         forward_body_requests(tx, mandate.body)
         if list_register(tx, mandate.body, mandate.seat):  # A ruling may still let the named deputy vote.
             join_open_votes(tx, mandate.body)
@@ -80,8 +88,8 @@ def end_for_later(
     recipients = {mandate.person, mandate.given_by, tx.act.person} - {""}
     if why == NOT_NEEDED:  # The member's own messages are updated, or say who covers instead.
         recipients = {mandate.person}
-    if mandate.recorded_by and mandate.kind is MandateKind.PROXY and tx.act.person == mandate.person:
-        recipients.add(mandate.recorded_by)  # They would otherwise expect its votes to be cast.
+    if why == RENEWED and not leaves_gap:  # The same person still holds it.
+        recipients = set()
     if mandate.state is OfferState.OFFERED:  # The request itself, and the member's copy, will say that it has ended.
         has_copy = tx.posted_at(make_key("cover-requested", mandate.id, tx.act.person)) is not None
         recipients -= {mandate.person, tx.act.person if has_copy else ""}
@@ -127,7 +135,7 @@ def is_ended_with(tx: Transaction, decision: Decision, nomination: Nomination, m
 def _end_on_decision(tx: Transaction, decision: Decision, mandate: Mandate, why: str, *, keeps_votes: bool) -> None:
     """End a mandate's effect on one open decision.
 
-    An alternate's vote stands, though they can no longer change it.
+    An alternate's vote stands, though they can no longer change it. So does an instructed vote.
     """
     for nomination in tx.nominations(decision=decision.id):
         is_single = why == ENDED_ON_REQUEST and is_ended_with(tx, decision, nomination, mandate)
@@ -140,6 +148,6 @@ def _end_on_decision(tx: Transaction, decision: Decision, mandate: Mandate, why:
             tx.attach_nomination(nomination.id, mandate.id)
     chosen = {vote.proxy for vote in tx.proxy_votes(decision.id)}
     for proxy in tx.proxies(decision.id):
-        is_kept = keeps_votes and (proxy.instruction is not None or proxy.id in chosen)
+        is_kept = proxy.instruction is not None or (keeps_votes and proxy.id in chosen)
         if proxy.mandate == mandate.id and proxy.state in LIVE_OFFER_STATES and not is_kept:
             end_proxy(tx, decision, proxy, why)

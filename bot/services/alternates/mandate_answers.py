@@ -8,12 +8,13 @@ from typing import TYPE_CHECKING, Any
 from bot.rules.facts.findings import Refusal
 from bot.services.alternates.cover_answers import hand_over_cover, record_ending
 from bot.services.alternates.ending_mandates import end, list_ending_with
+from bot.services.alternates.lodged_votes import withdraw_with_proxy
 from bot.services.alternates.mandate_messages import offer_change, refresh_mandate_messages, tell_mandate
 from bot.services.alternates.mandate_spans import is_cut_short, meet, span_of
 from bot.services.alternates.mandates import cannot_act, cannot_carry, put_into_effect
 from bot.services.alternates.settling_cover import settle_cover
 from bot.services.alternates.vote_deputies import answer_with_naming
-from bot.services.common.cover import ENDED_ON_REQUEST, has_expired
+from bot.services.common.cover import ENDED_ON_REQUEST, RENEWED, WITHDRAWN, has_expired
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
@@ -143,6 +144,7 @@ def end_mandate(tx: Transaction, command: EndMandate) -> MandateEnded | Refusal:
     """End a mandate. The member who gave it, their successor or its holder can do this.
 
     A deputy's cast votes stand, and the member is still away. If the member ends cover, no one else is called for it.
+    Lodged votes go only if the member ends their proxy for that meeting.
     """
     locked = found_mandate(tx, command.mandate)
     if locked is None:
@@ -157,9 +159,10 @@ def end_mandate(tx: Transaction, command: EndMandate) -> MandateEnded | Refusal:
         finding = not_met(terms, "offer-ended", _get_rule_name(mandate), state=mandate.state.value)
     if finding is not None:
         return refuse_in(tx, "mandate-end", finding, body=body.id)
+    why = WITHDRAWN if person == mandate.given_by and withdraw_with_proxy(tx, mandate) else ENDED_ON_REQUEST
     for cover in list_ending_with(tx, mandate):
         subjects = record_ending(tx, cover, is_refusal=gave and not mandate.only_when_away)
-        end(tx, body, cover, ENDED_ON_REQUEST, is_still_away=gave and bool(subjects and cover.begins_at))
+        end(tx, body, cover, why, is_still_away=gave and bool(subjects and cover.begins_at))
     settle_cover(tx, body.id)
     return MandateEnded(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat)
 
@@ -186,7 +189,8 @@ def _end_overlapping(tx: Transaction, body: Body, mandate: Mandate) -> None:
     """End the seat's other proxies that overlap a newly accepted one."""
     for other in tx.mandates(body.id, MandateKind.PROXY):
         if other.id != mandate.id and other.seat == mandate.seat and meet(tx, span_of(other), span_of(mandate)):
-            end(tx, body, other, "replaced", leaves_gap=is_cut_short(tx, span_of(other), span_of(mandate)))
+            why = RENEWED if other.person == mandate.person else "replaced"
+            end(tx, body, other, why, leaves_gap=is_cut_short(tx, span_of(other), span_of(mandate)))
 
 
 def _get_rule_name(mandate: Mandate) -> str:

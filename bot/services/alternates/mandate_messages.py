@@ -6,11 +6,11 @@ from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import are_deputies_voteless, get_deputy_limit
-from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.alternates.absence_messages import follow_cover
 from bot.services.alternates.mandate_spans import is_cut_short, meet, span_of
 from bot.services.common.cover import (
     NOT_NEEDED,
+    RENEWED,
     has_lapsed,
     lasts,
     list_cover_requests,
@@ -20,8 +20,8 @@ from bot.services.common.cover import (
 )
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.away import describe_missed_meetings, list_absences
+from bot.services.people.proxy_instructions import has_lodged_votes
 from bot.services.people.proxy_notices import update_proxy_notices
-from bot.services.people.proxy_vote_receipts import end_receipt
 from storage.facts import MandateKind, OfferState
 from storage.message_keys import make_key
 
@@ -94,6 +94,10 @@ def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
         and (limit := get_deputy_limit(terms))
     ):
         data["limit"] = limit
+    if has_lodged_votes(tx, mandate):
+        data["has_votes"] = True
+    if mandate.why == RENEWED:
+        data["ended_as"] = RENEWED
     if mandate.item and (item := tx.item(mandate.item)) is not None and item.confidential is None:
         data["item_title"] = item.title
     if mandate.why == NOT_NEEDED and mandate.meeting and has_other_cover(tx, mandate):
@@ -136,12 +140,6 @@ def list_cut_short(tx: Transaction, mandate: Mandate) -> list[Mandate]:
         if other.seat == mandate.seat
         if is_cut_short(tx, span_of(other), span_of(mandate))
     ]
-
-
-def describe_instruction(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
-    """Return how a proxy is to vote, for the request to its holder. Nothing if any class of motion is secret."""
-    is_secret = has_secret_ballots(tx.terms(body.terms))
-    return {} if mandate.instruction is None or is_secret else {"choice": mandate.instruction.value}
 
 
 def _get_name(tx: Transaction, person: str) -> str:
@@ -218,8 +216,13 @@ def refresh_mandate_messages(tx: Transaction, body: Body, mandate: Mandate) -> N
         is_current = meeting.held_at > tx.now() - timedelta(days=1)
         if (is_current or has_lapsed(tx, mandate)) and (facts := load_meeting(tx, meeting.id, lock=False)):
             update_proxy_notices(tx, facts, mandate)
-        if mandate.state in (OfferState.DECLINED, OfferState.ENDED) and mandate.kind is MandateKind.PROXY:
-            end_receipt(tx, meeting.id, mandate)
+
+
+def update_own_message(tx: Transaction, body: Body, mandate: Mandate) -> None:
+    """Update the message that told a member of their holder's acceptance, whose button depends on their votes."""
+    is_sent = tx.has_message(make_key("mandate-answered", mandate.id, mandate.given_by))
+    if is_sent and mandate.holder and mandate.state is OfferState.ACCEPTED:
+        tell_mandate(tx, "mandate-answered", body, mandate, mandate.given_by, anew=True)
 
 
 def get_confirmation_kind(mandate: Mandate) -> str:

@@ -13,7 +13,6 @@ from bot.rules.facts.record import Choice
 from bot.rules.terms.counting_seats import list_own_seats
 from bot.services.alternates.applied_mandates import join_open_votes
 from bot.services.alternates.mandate_messages import (
-    describe_instruction,
     list_cut_short,
     on_record,
     refresh_mandate_messages,
@@ -243,7 +242,7 @@ def offer_mandate(
 ) -> MandateGiven:
     tx.add_mandate(mandate)
     tx.log(body.id, event, on_record(tx, mandate))
-    details = describe_instruction(tx, body, mandate) | ({"will_cover": True} if will_cover else {})
+    details = {"will_cover": True} if will_cover else {}
     tell_mandate(tx, "mandate-offer", body, mandate, mandate.person, anew=False, **details)
     refresh_mandate_messages(tx, body, mandate)
     retire_replaced_requests(tx, mandate)

@@ -68,6 +68,12 @@ def end_proxies(tx: Transaction, decision: Decision, seat: str, why: str) -> Non
         end_proxy(tx, decision, proxy, why)
 
 
+def end_free_proxies(tx: Transaction, decision: Decision, seat: str, why: str) -> None:
+    for proxy in proxies_of(tx, decision, seat):
+        if proxy.instruction is None:
+            end_proxy(tx, decision, proxy, why)
+
+
 def end_proxies_by(tx: Transaction, decision: Decision, person: str, why: str) -> None:
     """End every proxy that a person has given from any seat, so that no one has two votes."""
     for proxy in tx.proxies(decision.id):
@@ -76,13 +82,13 @@ def end_proxies_by(tx: Transaction, decision: Decision, person: str, why: str) -
 
 
 def end_choices_of(tx: Transaction, decision: Decision, person: str, why: str) -> None:
-    """End the unanswered or uncast proxies held by someone who can no longer vote, so that their grantors can vote.
+    """End the uncast free proxies held by someone who can no longer vote, so that their grantors can vote.
 
-    Votes already cast and accepted proxies with an instruction stand, because they need nothing more from the holder.
+    Votes already cast and proxies with an instruction stand, because they need nothing more from the holder.
     """
     chosen = {vote.proxy for vote in tx.proxy_votes(decision.id) if vote.live}
     for proxy in tx.proxies(decision.id):
-        waits = proxy.state is OfferState.OFFERED or (proxy.instruction is None and proxy.id not in chosen)
+        waits = proxy.instruction is None and proxy.id not in chosen
         if proxy.holder_person == person and proxy.state in LIVE_OFFER_STATES and waits:
             end_proxy(tx, decision, proxy, why)
 
@@ -100,5 +106,5 @@ def end_proxy(tx: Transaction, decision: Decision, proxy: LodgedProxy, why: str)
         () if proxy.state is OfferState.OFFERED else (proxy.holder_person,)
     )  # An unanswered request is updated instead.
     giver = () if why == MEMBER_LEFT else (proxy.lodged_by,)
-    for person in sorted({*holder, *giver} - {tx.act.person}):
+    for person in sorted({*holder, *giver} - {tx.act.person, ""}):
         notify_each_time(tx, "proxy-void", decision, person, proxy.id, data=message_data)

@@ -19,6 +19,7 @@ from bot.services.common.visibility import Shown
 from bot.services.people.away import find_uncovered_absence, list_planned_absences
 from bot.services.people.current_meeting import find_current_meeting
 from bot.services.people.in_body import bodies_of, roles_in
+from bot.services.people.proxy_instructions import has_lodged_votes
 from storage.facts import Act, MandateKind, OfferState
 from storage.facts.absences import Absence
 
@@ -57,6 +58,8 @@ class MandateLine:
     own: bool = False
     is_away_now: bool = False
     """It covers an absence that has begun."""
+    has_votes: bool = False
+    """It is a proxy for a meeting, and its member's lodged votes go with it if they end it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -239,6 +242,7 @@ def _build_line(tx: Transaction, mandate: Mandate, *, back: bool = False) -> Man
         held_at=covered_meeting.held_at if covered_meeting else None,
         is_away_now=mandate.state is OfferState.ACCEPTED and bool(mandate.begins_at) and is_in_force(mandate, tx.now()),
         returning=present.get(mandate.seat) == mandate.person,
+        has_votes=mandate.meeting is not None and has_lodged_votes(tx, mandate),
     )
 
 

@@ -9,21 +9,21 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.votes import may_give_proxy
 from bot.rules.facts.record import Channel
-from bot.services.alternates.offers import end_nomination, map_endings, nominations_for, proxies_of
+from bot.services.alternates.offers import map_endings, nominations_for, proxies_of
 from bot.services.alternates.vote_deputies import check_nominee
-from bot.services.common.cover import HOLDER_LEFT, MEMBER_LEFT, is_current
+from bot.services.common.cover import HOLDER_LEFT, MEMBER_LEFT, WITHDRAWN, is_current
 from bot.services.common.messages import notify_each_time
 from bot.services.matters.headings import find_motion_scope
-from bot.services.people.proxy_instructions import apply_instructions
-from bot.services.record.deputy_votes import get_voter
+from bot.services.people.proxy_instructions import apply_instructions, find_instructions
+from bot.services.record.deputy_votes import can_replace_deputy_vote, get_voter
 from bot.services.record.rules_input import load_facts
 from bot.services.record.set_aside_votes import (
     HOLDER_RECUSED,
     RECUSED,
     SET_ASIDE,
-    displace_deputy,
     list_last_cast,
     list_set_aside,
+    tell_overruled,
 )
 from storage.facts import OfferState
 
@@ -31,19 +31,18 @@ if TYPE_CHECKING:
     from collections.abc import Collection
 
     from bot.services.people.recusals import Recusals
-    from storage.facts import Decision, LodgedProxy, Nomination
+    from storage.facts import CastBallotFact, Decision, LodgedProxy, Nomination
     from storage.transaction import Transaction
 
 
-def find_proxy_bar(proxy: LodgedProxy, recusals: Recusals, state: OfferState) -> str:
-    """Return the reason why rulings stop a proxy in this state, or "" if they do not.
+def find_proxy_bar(proxy: LodgedProxy, recusals: Recusals) -> str:
+    """Return the reason why rulings stop a proxy, or "" if they do not.
 
-    It is stopped if its grantor is barred. So it is if its holder is barred, unless it is instructed and accepted.
+    It is stopped if its grantor is barred. So it is if its holder is barred, unless it is instructed.
     """
     if proxy.grantor in recusals.seats or proxy.lodged_by in recusals.people:
         return RECUSED
-    instructed = proxy.instruction is not None and state is OfferState.ACCEPTED
-    return HOLDER_RECUSED if proxy.holder_person in recusals.people and not instructed else ""
+    return HOLDER_RECUSED if proxy.holder_person in recusals.people and proxy.instruction is None else ""
 
 
 def _map_earlier_states(tx: Transaction, decision: Decision) -> dict[str, OfferState | None]:
@@ -67,24 +66,23 @@ def restore_proxies(tx: Transaction, decision: Decision, seats: Collection[str])
         if state is None or not _can_restore_proxy(tx, decision, proxy, state, has_vote=has_vote):
             continue
         standing, elsewhere = tx.live_ballots_for(decision.id, proxy.grantor, proxy.lodged_by)
-        is_own_vote = proxy.instruction is not None and state is OfferState.ACCEPTED
-        if elsewhere or (standing and not (is_own_vote and displace_deputy(tx, decision, standing, proxy.lodged_by))):
+        is_own_vote = proxy.instruction is not None
+        if elsewhere or (standing and not (is_own_vote and _overrule_deputy(tx, decision, standing, proxy))):
             continue
         tx.answer_proxy(proxy.id, state, tx.now())
         data = {"proxy": proxy.id, "grantor": proxy.grantor}
         tx.log(decision.body, "slack:proxy:restored", data, decision=decision.id)
-        if is_own_vote:
-            _release_later_deputies(tx, decision, proxy, is_silent=standing is not None)
-        elif state is OfferState.OFFERED or not has_vote:
+        if not is_own_vote and (state is OfferState.OFFERED or not has_vote):
             kind = "proxy-offer" if state is OfferState.OFFERED else "proxy-ballot"
             notify_each_time(tx, kind, decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
 
 
-def _release_later_deputies(tx: Transaction, decision: Decision, proxy: LodgedProxy, *, is_silent: bool) -> None:
-    """Between meetings, release any deputy who was sent only because the member's own vote could not count."""
-    for offer in nominations_for(tx, decision, proxy.grantor) if decision.channel is Channel.REMOTE else ():
-        if offer.mandate is None and offer.nominated_at > proxy.lodged_at:
-            end_nomination(tx, decision, offer, "ruling-changed", is_silent=is_silent)
+def _overrule_deputy(tx: Transaction, decision: Decision, vote: CastBallotFact, proxy: LodgedProxy) -> bool:
+    """Tell a deputy that their ballot now counts only towards the quorum. Return False if it has to stand."""
+    if not can_replace_deputy_vote(tx, decision, tx.terms_on(decision), vote, proxy.lodged_by):
+        return False
+    tell_overruled(tx, decision, vote)
+    return True
 
 
 def _can_restore_proxy(
@@ -92,15 +90,17 @@ def _can_restore_proxy(
 ) -> bool:
     """Return whether a proxy would still be in force if no ruling had stopped it."""
     facts, seat = load_facts(tx, decision), proxy.grantor
-    if find_proxy_bar(proxy, facts.ruled, state) or proxies_of(tx, decision, seat):
+    if find_proxy_bar(proxy, facts.ruled) or proxies_of(tx, decision, seat):
         return False
     if proxy.mandate is not None and not (has_vote and _is_still_given(tx, decision, proxy)):
         return False
+    if proxy.instruction is not None:
+        return True
     are_in_post = (facts.holders.get(seat), facts.holders.get(proxy.holder)) == (proxy.lodged_by, proxy.holder_person)
     if not (are_in_post or (has_vote and state is OfferState.ACCEPTED)):
         return False
     deputies = (offer for offer in nominations_for(tx, decision, seat) if offer.mandate is None)
-    if proxy.instruction is None and any(offer.state is OfferState.ACCEPTED for offer in deputies):
+    if any(offer.state is OfferState.ACCEPTED for offer in deputies):
         return False
     held = sum(other.holder == proxy.holder for other in facts.proxies_in_force)
     return may_give_proxy(tx.terms_on(decision), by=seat, holder=proxy.holder, holder_has=held).met is True
@@ -109,11 +109,20 @@ def _can_restore_proxy(
 def _is_still_given(tx: Transaction, decision: Decision, proxy: LodgedProxy) -> bool:
     """Return whether the cover from which a proxy's vote came is not withdrawn, and has no new instruction."""
     mandate, tabled = tx.mandate(proxy.mandate or ""), tx.tabled(decision.id)
-    if mandate is None or not (mandate.state is OfferState.ACCEPTED or mandate.why in (MEMBER_LEFT, HOLDER_LEFT)):
+    if mandate is None:
+        return False
+    is_held = mandate.state is OfferState.ACCEPTED or mandate.why in (MEMBER_LEFT, HOLDER_LEFT)
+    if not (is_held or (proxy.instruction and mandate.keeps_votes and mandate.why != WITHDRAWN)):
         return False
     if tabled is None:
         return True
-    instructed = apply_instructions(tx, [mandate], tabled.meeting, find_motion_scope(tx, tabled))
+    meeting = tx.meeting(tabled.meeting)
+    lodged = find_instructions(tx, meeting, proxy.lodged_by) if meeting and proxy.instruction else None
+    if proxy.instruction and lodged is None:
+        return False
+    instructed = apply_instructions(
+        tx, [lodged.mandate if lodged else mandate], tabled.meeting, find_motion_scope(tx, tabled)
+    )
     return [cover.instruction for cover in instructed] == [proxy.instruction]
 
 
@@ -146,7 +155,8 @@ def _can_restore_nomination(tx: Transaction, decision: Decision, offer: Nominati
         if not has_vote or mandate is None or not is_current(tx, mandate):
             return False
     is_same_member = load_facts(tx, decision).holders.get(offer.seat) == offer.nominated_by
-    has_later_proxy = any(proxy.lodged_at > offer.nominated_at for proxy in proxies_of(tx, decision, offer.seat))
+    free = (proxy for proxy in proxies_of(tx, decision, offer.seat) if proxy.instruction is None)
+    has_later_proxy = any(proxy.lodged_at > offer.nominated_at for proxy in free)
     if not is_same_member or has_later_proxy or nominations_for(tx, decision, offer.seat):
         return False
     return check_nominee(tx, decision, tx.terms_on(decision), offer) is None

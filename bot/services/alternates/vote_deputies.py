@@ -8,7 +8,7 @@ from bot.rules.conduct.acting import may_act
 from bot.rules.conduct.votes import find_barring_seat, may_nominate_alternate
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Capacity
-from bot.services.alternates.offers import end_nomination, end_proxies, nominations_for
+from bot.services.alternates.offers import end_free_proxies, end_nomination, nominations_for
 from bot.services.common.cover import list_register
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
@@ -119,7 +119,7 @@ def record_answer(tx: Transaction, decision: Decision, nomination: Nomination, *
     if not accept or nomination.seat not in apply_deputy_limit(tx, decision):
         notify(tx, "alternate-answered", decision, nomination.nominated_by, about, data=data)
     if accept:
-        end_proxies(tx, decision, nomination.seat, "alternate-acts")
+        end_free_proxies(tx, decision, nomination.seat, "alternate-acts")
         notify(tx, "alternate-answered", decision, nomination.person, nomination.id, data=data)
         suggest_to_alternate(tx, decision, nomination.person, tx.now())
     else:

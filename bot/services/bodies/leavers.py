@@ -140,14 +140,13 @@ def lock_open_votes(tx: Transaction, body: str) -> Iterator[Decision]:
 
 
 def _end_proxies(tx: Transaction, decision: Decision, person: str, seats: set[str]) -> None:
-    """End the proxies that still need something from their holder. An accepted instruction or a cast vote stands."""
+    """End the proxies that still need something from their holder. An instruction or a cast vote stands."""
     if seats:
         end_choices_of(tx, decision, person, HOLDER_LEFT)
     cast = {vote.proxy for vote in tx.proxy_votes(decision.id)}
     for proxy in tx.proxies(decision.id):
-        is_uncast = proxy.state is OfferState.ACCEPTED and proxy.instruction is None and proxy.id not in cast
-        is_given = proxy.lodged_by == person and proxy.grantor in seats
-        if (is_uncast or proxy.state is OfferState.OFFERED) and is_given:
+        is_uncast = proxy.state in LIVE_OFFER_STATES and proxy.instruction is None and proxy.id not in cast
+        if is_uncast and proxy.lodged_by == person and proxy.grantor in seats:
             end_proxy(tx, decision, proxy, MEMBER_LEFT)
 
 

@@ -395,6 +395,7 @@ CODES: Mapping[str, str] = {
     # --- ballots -------------------------------------------------------------------------------------
     "alternate-has-voted": "The seat's alternate has already voted, and that counts. Facts: seat, alternate (person).",
     "principal-has-voted": "The seat's holder has already voted, and that vote counts. Facts: seat.",
+    "member-has-instructed": "The seat's holder has instructed a vote, so their alternate has none. Facts: seat.",
     "one-person-one-vote": "The person has already voted in another seat. Facts: seat.",
     "proxy-is-instructed": "The member has chosen how the proxy votes, so its holder cannot. Facts: seat.",
     # --- deciding: consensus, statements, casting votes, recorded votes ------------------------------
@@ -442,6 +443,7 @@ CODES: Mapping[str, str] = {
     "proxy-received-late": "A proxy vote can't have arrived after today or after the meeting. Facts: none.",
     "proxy-no-votes": "An officer has entered no proxy vote. Facts: none.",
     "proxy-vote-stays": "An officer can't remove a proxy vote once the meeting has begun. Facts: none.",
+    "proxy-withdrawal-late": "A member can't withdraw proxy votes from a meeting that is over. Facts: none.",
     "proxy-in-minutes": "The minutes are approved, so the proxy votes can't be disputed. Facts: none.",
     "absent-needs-proxy": "A member who is not at the meeting votes only by proxy. Facts: member.",
     "absent-without-vote": "A member who is not at the meeting has no vote, as there are no proxies. Facts: member.",

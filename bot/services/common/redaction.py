@@ -40,7 +40,7 @@ _PUBLIC_FIELDS = {
     "DutyDone": "team id body key name due_on person at needed undone_by undone_at",
     "LodgedProxy": """
         team id decision grantor holder holder_person instruction lodged_by lodged_at state answered_at mandate
-        set_aside_by
+        set_aside_by is_binding
     """,
     "Marked": "team id body item calls person marked_by at closed_by closed_at",
     "MeetingEntry": """

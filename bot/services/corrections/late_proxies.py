@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.services.corrections.proxies import list_miscounted
+from bot.services.corrections.proxies import find_counted_proxy, list_miscounted
 from bot.services.corrections.waiting import (
     end_correction,
     enter_corrections,
@@ -32,9 +32,11 @@ def lodge_and_recount(
 ) -> ProxyVotesLodged | Refusal | FieldErrors:
     """Lodge a member's proxy votes, and count again whatever was decided without them."""
     lodged, held = record_proxy_votes(tx, command), tx.meeting(command.meeting)
-    if not isinstance(lodged, ProxyVotesLodged) or held is None or (mandate := tx.mandate(lodged.mandate)) is None:
+    if not isinstance(lodged, ProxyVotesLodged) or held is None:
         return lodged
     meeting = load_as_held(tx, held)
+    if (mandate := find_counted_proxy(tx, meeting, command.member, lodged.mandate)) is None:
+        return lodged
     items = list_miscounted(tx, meeting, mandate, command.answers) if meeting.sitting.began_at else []
     if not items:
         _end_waiting(tx, meeting, command.member, CorrectionState.WITHDRAWN, store_copies)

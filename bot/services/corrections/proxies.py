@@ -8,7 +8,8 @@ from bot.services.corrections.business import list_closed_motions
 from bot.services.corrections.ratifications import list_questions
 from bot.services.matters.headings import Scope, find_motion_scope, find_scope
 from bot.services.people.proxy_instructions import list_set_aside, load_instructions, read_choice
-from storage.facts import OfferState
+from bot.services.record.roll import list_mandates
+from storage.facts import MandateKind, OfferState
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping
@@ -31,12 +32,18 @@ class _Counted(NamedTuple):
 
 def add_proxy_edits(tx: Transaction, meeting: MeetingFacts, change: ProxyChange, edits: Mapping[str, Edits]) -> None:
     """Mark each decision under the change's items as one to which the proxy must be applied again."""
-    mandate = tx.mandate(change.mandate)
+    mandate = find_counted_proxy(tx, meeting, change.person, change.mandate)
     if mandate is None:
         return
     for counted in _list_counted(tx, meeting, mandate.seat):
         if counted.scope.item.id in change.items:
             edits[counted.decision].proxies.append(mandate)
+
+
+def find_counted_proxy(tx: Transaction, meeting: MeetingFacts, member: str, lodged_under: str) -> Mandate | None:
+    """Return the proxy through which a member's votes count at a meeting, or else the one they were lodged under."""
+    proxies = (mandate for mandate in list_mandates(tx, meeting) if mandate.kind is MandateKind.PROXY)
+    return next((mandate for mandate in proxies if mandate.given_by == member), None) or tx.mandate(lodged_under)
 
 
 def list_miscounted(tx: Transaction, meeting: MeetingFacts, mandate: Mandate, items: Collection[str]) -> list[str]:

@@ -404,14 +404,21 @@ def find_how(answer: Ratification | None) -> HowDecided:
 
 
 def _follow_proxies(vote: MeetingVote, before: MeetingVote, after: MeetingVote, edits: Edits) -> Iterator[Proxy]:
-    """Keep each instruction as it was counted, unless the correction changes its proxy. Headings can change."""
-    stored = {proxy.grantor: proxy.instruction for proxy in vote.proxies}
+    """Keep each instruction as it was counted, unless the correction changes its proxy.
+
+    Its member may have withdrawn it since, and headings can change.
+    """
+    stored = {proxy.grantor: proxy for proxy in vote.proxies}
     lodged = {mandate.seat for mandate in edits.proxies}
     for proxy in after.proxies:
-        if proxy.instruction is None or proxy.grantor in lodged or proxy not in before.proxies:
+        counted = stored.pop(proxy.grantor, None)
+        if proxy.grantor in lodged or (proxy not in before.proxies and counted is None):
             yield proxy
-        elif proxy.grantor in stored:
-            yield replace(proxy, instruction=stored[proxy.grantor])
+        elif counted is not None and (counted.binding or proxy.instruction is not None):
+            yield replace(counted, unruled=proxy.unruled, recused=proxy.recused)
+        elif proxy.instruction is None:
+            yield proxy
+    yield from (proxy for seat, proxy in stored.items() if proxy.binding and seat not in lodged)
 
 
 def _follow_roll(vote: MeetingVote, before: MeetingVote, after: MeetingVote) -> MeetingVote:

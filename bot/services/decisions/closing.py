@@ -28,6 +28,7 @@ from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.successors import reseat_interests
+from bot.services.people.binding_votes import store_binding
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.early_close import compute_wait_end, find_last_answer, must_stay_open
@@ -174,6 +175,7 @@ def close_and_announce(
         reseat_interests(tx, decision)
     if decision.channel is not Channel.MEETING:
         hold_vote_if_unchecked(tx, decision, closed_at)
+    store_binding(tx, decision)
     facts = load_facts(tx, replace(decision, closed_at=closed_at))
     for nomination in facts.nominations if facts.room is not None else ():
         if nomination.person in facts.unconfirmed:

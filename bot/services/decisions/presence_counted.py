@@ -27,7 +27,7 @@ from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.ratification_roll import asked_at, load_as_held
 from bot.services.record.ratification_votes import find_ratification_item
 from bot.services.record.rules_input import apply_denials, load_facts
-from bot.services.record.voteless import find_voteless_present
+from bot.services.record.voteless import find_instructed_seats, find_voteless_present
 from storage.facts import DecisionState, OfferState, PresenceState, StepKind
 from storage.facts.around_meetings import VOTE_CLAIMS, Claim, Denial, Denies
 from storage.message_keys import make_key, name_decision_at
@@ -292,10 +292,13 @@ def _list_departed(tx: Transaction, meeting: Meeting, at: datetime | None) -> It
 
 
 def _has_no_vote(tx: Transaction, decision: Decision, vote: MeetingVote, seat: str) -> bool:
-    """Return whether the seat had a deputy who only attends or, in a count, a chair who only breaks ties."""
+    """Return whether the seat had a deputy with no vote or, in a count, a chair who only breaks ties."""
+    terms = tx.terms(vote.terms or decision.terms)
     if any(alternate.attends for alternate in vote.alternates if alternate.seat == seat):
         return True
-    return vote.voted and seat == find_casting_only(tx.terms(vote.terms or decision.terms), vote.presiding)
+    if seat in vote.acting and seat in count_proxy_votes(terms, vote):
+        return True
+    return vote.voted and seat == find_casting_only(terms, vote.presiding)
 
 
 def _gave_only_casting_vote(tx: Transaction, decision: Decision, vote: MeetingVote, seat: str) -> bool:
@@ -331,8 +334,11 @@ def _list_counted(tx: Transaction, facts: DecisionFacts) -> Iterator[Counted]:
     no_hand = _find_without_hand(tx, facts)
     agreed_by = next((step.person for step in facts.steps if step.kind is StepKind.AGREED), decision.opened_by)
     count = tx.unnamed_count(decision.id) if facts.unnamed else None
+    instructed = find_instructed_seats(tx.terms_on(decision), facts)
     for seat, person in room.there.items():
-        if room.agreed:
+        if room.agreed and seat in instructed:
+            yield build(seat=seat, person=person, by=agreed_by, how=Counts.SILENT)
+        elif room.agreed:
             yield build(seat=seat, person=person, by=agreed_by, how=Counts.AGREED)
         elif count is not None and person in facts.count_voters.values():
             yield build(seat=seat, person=person, by=count.recorded_by, how=Counts.UNNAMED)
@@ -360,7 +366,10 @@ def list_absent_proxies(facts: DecisionFacts) -> Iterator[LodgedProxy]:
     for seat, proxy in {proxy.grantor: proxy for proxy in facts.proxies}.items():
         is_cast = any(vote.proxy == proxy.id for vote in facts.proxy_votes)
         is_used = proxy.state is OfferState.ACCEPTED and (proxy.instruction or (proxy.unconfirmed_from and is_cast))
-        if (is_used or proxy.set_aside_by) and seat not in {*there, *facts.answered, *facts.recused}:
+        is_absent = seat not in {*there, *facts.answered}
+        if proxy.is_binding:  # It counts even if a deputy is there.
+            is_absent = there.get(seat) != proxy.lodged_by and seat not in facts.voted_themselves
+        if (is_used or proxy.set_aside_by) and is_absent and seat not in facts.recused | facts.cleared:
             yield proxy
 
 

@@ -125,7 +125,7 @@ def _withhold(tx: Transaction, decision: Decision, told: str) -> tuple[CastBallo
         if answer.person in ruled.people and answer.seat not in ruled.seats - ruled.for_alternates:
             tx.end_statement(answer.id, RECUSED)
     for proxy in facts.proxies:
-        if proxy.state in LIVE_OFFER_STATES and (why := find_proxy_bar(proxy, ruled, proxy.state)):
+        if proxy.state in LIVE_OFFER_STATES and (why := find_proxy_bar(proxy, ruled)):
             end_proxy(tx, decision, proxy, why)
     if decision.channel is Channel.REMOTE:
         reseat_interests(tx, decision)

@@ -16,6 +16,7 @@ from bot.services.record.awaited_rulings import to_rule
 from bot.services.record.owing_votes import act_owed, list_other_deputies, owing, unused_proxies
 from bot.services.record.rules_input import load_facts
 from bot.services.record.urgency import is_urgent
+from bot.services.record.voteless import find_instructed_seats
 from storage.facts import DecisionState, OfferState
 
 if TYPE_CHECKING:
@@ -85,7 +86,8 @@ def _list_vote_duties(here: BodyThatDay, terms: Terms, facts: DecisionFacts) -> 
     for seat, person in owners.items():
         fields["helpers"] = tuple(deputy for for_seat, deputy in deputies if for_seat == seat and deputy != person)
         yield here.owed(name, f"{decision.id}:{seat}", on, (person,), act, **fields)
-    if facts.objecting and (presiding := presider(here.tx, decision, terms)) is not None:
+    is_blocked = facts.objecting and facts.objecting - find_instructed_seats(terms, facts)
+    if is_blocked and (presiding := presider(here.tx, decision, terms)) is not None:
         yield _build_duty(here, facts, "move-to-vote", (presiding.person,), closes, clause=clause, subject=decision.id)
 
 

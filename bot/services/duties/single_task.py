@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
-from bot.services.alternates.mandate_messages import describe_instruction, told_of
+from bot.services.alternates.mandate_messages import told_of
 from bot.services.common.messages import notify_about_body
 from bot.services.common.visibility import Shown, can_see
 from bot.services.decisions.proposals import describe_proposal
@@ -91,7 +91,7 @@ def find_request(tx: Transaction, query: TaskQuery) -> Mapping[str, object]:
     mandate, body = tx.mandate(query.key.partition(":")[2]), tx.body(query.body)
     if mandate is None or body is None or (mandate.body, mandate.person) != (body.id, query.act.person):
         return {}
-    return {**told_of(tx, body, mandate), **describe_instruction(tx, body, mandate), "to": mandate.person}
+    return {**told_of(tx, body, mandate), "to": mandate.person}
 
 
 def remind_owners(tx: Transaction, command: RemindOwners) -> OwnersReminded:

@@ -14,6 +14,7 @@ from bot.services.alternates.absence_messages import describe_deputy
 from bot.services.alternates.absent_holders import warn_of_absence, warn_of_missed_vote
 from bot.services.alternates.cover_answers import choose_deputy, choose_no_one
 from bot.services.alternates.ending_mandates import end
+from bot.services.alternates.lodged_votes import has_begun
 from bot.services.alternates.mandate_messages import get_confirmation_kind, tell_mandate
 from bot.services.alternates.mandate_spans import MEETING, PERIOD, STANDING, UNTIL_BACK, Span, meet, read_span, span_of
 from bot.services.alternates.mandates import (
@@ -37,11 +38,11 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.proposals import warn_proposers
 from bot.services.meetings.apologies import ShareView, ViewGiven, sent_apologies, share_view
 from bot.services.meetings.attendance import NoteSelf, note_self
-from bot.services.meetings.proxy_votes import ProxyVotesLodged, check_items, find_proxy, has_begun, lodge_own_votes
+from bot.services.meetings.proxy_votes import ProxyVotesLodged, check_items, lodge_own_votes
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.away import describe_missed_meetings, list_absences
 from bot.services.people.cover_choices import record_choice
-from bot.services.people.proxy_instructions import load_instructions
+from bot.services.people.proxy_instructions import find_instructions
 from bot.services.people.proxy_vote_receipts import has_apologies_message
 from bot.services.record.awaited_rulings import forward_all_requests
 from bot.services.votes.proxies import GiveProxy, ProxyGiven, give_proxy
@@ -364,6 +365,8 @@ def confirm_request(tx: Transaction, body: Body, result: object, *, is_with_apol
         data = {"nomination": result.nomination, "signs": result.signs}
         notify(tx, "cover-requested", decision, member, result.nomination, data=data)
     elif isinstance(result, ProxyGiven) and (decision := tx.decision(result.decision)) is not None:
+        if result.instruction is not None:
+            return True
         notify(tx, "cover-requested", decision, member, result.proxy, data={"proxy": result.proxy})
     return False
 
@@ -402,8 +405,8 @@ def _run_proxy_steps(
 ) -> Iterator[object]:
     """Give a proxy, unless the same one is already in force, and lodge the votes on a meeting's items."""
     tx.lock_mandates(command.body)
-    mandate = find_proxy(tx, meeting, command.act.person) if meeting else None
-    earlier = load_instructions(tx, mandate, request.meeting) if mandate else None
+    earlier = find_instructions(tx, meeting.meeting, command.act.person) if meeting else None
+    mandate = earlier.mandate if earlier else None
     current = earlier.answers if earlier else {}
     if meeting and (errors := check_items(tx, meeting, command.act.person, command.answers, current)):
         yield errors
@@ -424,7 +427,7 @@ def _run_proxy_steps(
         )
         given = give_standing_proxy(tx, proxy)
         mandate = tx.mandate(given.mandate) if isinstance(given, MandateGiven) else None
-    lodged = lodge_own_votes(tx, meeting, mandate, command.answers, earlier) if meeting and mandate else None
+    lodged = lodge_own_votes(tx, meeting, mandate, command.answers) if meeting and mandate else None
     yield from (result for result in (given, lodged) if result is not None)
 
 

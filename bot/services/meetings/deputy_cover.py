@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 from bot.services.people.at_meeting import list_notified_seats
 from bot.services.people.attendance import load_attendance_list
-from bot.services.people.proxy_instructions import load_instructions
 from bot.services.people.recusals import find_replaced_at
 from bot.services.record.roll import list_mandates
 from storage.facts import MandateKind
@@ -30,8 +29,6 @@ class Cover:
     person: str
     is_arranged: bool = False
     """The member is known to be away, and this deputy covers that absence."""
-    has_proxy_votes: bool = False
-    """The member lodged proxy votes, which do not count if a deputy is there."""
     has_ruling: bool = False
     """A ruling lets a deputy vote instead of the member on an item of this meeting."""
 
@@ -49,19 +46,12 @@ def list_covers(tx: Transaction, meeting: MeetingFacts) -> list[Cover]:
     arranged = {
         (row.seat, row.person) for row in deputies if row.is_for_absence or (row.is_standing and row.seat in away)
     }
-    lodged = {
-        proxy.seat
-        for proxy in mandates
-        if proxy.kind is MandateKind.PROXY
-        if proxy.instruction or load_instructions(tx, proxy, meeting.meeting.id).voted_items
-    }
     replaced = find_replaced_at(tx, meeting.meeting.id)
     return [
         Cover(
             seat=seat,
             person=person,
             is_arranged=(seat, person) in arranged,
-            has_proxy_votes=seat in lodged,
             has_ruling=meeting.holders.get(seat) in replaced,
         )
         for seat, person in dict.fromkeys((row.seat, row.person) for row in deputies)
@@ -75,4 +65,4 @@ def find_plain_cover(covers: Sequence[Cover], *, has_own_role: bool) -> Cover | 
     Someone with a role of their own would attend anyway, so their tick implies only cover that was arranged.
     """
     likely = [cover for cover in covers if cover.is_arranged] or ([] if has_own_role else covers)
-    return likely[0] if len(likely) == 1 and not likely[0].has_proxy_votes else None
+    return likely[0] if len(likely) == 1 else None

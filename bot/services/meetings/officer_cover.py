@@ -27,14 +27,12 @@ from bot.services.meetings.absences import AbsenceRecorded, build_absence, descr
 from bot.services.meetings.apologies import ask_absent, sent_apologies
 from bot.services.meetings.attendance import note, noted
 from bot.services.meetings.coming_back import ask_for_returned_votes, lock_meetings_ahead, lock_running_meeting
-from bot.services.meetings.proxy_votes import has_begun
-from bot.services.people.at_meeting import change, load_meeting
+from bot.services.people.at_meeting import change
 from bot.services.people.away import describe_missed_meetings
 from bot.services.people.cover_choices import record_choice
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import acting_for, seats_of
 from bot.services.people.places import in_charge
-from bot.services.people.proxy_instructions import load_instructions, read_choice
 from storage.facts import (
     Act,
     Body,
@@ -196,19 +194,7 @@ def _end_mandate(tx: Transaction, body: Body, mandate: Mandate) -> Finding | Non
 def _check_can_end(tx: Transaction, terms: Terms, mandate: Mandate) -> Finding | None:
     if mandate.state not in LIVE_OFFER_STATES or has_expired(tx, mandate):
         return not_met(terms, "cover-over", "alternates")
-    return Finding(code="proxy-vote-stays", met=False, reading="state") if _has_standing_votes(tx, mandate) else None
-
-
-def _has_standing_votes(tx: Transaction, mandate: Mandate) -> bool:
-    """Return whether a proxy has votes for a meeting that has begun. Ending it would set them aside unconfirmed."""
-    idents = {mandate.meeting, tx.sitting_now(mandate.body)} if mandate.kind is MandateKind.PROXY else set()
-    meetings = (load_meeting(tx, ident, lock=False) for ident in idents if ident)
-    return any(
-        read_choice(answer)
-        for meeting in meetings
-        if meeting is not None and has_begun(tx, meeting)
-        for answer in load_instructions(tx, mandate, meeting.meeting.id).confirmed.answers.values()
-    )
+    return None
 
 
 def _list_single_votes(tx: Transaction, mandate: Mandate) -> dict[str | None, Nomination]:

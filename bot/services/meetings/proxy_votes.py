@@ -8,15 +8,14 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import may_be_free
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
+from bot.services.alternates.lodged_votes import build_instruction, can_instruct, store_instruction
 from bot.services.alternates.mandate_answers import presume_accepted
-from bot.services.alternates.mandate_messages import list_cut_short
-from bot.services.common.cover import list_meeting_cover
+from bot.services.alternates.mandate_messages import list_cut_short, update_own_message
 from bot.services.common.fields import FieldErrors
 from bot.services.matters.headings import Scope, find_motion_scope, find_scope
 from bot.services.matters.interests import list_ruled_out
 from bot.services.people.confidence import is_item_hidden
-from bot.services.people.meeting_hours import was_observed
-from bot.services.people.proxy_instructions import REST, Instructions, load_instructions
+from bot.services.people.proxy_instructions import REST, load_instructions
 from bot.services.people.proxy_items import is_votable, map_titles
 from bot.services.people.proxy_vote_receipts import send_receipt
 from storage.facts import (
@@ -24,11 +23,9 @@ from storage.facts import (
     ItemKind,
     ItemState,
     Mandate,
-    MandateKind,
     OfferState,
-    SittingState,
 )
-from storage.facts.acting import FREE, NO_VOTE, ProxyInstruction
+from storage.facts.acting import FREE, NO_VOTE
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -55,23 +52,6 @@ class ProxyVotesLodged:
     """Something had been decided without these votes."""
     is_waiting: bool = False
     """They would change its result, so the new count waits to be confirmed."""
-
-
-def find_proxy(tx: Transaction, meeting: MeetingFacts, member: str) -> Mandate | None:
-    """Return the member's proxy for a meeting: their latest request for it, or else the one that is in force."""
-    cover = list_meeting_cover(tx, meeting.meeting, MandateKind.PROXY, with_requests=True)
-    return max((m for m in cover if m.given_by == member), key=lambda mandate: mandate.given_at, default=None)
-
-
-def has_begun(tx: Transaction, meeting: MeetingFacts) -> bool:
-    """Return whether a meeting is under way or over, in Quorate or elsewhere."""
-    return meeting.sitting.state is not SittingState.CALLED or tx.now() >= meeting.meeting.held_at
-
-
-def can_instruct(tx: Transaction, meeting: MeetingFacts) -> bool:
-    """Return whether members can give proxy votes now. Once it begins, only a live meeting shows what is left."""
-    is_live = meeting.sitting.state is SittingState.SITTING and was_observed(meeting.meeting, meeting.sitting, tx.now())
-    return is_live or not has_begun(tx, meeting)
 
 
 def list_open_items(tx: Transaction, meeting: MeetingFacts, member: str) -> list[AgendaItem]:
@@ -121,11 +101,9 @@ def check_items(
 
 
 def lodge_own_votes(
-    tx: Transaction, meeting: MeetingFacts, mandate: Mandate, answers: Mapping[str, str], earlier: Instructions | None
+    tx: Transaction, meeting: MeetingFacts, mandate: Mandate, answers: Mapping[str, str]
 ) -> ProxyVotesLodged:
-    """Store a member's checked answers. `earlier` has those on the proxy that they had before submitting the form."""
-    if earlier is not None:
-        copy_instructions(tx, earlier, mandate)
+    """Store a member's checked answers."""
     current = load_instructions(tx, mandate, meeting.meeting.id)
     if mandate.recorded_by and may_be_free(meeting.terms, by=mandate.seat).met:
         answers = {**answers, REST: FREE}
@@ -138,45 +116,11 @@ def lodge_own_votes(
             store_instruction(tx, meeting, build_instruction(tx, meeting, mandate, item, answer))
     stored = load_instructions(tx, mandate, meeting.meeting.id)
     # A proxy that would cut a longer one short still waits for its holder, so that the member can be warned first.
-    if stored.answers and mandate.state is OfferState.OFFERED and not list_cut_short(tx, mandate):
+    is_instructed = bool(stored.answers) or (stored.has_votes and can_instruct(tx, meeting))
+    if is_instructed and mandate.state is OfferState.OFFERED and not list_cut_short(tx, mandate):
         stored = replace(stored, mandate=presume_accepted(tx, meeting.body, mandate))
-    if stored.rows:
+    elif stored.has_votes != current.has_votes:
+        update_own_message(tx, meeting.body, mandate)
+    if stored.rows or is_instructed:
         send_receipt(tx, meeting, stored)
     return ProxyVotesLodged(count=len(stored.answers.keys() - {REST}))
-
-
-def build_instruction(
-    tx: Transaction, meeting: MeetingFacts, mandate: Mandate, item: str, answer: str
-) -> ProxyInstruction:
-    return ProxyInstruction(
-        team=tx.team,
-        id=tx.new_id(),
-        meeting=meeting.meeting.id,
-        mandate=mandate.id,
-        item=item,
-        person=mandate.given_by,
-        answer=answer,
-        at=tx.now(),
-    )
-
-
-def copy_instructions(tx: Transaction, earlier: Instructions, mandate: Mandate) -> None:
-    """Keep the votes when the proxy moves to another holder."""
-    for row in earlier.rows if earlier.mandate.id != mandate.id else ():
-        is_own_gain = row.recorded_by == mandate.person
-        needs_confirmation = row.needs_confirmation or is_own_gain or (row.answer == FREE and bool(row.recorded_by))
-        tx.add_proxy_instruction(
-            replace(row, id=tx.new_id(), mandate=mandate.id, needs_confirmation=needs_confirmation)
-        )
-
-
-def store_instruction(tx: Transaction, meeting: MeetingFacts, row: ProxyInstruction) -> None:
-    """Store and log an instruction. Like a ballot, its choice is logged as a commitment."""
-    if row.titles is None:
-        row = replace(row, titles=map_titles({item.id: item for item in tx.items(row.meeting)}, row.item))
-    tx.add_proxy_instruction(row)
-    data: dict[str, object] = {"meeting": row.meeting, "mandate": row.mandate, "item": row.item, "of": row.person}
-    data["instruction"] = tx.text(row.answer) if row.answer else None
-    if row.recorded_by:
-        data |= {"received": row.received, "received_on": str(row.received_on)}
-    tx.log(meeting.body.id, "slack:proxy:instructed", data)

@@ -11,6 +11,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.order import is_listed
 from bot.services.alternates.applied_mandates import renew_proxy
 from bot.services.alternates.ending_mandates import end
+from bot.services.alternates.lodged_votes import build_instruction, has_begun, store_instruction
 from bot.services.alternates.mandate_answers import presume_accepted
 from bot.services.alternates.mandate_spans import Span
 from bot.services.alternates.mandates import cannot_carry, offer_mandate
@@ -28,20 +29,15 @@ from bot.services.meetings.attendance import has_attended, note, noted
 from bot.services.meetings.proxy_votes import (
     ITEM_FIELD,
     ProxyVotesLodged,
-    build_instruction,
     check_items,
-    copy_instructions,
-    find_proxy,
-    has_begun,
     list_decided_items,
-    store_instruction,
 )
 from bot.services.people.at_meeting import change, load_meeting, open_at, refuse_at, tell_at, unfit_at
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.cover_choices import record_choice
-from bot.services.people.proxy_instructions import REST, Instructions, load_instructions
+from bot.services.people.proxy_instructions import REST, Instructions, find_instructions, load_instructions
 from bot.services.people.proxy_items import is_votable, list_with_headings
-from bot.services.people.proxy_vote_receipts import end_receipt, send_receipt
+from bot.services.people.proxy_vote_receipts import mark_disowned, send_receipt
 from bot.services.record.rules_input import load_facts
 from storage.facts import (
     Act,
@@ -68,7 +64,8 @@ if TYPE_CHECKING:
 class RecordProxyVotes:
     """Proxy votes that `member` sent to an officer. `answers` has a `Choice` by item, or "" to take one back.
 
-    `holder` is ignored if the member has chosen their own. With `is_rest_free`, the holder decides on other business.
+    `holder` is ignored if the member has chosen their own, and can be empty if they already have lodged votes. With
+    `is_rest_free`, the holder decides on other business.
     """
 
     act: Act
@@ -105,10 +102,10 @@ def record_proxy_votes(tx: Transaction, command: RecordProxyVotes) -> ProxyVotes
     day = _read_day_received(tx, meeting, command.received_on)
     if isinstance(day, Finding):
         return FieldErrors(errors={"received_on": day})
-    existing = find_proxy(tx, meeting, command.member)
+    earlier = find_instructions(tx, meeting.meeting, command.member)
+    existing = earlier.mandate if earlier else None
     if command.shown not in (None, existing.id if existing else ""):
         return refuse_unknown("step-changed")
-    earlier = load_instructions(tx, existing, command.meeting) if existing else None
     errors = _check_answers(tx, meeting, command, earlier)
     mandate = errors or _choose_mandate(tx, meeting, command, seat, existing)
     if isinstance(mandate, FieldErrors):
@@ -127,8 +124,6 @@ def _lodge(  # noqa: PLR0917 - the parts of one checked form
     answers = {**command.answers, REST: FREE if command.is_rest_free else ""}
     if earlier is None or earlier.mandate.id != mandate.id:
         offer_mandate(tx, meeting.body, mandate, "slack:proxy:given")
-    if earlier is not None:
-        copy_instructions(tx, earlier, mandate)
     if mandate.state is OfferState.OFFERED:
         mandate = presume_accepted(tx, meeting.body, mandate)
     template = replace(
@@ -138,7 +133,8 @@ def _lodge(  # noqa: PLR0917 - the parts of one checked form
     if stored.is_removed:
         _remove_proxy(tx, meeting, mandate)
         return ProxyVotesLodged(count=0, is_removed=True, mandate=mandate.id)
-    if not (sent_apologies(tx, meeting, command.member) or has_attended(tx, meeting, command.member)):
+    is_listed_already = sent_apologies(tx, meeting, command.member) or has_attended(tx, meeting, command.member)
+    if not is_listed_already and mandate.seat not in meeting.there:
         meeting = meeting if meeting.stored else change(tx, meeting, called_at=tx.now())
         note(tx, meeting, mandate.seat, command.member, PresenceState.APOLOGIES, _date_reply(tx, meeting))
     if not has_begun(tx, meeting):
@@ -180,7 +176,7 @@ def _find_absent_seat(meeting: MeetingFacts, command: RecordProxyVotes) -> str |
     seat = _find_voting_seat(meeting, command.member)
     if seat is None or command.member == command.act.person:
         return _build_error("absent-not-a-member")
-    return _build_error("proxy-member-present") if seat in meeting.there else seat
+    return _build_error("proxy-member-present") if command.member in meeting.there.values() else seat
 
 
 def _find_voting_seat(meeting: MeetingFacts, person: str) -> str | None:
@@ -224,6 +220,10 @@ def _choose_mandate(
     tx: Transaction, meeting: MeetingFacts, command: RecordProxyVotes, seat: str, existing: Mandate | None
 ) -> Mandate | FieldErrors:
     """Return the proxy that takes the votes: the member's own if they gave one, or else one that is not yet stored."""
+    if existing is not None and existing.holder is None:
+        if not command.holder:
+            return existing
+        existing = None
     is_kept = existing is not None and (existing.recorded_by is None or command.holder in ("", existing.person))
     person = existing.person if existing and is_kept else command.holder
     if (holder := _find_voting_seat(meeting, person)) is None:
@@ -265,7 +265,7 @@ def _store_recorded(
         if answer != recorded.get(item, ""):
             row = replace(template, id=tx.new_id(), item=item, answer=answer, recorded_by=tx.act.person)
             has_own = any(ident in before.own for ident in list_with_headings(before.agenda, item))
-            has_own = has_own or mandate.instruction is not None
+            has_own = has_own or before.mandate.instruction is not None
             store_instruction(tx, meeting, replace(row, needs_confirmation=bool(answer) and (is_doubtful or has_own)))
     after = load_instructions(tx, mandate, meeting.meeting.id)
     _update_open_motions(tx, meeting, before, after)
@@ -287,21 +287,20 @@ def disown_proxy_votes(tx: Transaction, command: DisownProxyVotes) -> ProxyVotes
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
     tx.lock_mandates(meeting.body.id)
-    mandate = find_proxy(tx, meeting, member)
-    before = load_instructions(tx, mandate, command.meeting) if mandate else None
-    if mandate is None or before is None or not before.recorded:
+    before = find_instructions(tx, meeting.meeting, member)
+    if before is None or not before.recorded:
         return refuse_at(tx, "objection", not_met(meeting.terms, "no-recorded-vote", "membership"), meeting)
     if meeting.sitting.has_approved_minutes:
         return refuse_at(tx, "objection", _build_error("proxy-in-minutes"), meeting)
     is_used = _object_where_counted(tx, meeting, before)
     _take_back(tx, meeting, before, list_decided_items(tx, meeting) if is_used else set())
-    after = load_instructions(tx, mandate, command.meeting)
+    after = load_instructions(tx, before.mandate, command.meeting)
     _update_open_motions(tx, meeting, before, after)
     for officer in sorted({row.recorded_by or "" for row in before.recorded.values()}):
         tell_at(tx, "proxy-votes-disowned", meeting, officer, tx.new_id(), member=member)
     if after.is_removed:
-        _remove_proxy(tx, meeting, mandate)
-    end_receipt(tx, command.meeting, mandate, "disowned")
+        _remove_proxy(tx, meeting, before.mandate)
+    mark_disowned(tx, meeting, member)
     return ProxyVotesLodged(count=len(after.own.keys() - {REST}))
 
 

@@ -1,4 +1,7 @@
-"""Work out how a proxy votes on each agenda item, from the member's instructions and any that were lodged for them."""
+"""Work out how a member votes by proxy on each agenda item, from their instructions and any that were lodged for them.
+
+A vote belongs to the member and the item. Whoever holds the proxy, if anyone does, decides only what was left open.
+"""
 
 from __future__ import annotations
 
@@ -7,7 +10,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Choice
-from bot.services.common.cover import list_meeting_cover
+from bot.services.common.cover import lasts, list_meeting_cover
 from bot.services.matters.headings import find_motion_scope
 from bot.services.people.proxy_items import (
     PRECEDENCE,
@@ -17,7 +20,7 @@ from bot.services.people.proxy_items import (
     map_duplicates,
     match_to_agenda,
 )
-from storage.facts import MandateKind
+from storage.facts import MandateKind, OfferState
 from storage.facts.acting import ASSUMED, FREE, NO_VOTE
 
 if TYPE_CHECKING:
@@ -63,9 +66,10 @@ class AppliedVote:
 
 @dataclass(frozen=True)
 class Instructions:
-    """One proxy's instructions for one meeting. What an officer lodges applies until the member next answers."""
+    """One member's instructions for one meeting. What an officer lodges applies until the member next answers."""
 
     mandate: Mandate
+    """The proxy that covers the meeting, with the member's general instruction. It may have no holder."""
     rows: tuple[ProxyInstruction, ...]
     agenda: Mapping[str, AgendaItem] = field(default_factory=dict)
 
@@ -100,11 +104,17 @@ class Instructions:
         return [item for item, row in self.current.items() if read_choice(row.answer)]
 
     @property
+    def has_votes(self) -> bool:
+        return bool(self.mandate.instruction or self.voted_items)
+
+    @property
     def rest(self) -> str:
         """The answer on all other business. A proxy that an officer lodged covers only what they entered."""
+        if self.mandate.instruction or self.mandate.holder is None:
+            return self.mandate.instruction or NO_VOTE
         if REST in self.current:
             return self.current[REST].answer
-        return NO_VOTE if self.mandate.recorded_by else self.mandate.instruction or FREE
+        return NO_VOTE if self.mandate.recorded_by else FREE
 
     @property
     def is_removed(self) -> bool:
@@ -185,9 +195,100 @@ def read_choice(answer: str | None) -> Choice | None:
 
 
 def load_instructions(tx: Transaction, mandate: Mandate, meeting: str) -> Instructions:
-    rows = [row for row in tx.proxy_instructions(meeting) if row.mandate == mandate.id]
+    """Return the instructions of the member who gave a proxy, under whichever of their proxies they were lodged."""
+    own = (row for row in tx.proxy_instructions(meeting) if row.person == mandate.given_by)
+    rows = [_carry(row, mandate) for row in own if row.mandate == mandate.id or _outlasts_proxy(tx, row)]
     agenda = {item.id: item for item in tx.items(meeting)} if rows else {}
+    held = tx.meeting(meeting)
+    for general in list_general_proxies(tx, held) if held else ():
+        if general.given_by == mandate.given_by:
+            mandate = replace(mandate, instruction=general.instruction)
     return Instructions(mandate, match_to_agenda(rows, agenda), agenda)
+
+
+def _outlasts_proxy(tx: Transaction, row: ProxyInstruction) -> bool:
+    """Return whether an answer applies under another proxy. A member leaves the rest only to a holder they know of."""
+    given = tx.mandate(row.mandate)
+    return given is not None and _has_kept_votes(given) and (row.item != REST or row.recorded_by is not None)
+
+
+def _has_kept_votes(mandate: Mandate) -> bool:
+    return mandate.state in (OfferState.OFFERED, OfferState.ACCEPTED) or bool(mandate.keeps_votes)
+
+
+def _carry(row: ProxyInstruction, mandate: Mandate) -> ProxyInstruction:
+    """An officer's word is not enough for a vote that they now hold, or for a free proxy that has changed hands."""
+    if row.mandate == mandate.id or row.recorded_by is None:
+        return row
+    return replace(row, needs_confirmation=True) if row.recorded_by == mandate.person or row.answer == FREE else row
+
+
+def list_general_proxies(tx: Transaction, meeting: Meeting) -> list[Mandate]:
+    """Return the proxies for a meeting whose general instruction was given in time and still stands, oldest first."""
+    given = [
+        mandate
+        for mandate in tx.meeting_proxies(meeting.body, meeting.id)
+        if mandate.instruction and _has_kept_votes(mandate)
+        if mandate.presumed or mandate.given_at <= meeting.held_at
+    ]
+    rows = tx.proxy_instructions(meeting.id) if given else ()
+    withdrawn = {row.mandate for row in rows if (row.item, row.answer) == (REST, NO_VOTE)}
+    return [mandate for mandate in given if mandate.id not in withdrawn]
+
+
+def add_unheld(
+    tx: Transaction, cover: Iterable[Mandate], meeting: Meeting, holders: Mapping[str, str | None]
+) -> list[Mandate]:
+    """Return a meeting's cover, with a proxy that has no holder for each other member who has lodged votes.
+
+    It has the ID of the proxy under which the votes were last lodged, and casts nothing on other business.
+    """
+    cover = list(cover)
+    lodged = filter(None, map(tx.mandate, dict.fromkeys(row.mandate for row in tx.proxy_instructions(meeting.id))))
+    latest = {m.given_by: m for m in (*list_general_proxies(tx, meeting), *lodged) if _has_kept_votes(m)}
+    held = {mandate.given_by for mandate in cover if mandate.kind is MandateKind.PROXY}
+    for member, mandate in latest.items():
+        seats = [seat for seat, person in holders.items() if person == member]
+        if member in held or not seats:
+            continue
+        unheld = replace(
+            mandate,
+            seat=mandate.seat if mandate.seat in seats else seats[0],
+            holder=None,
+            person="",
+            instruction=None,
+            state=OfferState.ACCEPTED,
+            answered_at=mandate.given_at,
+            ended_at=None,
+            meeting=meeting.id,
+            begins_at=None,
+            ends_at=None,
+            recorded_by=None,
+        )
+        if (instructions := load_instructions(tx, unheld, meeting.id)).has_votes:
+            cover.append(instructions.mandate)
+    return cover
+
+
+def _map_proxies(tx: Transaction, meeting: Meeting) -> dict[str, Mandate]:
+    """Return each member's proxy for a meeting: their latest request for it, or else the one that is in force."""
+    cover = list_meeting_cover(tx, meeting, MandateKind.PROXY, with_requests=True)
+    proxies = add_unheld(tx, cover, meeting, tx.holders(meeting.body))
+    return {mandate.given_by: mandate for mandate in sorted(proxies, key=lambda mandate: mandate.given_at)}
+
+
+def find_instructions(tx: Transaction, meeting: Meeting, member: str) -> Instructions | None:
+    """Return a member's instructions for a meeting, or None if they have neither a proxy nor a lodged vote."""
+    mandate = _map_proxies(tx, meeting).get(member)
+    return None if mandate is None else load_instructions(tx, mandate, meeting.id)
+
+
+def has_lodged_votes(tx: Transaction, mandate: Mandate) -> bool:
+    """Return whether this is a proxy, and its member has votes lodged for a current meeting that it covers."""
+    meetings = tx.meetings_at_hand(mandate.body) if mandate.kind is MandateKind.PROXY else ()
+    covered = (meeting for meeting in meetings if lasts(mandate, meeting.held_at, meeting.id))
+    lodged = (find_instructions(tx, meeting, mandate.given_by) for meeting in covered)
+    return any(instructions.has_votes for instructions in lodged if instructions)
 
 
 def map_instructions(tx: Transaction, meeting: str) -> dict[str, Instructions]:
@@ -198,14 +299,12 @@ def map_instructions(tx: Transaction, meeting: str) -> dict[str, Instructions]:
 
 
 def list_live_instructions(tx: Transaction, meeting: Meeting) -> list[Instructions]:
-    """Return the instructions of each member whose proxy for a meeting has not ended."""
-    instructed = {row.mandate for row in tx.proxy_instructions(meeting.id)}
-    cover = list_meeting_cover(tx, meeting, MandateKind.PROXY, with_requests=True) if instructed else []
-    return [load_instructions(tx, mandate, meeting.id) for mandate in cover if mandate.id in instructed]
+    """Return the instructions of each member who has a proxy or a lodged vote for a meeting."""
+    return [load_instructions(tx, mandate, meeting.id) for mandate in _map_proxies(tx, meeting).values()]
 
 
 def list_voted_items(tx: Transaction, meeting: Meeting) -> set[str]:
-    """Return the items on which any live proxy has an instruction of their own."""
+    """Return the items on which any member has an instruction of their own."""
     return {item for instructions in list_live_instructions(tx, meeting) for item in instructions.current} - {REST}
 
 

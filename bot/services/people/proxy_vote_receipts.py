@@ -14,7 +14,7 @@ from storage.message_keys import is_key_of, make_key, name_repeat
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.people.proxy_instructions import Instructions
-    from storage.facts import AgendaItem, Mandate, OutboxMessage
+    from storage.facts import AgendaItem, OutboxMessage
     from storage.transaction import Transaction
 
 RECEIPT = "proxy-votes"
@@ -34,8 +34,7 @@ def send_receipt(
     is_new = not sent or is_agenda_changed or tx.act.person != mandate.given_by
     if is_new and sent:
         _post(tx, meeting, mandate.given_by, len(sent) - 1, {**sent[-1].data, "state": "replaced"})
-    data: dict[str, object] = {"mandate": mandate.id, "holder": mandate.person, "rest": instructions.rest}
-    data["is_agenda_changed"] = is_agenda_changed
+    data: dict[str, object] = {"mandate": mandate.id, "is_agenda_changed": is_agenda_changed}
     data["revision"] = len(instructions.rows)
     if separated:
         data["separated"] = separated
@@ -69,11 +68,10 @@ def tell_heading_voters(tx: Transaction, item: AgendaItem) -> None:
             send_receipt(tx, meeting, instructions, is_agenda_changed=True, separated=item.id)
 
 
-def end_receipt(tx: Transaction, meeting: str, mandate: Mandate, state: str = "ended") -> None:
-    """Update the member's receipt, if it is for this proxy, to say that it no longer applies."""
-    sent = _list_sent(tx, meeting, mandate.given_by)
-    if sent and sent[-1].data.get("mandate") == mandate.id and (facts := load_meeting(tx, meeting, lock=False)):
-        _post(tx, facts, mandate.given_by, len(sent) - 1, {**sent[-1].data, "state": state})
+def mark_disowned(tx: Transaction, meeting: MeetingFacts, member: str) -> None:
+    """Update the member's receipt to say that they disputed what an officer lodged."""
+    if sent := _list_sent(tx, meeting.meeting.id, member):
+        _post(tx, meeting, member, len(sent) - 1, {**sent[-1].data, "state": "disowned"})
 
 
 def has_apologies_message(tx: Transaction, meeting: str, member: str) -> bool:

@@ -12,6 +12,7 @@ from bot.rules.facts.record import Channel
 from bot.services.alternates.candidates import CandidatesQuery, People, who_can_be_sent
 from bot.services.alternates.cover_answers import ComingAbsence, list_coming_absences
 from bot.services.alternates.cover_facts import load_cover_facts
+from bot.services.alternates.lodged_votes import can_instruct
 from bot.services.alternates.mandate_spans import MEETING, PERIOD, Span, meetings_ahead
 from bot.services.alternates.mandates import cannot_carry
 from bot.services.alternates.overview import ActingBrief, ActingQuery, Carrier, acting_in
@@ -20,7 +21,6 @@ from bot.services.common.looking import LIVE_OFFER_STATES, find_visible_decision
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.meetings.absences import DEPUTY, PROXY, VOTE
 from bot.services.meetings.apologies import Absent, arranged, is_cover_shown, sent_apologies
-from bot.services.meetings.proxy_votes import can_instruct, find_proxy
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.came import sent_enough
@@ -31,8 +31,9 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import right_to_vote
 from bot.services.people.presets import rank_committees
-from bot.services.people.proxy_instructions import Instructions, load_instructions
+from bot.services.people.proxy_instructions import Instructions, find_instructions
 from bot.services.read_models.meeting import meeting_brief, meeting_known_to
+from bot.services.read_models.own_proxy_votes import LodgedVotes, list_lodged_votes
 from bot.services.read_models.proxy_votes import list_votable
 from bot.services.read_models.register import BriefQuery, brief
 from storage.facts import Act, DecisionState, MandateKind, OfferState, SittingState
@@ -126,7 +127,9 @@ class AwayBrief:
     named: tuple[Mandate, ...] = ()
     """The person's named deputies, including those who have yet to accept, in order of rank."""
     proxy: Instructions | None = None
-    """The person's proxy for the chosen meeting."""
+    """The person's proxy for the chosen meeting, which may have no holder."""
+    lodged: tuple[LodgedVotes, ...] = ()
+    """Their lodged votes for the chosen meeting or, for a period, for each coming meeting."""
     votable: tuple[ItemBrief, ...] | None = ()
     """The items on which they can lodge a proxy vote. None if it is too late to do that themselves."""
     vote_stand_ins: People = ()
@@ -136,6 +139,11 @@ class AwayBrief:
     meeting_times: Mapping[str, datetime] = field(default_factory=dict)
     can_come: bool = False
     """The person is away for the chosen meeting, and can still say that they will be there."""
+
+    @property
+    def has_holder(self) -> bool:
+        """Whether someone holds, or is asked to hold, the person's proxy for the chosen meeting."""
+        return self.proxy is not None and self.proxy.mandate.holder is not None
 
     @property
     def named_deputy(self) -> Mandate | None:
@@ -178,6 +186,7 @@ def read_away_options(tx: Transaction, query: AwayQuery) -> AwayBrief | None:
     facts = load_cover_facts(tx, body, person)
     times = {entry.meeting.id: entry.meeting.held_at for entry in facts.meetings}
     away = replace(away, coming=tuple(list_coming_absences(tx, facts)), meeting_times=times)
+    away = replace(away, lodged=list_lodged_votes(tx, (entry.meeting for entry in facts.meetings)))
     return replace(add_standing_options(away, acting), barred=acting.barred)
 
 
@@ -363,7 +372,8 @@ def _add_meeting_options(
         item_numbers=meeting.menu_numbers,
         arrangements=arranged(tx, facts, seat),
         can_come=facts.sitting.state is SittingState.CALLED and person in find_absentees(tx, facts),
-        proxy=load_instructions(tx, proxy, meeting_id) if (proxy := find_proxy(tx, facts, person)) else None,
+        proxy=find_instructions(tx, facts.meeting, person),
+        lodged=list_lodged_votes(tx, [facts.meeting]),
         votable=list_votable(tx, facts, meeting, person) if can_instruct(tx, facts) else None,
         names={**meeting.names, **away.names},
         can_share_views=True,

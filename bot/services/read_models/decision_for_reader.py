@@ -78,7 +78,7 @@ from bot.services.record.totals import EVERYONE
 from bot.services.record.unchecked_rules import list_held_results, map_rule_confirmers
 from bot.services.record.urgency import is_urgent
 from bot.services.record.withdrawn_actions import describe_withdrawal
-from storage.facts import DecisionState, ItemState, OfferState
+from storage.facts import DecisionState, ItemState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -546,7 +546,7 @@ def _list_proxies(facts: DecisionFacts, terms: Terms, reader: str | None) -> tup
     """Return the proxies, with their instructions only if the terms show how people voted."""
     if facts.decision.state is DecisionState.CLOSED and terms.ballots.shown != "never":
         return facts.proxies
-    return tuple(_hide_instruction(proxy, terms, reader) for proxy in facts.proxies)
+    return tuple(_hide_instruction(proxy, reader) for proxy in facts.proxies)
 
 
 def _find_proxy_choices(facts: DecisionFacts, reader: str | None) -> dict[str, tuple[Choice, str]]:
@@ -591,7 +591,6 @@ def _recorded(tx: Transaction, facts: DecisionFacts, reader: str | None) -> tupl
     return tuple(vote if reader in {vote.person, vote.recorded_by} else replace(vote, evidence="") for vote in votes)
 
 
-def _hide_instruction(proxy: LodgedProxy, terms: Terms, reader: str | None) -> LodgedProxy:
-    """Remove a proxy's instruction, except for the member and, unless the ballot is secret, the person they asked."""
-    is_asked = proxy.holder_person == reader and proxy.state is OfferState.OFFERED and terms.ballots.shown != "never"
-    return proxy if is_asked or proxy.lodged_by == reader else replace(proxy, instruction=None, unconfirmed_from=None)
+def _hide_instruction(proxy: LodgedProxy, reader: str | None) -> LodgedProxy:
+    """Remove a proxy's instruction, except for the member who gave it."""
+    return proxy if proxy.lodged_by == reader else replace(proxy, instruction=None, unconfirmed_from=None)

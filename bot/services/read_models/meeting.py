@@ -69,7 +69,7 @@ if TYPE_CHECKING:
     from bot.services.record.budgets import BudgetBrief
     from bot.services.record.confirmation_requests import OwnProxy, WaitingEntry
     from bot.services.record.interest_notes import InterestNote
-    from storage.facts import ActionPoint, Body, Correction, Decision, Meeting, Presence, Sitting
+    from storage.facts import ActionPoint, Body, Correction, Decision, Mandate, Meeting, Presence, Sitting
     from storage.transaction import Transaction
 
 
@@ -114,6 +114,15 @@ class OwnProxyVote:
     @property
     def is_changed(self) -> bool:
         return self.is_removed or bool(self.former_title)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OwnProxyCover:
+    """The reader's proxy for a meeting, which may have no holder, and its answer on business without a lodged vote."""
+
+    mandate: Mandate
+    rest: str
+    has_votes: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -186,6 +195,7 @@ class MeetingBrief:
     """How the reader was recorded by others. It is loaded only for their receipt."""
     apologies_seat: str = ""
     """The reader's seat, if the receipt for their proxy votes is also to confirm any apologies."""
+    own_proxy: OwnProxyCover | None = None
     own_proxy_votes: tuple[OwnProxyVote, ...] = ()
     """Loaded only for the reader's receipts."""
     proxy_voted: frozenset[str] = frozenset()

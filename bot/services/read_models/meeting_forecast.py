@@ -5,12 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.common.cover import list_meeting_cover
 from bot.services.meetings.apologies import forecast_quorum, list_requests, load_absent
 from bot.services.people.meeting_hours import dispersed
-from bot.services.people.proxy_instructions import load_instructions, read_choice
+from bot.services.people.proxy_instructions import list_live_instructions, read_choice
 from bot.services.people.proxy_items import is_votable
-from storage.facts import MandateKind, SittingState
+from storage.facts import SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence
@@ -62,10 +61,9 @@ def _is_ahead(tx: Transaction, meeting: MeetingFacts) -> bool:
 def _list_proxy_items(tx: Transaction, meeting: MeetingFacts, items: Sequence[ItemBrief]) -> Iterator[str]:
     if meeting.terms.proxies is None:
         return
-    for proxy in list_meeting_cover(tx, meeting.meeting, MandateKind.PROXY, with_requests=True):
-        instructions = load_instructions(tx, proxy, meeting.meeting.id)
+    for instructions in list_live_instructions(tx, meeting.meeting):
         for entry in items:
             row = instructions.find_row(entry.item.id)
             answer = row.answer if row else instructions.rest
-            if is_votable(entry.item) and read_choice(answer) and proxy.seat not in entry.recused:
+            if is_votable(entry.item) and read_choice(answer) and instructions.mandate.seat not in entry.recused:
                 yield entry.item.id

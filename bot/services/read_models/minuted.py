@@ -20,7 +20,7 @@ from bot.services.read_models.chairs import find_chairs
 from bot.services.record.outcomes import list_motions
 from bot.services.record.presence_denials import find_latest_denials
 from bot.services.record.roll import list_mandates, take_roll
-from storage.facts import ItemState, PresenceState
+from storage.facts import ItemState, MandateKind, PresenceState
 from storage.facts.around_meetings import Denies
 from storage.facts.record_corrections import CorrectionState
 
@@ -208,7 +208,8 @@ def record_attendance(tx: Transaction, meeting: MeetingFacts) -> Minuted:
         if denial.said is Denies.ABSENT
     }
     denying = {stay.person: absent[stay.person] for stay in stays if stay.person in absent}
-    proxies = [mandate for mandate in list_mandates(tx, meeting) if mandate.holder and mandate.seat not in stayed]
+    proxies = [mandate for mandate in list_mandates(tx, meeting) if mandate.kind is MandateKind.PROXY]
+    proxies = [proxy for proxy in proxies if proxy.seat not in stayed]
     proxies = [proxy for proxy in proxies if not load_instructions(tx, proxy, meeting.meeting.id).is_removed]
     return Minuted(
         denying=denying,

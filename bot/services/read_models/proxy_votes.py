@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING
 
 from bot.services.alternates.mandate_spans import meetings_ahead
 from bot.services.alternates.overview import ActingQuery, read_cover_list
-from bot.services.meetings.proxy_votes import find_proxy, list_open_items
+from bot.services.meetings.proxy_votes import list_open_items
 from bot.services.meetings.recorded_proxy_votes import check_may_record, find_last_day
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.current_meeting import find_current_meeting
 from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.people.proxy_instructions import load_instructions
+from bot.services.people.proxy_instructions import find_instructions
 from bot.services.read_models.meeting import meeting_brief
 
 if TYPE_CHECKING:
@@ -75,8 +75,7 @@ def read_proxy_votes_form(tx: Transaction, query: ProxyVotesQuery) -> ProxyVotes
     if facts is None or meeting is None:
         return None
     voters = {seat: holder for seat, holder in facts.holders.items() if holder and seat in facts.terms.voters}
-    not_absent = {*facts.there, *facts.unlisted_seats}
-    absent = [holder for seat, holder in voters.items() if seat not in not_absent and holder != person]
+    absent = [holder for holder in voters.values() if holder not in (person, *facts.there.values())]
     member = query.member if query.member in absent else ""
     form = ProxyVotesForm(
         meeting=meeting,
@@ -87,14 +86,12 @@ def read_proxy_votes_form(tx: Transaction, query: ProxyVotesQuery) -> ProxyVotes
         member=member,
         items=list_votable(tx, facts, meeting, member),
     )
-    proxy = find_proxy(tx, facts, member) if member and form.barred is None else None
-    if proxy is None:
+    instructions = find_instructions(tx, facts.meeting, member) if member and form.barred is None else None
+    if instructions is None:
         return form
-    instructions = load_instructions(tx, proxy, query.meeting)
     recorded = {item: row.answer for item, row in instructions.recorded.items()}
-    return replace(
-        form, proxy=replace(proxy, instruction=None), recorded=recorded, answered=frozenset(instructions.own)
-    )
+    proxy = replace(instructions.mandate, instruction=None)
+    return replace(form, proxy=proxy, recorded=recorded, answered=frozenset(instructions.own))
 
 
 def find_meeting_to_lodge_for(tx: Transaction, query: CommitteeQuery) -> str:

@@ -30,9 +30,15 @@ from bot.services.people.on_decision import (
     check_voteless_deputy,
     offices,
 )
-from bot.services.record.deputy_votes import can_replace_deputy_vote, find_member_covered
+from bot.services.record.deputy_votes import can_replace_deputy_vote, find_member_covered, is_only_response
 from bot.services.record.owing_votes import list_asked, unused_proxies
-from bot.services.record.voteless import explain_deputy_limit, find_seats_over_limit
+from bot.services.record.voteless import (
+    explain_deputy_limit,
+    explain_instructed,
+    find_instructed_seats,
+    find_seats_over_limit,
+    is_response_needed,
+)
 from bot.services.record.withdrawals import check_free_to_end, check_withdrawal
 from storage.facts import DecisionState, OfferState, Person, PersonKind, SittingState, Statement
 
@@ -114,6 +120,8 @@ class ReaderBrief:
     """For each free proxy that the reader has cast, the name of the member who gave it and the choice."""
     own_votes: tuple[tuple[str, Choice], ...] = ()
     """The reference and choice of each of the reader's live votes, including those cast as a proxy."""
+    responds_for: str = ""
+    """The seat whose member has instructed a vote, if the reader is its deputy and responds only for the quorum."""
     asked_elsewhere: tuple[str, ...] = ()
     """The IDs of the decision and proxies that the message being rendered leaves to another live request."""
     register_matches: tuple[RegisterMatch, ...] = ()
@@ -186,6 +194,7 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
     own = next((ballot for ballot in facts.ballots if ballot.cast_by == reader), None)
     voted_for = own.seat if own is not None and own.capacity is Capacity.ALTERNATE else ""
     is_open = decision.state is DecisionState.OPEN
+    instructed = find_instructed_seats(terms, facts) if acting or voted_for else frozenset()
     barred = facts.ruled.barred(dict.fromkeys(seats, reader)).intersection(seats)
     barred |= facts.ruled.barred(dict.fromkeys(acting, reader), acting=True).intersection(acting)
     return ReaderBrief(
@@ -218,6 +227,9 @@ def reader_on(tx: Transaction, facts: DecisionFacts, terms: Terms, reader: str, 
         proxies_to_cast=_list_proxies_to_cast(tx, facts, reader) if is_open else (),
         proxies_cast=_list_proxies_cast(tx, facts, reader),
         own_votes=_list_own_votes(facts, reader),
+        responds_for=next((seat for seat in (*acting, voted_for) if seat in instructed), "")
+        if is_response_needed(terms, decision)
+        else "",
     )
 
 
@@ -232,6 +244,8 @@ def _explain_acting(facts: DecisionFacts, terms: Terms, acting: tuple[str, ...])
         return None
     if are_deputies_voteless(terms):
         return may_act(terms, seat=acting[0], authority=None)
+    if not is_response_needed(terms, facts.decision) and find_instructed_seats(terms, facts).issuperset(acting):
+        return explain_instructed(terms, acting[0])
     return explain_deputy_limit(terms) if find_seats_over_limit(terms, facts).issuperset(acting) else None
 
 
@@ -250,6 +264,8 @@ def _find_deputy_vote(
     decision = facts.decision
     for vote in facts.consensus.values() if facts.consenting else facts.ballots:
         if facts.holders.get(vote.seat) != reader or find_member_covered(tx, decision, vote) != reader:
+            continue
+        if is_only_response(tx, decision, vote):
             continue
         can_replace = vote.seat in voting_seats and can_replace_deputy_vote(tx, decision, terms, vote, reader)
         if isinstance(vote, Statement):

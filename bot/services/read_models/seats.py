@@ -11,7 +11,7 @@ from bot.services.people.unconfirmed_alternates import not_sent
 from bot.services.read_models.decision import SeatBrief, Via
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.owing_votes import find_proxied_seats, find_seats_voted_elsewhere
-from bot.services.record.voteless import find_seats_over_limit, find_voteless_present
+from bot.services.record.voteless import find_instructed_seats, find_seats_over_limit, find_voteless_present
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
@@ -21,7 +21,8 @@ if TYPE_CHECKING:
 
 
 def _list_seats_without_votes(facts: DecisionFacts, terms: Terms) -> list[SeatBrief]:
-    alternates, barred, responded = facts.alternates, facts.recused, facts.responded
+    alternates, barred = facts.alternates, facts.recused
+    responded = facts.responded - find_instructed_seats(terms, facts)
     people = facts.holders
     is_open = facts.decision.state is DecisionState.OPEN
     proxied = find_proxied_seats(terms, facts) if is_open else frozenset()
@@ -87,8 +88,8 @@ def seat_briefs(
 
 
 def _add_live_vote(brief: SeatBrief, ballot: CastBallotFact | None) -> SeatBrief:
-    """Add the seat's current ballot to its brief, unless the seat is recused."""
-    if ballot is None or brief.recused:
+    """Add the seat's current ballot to its brief, unless the seat is recused or its instructed vote counts."""
+    if ballot is None or brief.recused or brief.proxied:
         return brief
     return _add_ballot(brief, ballot)
 
@@ -118,7 +119,7 @@ def _add_counted_vote(
         brief = replace(brief, not_counted="not-sent" if disavowed else refused)
         if brief.seat not in list_proxied_seats(outcome):
             return brief
-    elif ballot is not None:
+    elif ballot is not None and brief.seat not in list_proxied_seats(outcome):
         return _add_ballot(brief, ballot)
     if proxy is None or proxy.instruction is None:
         return brief

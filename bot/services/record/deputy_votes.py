@@ -5,6 +5,9 @@ from __future__ import annotations
 from bot.rules.facts.record import Capacity, Channel
 from bot.rules.terms.parts import Terms
 from bot.services.common.cover import is_absence_recorded
+from bot.services.people.binding_votes import has_binding_vote
+from bot.services.record.rules_input import load_facts
+from bot.services.record.voteless import find_instructed_seats
 from storage.facts import CastBallotFact, Decision, Statement
 from storage.message_keys import make_key, name_ballot
 from storage.transaction import Transaction
@@ -33,14 +36,22 @@ def can_replace_deputy_vote(
     """
     if decision.channel is Channel.MEETING or find_member_covered(tx, decision, vote) != member:
         return False
-    if isinstance(vote, Statement) or terms.ballots.may_change:
+    if isinstance(vote, Statement) or terms.ballots.may_change or is_only_response(tx, decision, vote):
         return True
     return is_absence_recorded(tx, decision.body, vote.seat, vote.cast_at)
 
 
+def is_only_response(tx: Transaction, decision: Decision, vote: CastBallotFact | Statement) -> bool:
+    """Return whether a deputy's vote counts only towards the quorum, because their member's instructed vote counts."""
+    if vote.capacity is not Capacity.ALTERNATE or not has_binding_vote(tx, decision, vote.seat):
+        return False
+    return vote.seat in find_instructed_seats(tx.terms_on(decision), load_facts(tx, decision))
+
+
 def tell_member_covered(tx: Transaction, decision: Decision, vote: CastBallotFact | Statement) -> None:
     """If a deputy cast this vote, tell their member, and take the buttons off the member's own request."""
-    if (member := find_member_covered(tx, decision, vote)) is not None:
+    member = find_member_covered(tx, decision, vote)
+    if member is not None and not is_only_response(tx, decision, vote):
         data = {"vote": vote.id, "person": get_voter(vote)}
         key = make_key("deputy-voted", name_ballot(decision.id, vote.id))
         tx.post("deputy-voted", body=decision.body, to=member, key=key, decision=decision.id, data=data)

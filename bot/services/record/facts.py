@@ -314,7 +314,9 @@ class DecisionFacts:
                 for nomination in self.nominations
                 if nomination.state is OfferState.ACCEPTED and nomination.mandate is None
             }
-            answers = self.not_objecting if self.consenting else self.ballots
+            instructed = {proxy.grantor for proxy in self.proxies_in_force if proxy.is_binding}
+            overruled = (answer for answer in self.consensus.values() if answer.seat in instructed)
+            answers = (*self.not_objecting, *overruled) if self.consenting else self.ballots
             return frozenset(sent | {answer.seat for answer in answers if answer.capacity is Capacity.ALTERNATE})
         voted = {ballot.seat for ballot in self.ballots if ballot.capacity is Capacity.ALTERNATE}
         return self.room.acting({elector.seat: elector.person for elector in self.electorate}) | voted

@@ -16,7 +16,7 @@ from bot.rules.decision.rights import ALTERNATE_OVER_LIMIT
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
 from bot.services.matters.headings import find_motion_scope
-from bot.services.people.proxy_instructions import list_set_aside, load_instructions
+from bot.services.people.proxy_instructions import find_motion_vote, list_set_aside, load_instructions
 from bot.services.people.recusals import list_declared_on, recusals
 from bot.services.record.called_votes import can_call_vote
 from bot.services.record.changed_papers import ChangedPaper, list_changed_papers
@@ -177,8 +177,8 @@ def _list_lodgers(tx: Transaction, decision: Decision, outcome: Outcome) -> Iter
         if not is_counted or not proxy.mandate or (mandate := tx.mandate(proxy.mandate)) is None:
             continue
         officer = mandate.recorded_by
-        if tabled is not None and (instructions := load_instructions(tx, mandate, tabled.meeting)).answers:
-            rows = instructions.find_vote(find_motion_scope(tx, tabled)).rows
+        if tabled is not None and (instructions := load_instructions(tx, mandate, tabled.meeting)).rows:
+            rows = find_motion_vote(tx, proxy).rows or instructions.find_vote(find_motion_scope(tx, tabled)).rows
             officer = next((row.recorded_by for row in rows if row.recorded_by), None)
         if officer:
             yield officer

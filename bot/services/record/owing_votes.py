@@ -6,18 +6,23 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.acting import are_deputies_voteless
-from bot.rules.decision.franchise import build_roll, build_sets
+from bot.rules.decision.franchise import build_roll, build_sets, find_voteless
 from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.rules.decision.quorum import resolve_rules
-from bot.rules.decision.rights import find_voteless
 from bot.rules.forecast.early import still_to_come
 from bot.services.record.rules_input import build_record
 from bot.services.record.second_votes import find_second_votes
-from bot.services.record.voteless import find_seats_over_limit, find_voteless_present
+from bot.services.record.voteless import (
+    find_instructed_seats,
+    find_seats_over_limit,
+    find_voteless_present,
+    is_response_needed,
+)
 from storage.facts import OfferState
 from storage.message_keys import make_key, name_vote_reminder
 
 if TYPE_CHECKING:
+    from bot.rules.facts.record import Record
     from bot.rules.terms.parts import Terms
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision, LodgedProxy
@@ -128,7 +133,7 @@ def list_other_deputies(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, 
         return ()
     owed = owing(terms, facts)
     seats = {seat for seat, _ in owed} | (facts.ruled.for_alternates & terms.voters) - facts.responded
-    seats -= find_seats_over_limit(terms, facts)
+    seats = (seats | _find_awaited_for_quorum(terms, facts)) - find_seats_over_limit(terms, facts)
     deputies = dict.fromkeys(
         (nomination.seat, nomination.person)
         for nomination in accepted
@@ -138,6 +143,19 @@ def list_other_deputies(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, 
         and nomination.seat not in facts.ruled.barred({nomination.seat: nomination.person}, acting=True)
     )
     return tuple(deputy for deputy in deputies if deputy not in owed)
+
+
+def _find_awaited_for_quorum(terms: Terms, facts: DecisionFacts) -> frozenset[str]:
+    """Return the seats with an instructed vote in which a deputy's response could help to meet the quorum."""
+    if not is_response_needed(terms, facts.decision) or facts.needs_no_vote:
+        return frozenset()
+    seats = find_instructed_seats(terms, facts) - facts.responded
+    return seats if seats and not _is_quorate(terms, build_record(facts)) else frozenset()
+
+
+def _is_quorate(terms: Terms, record: Record) -> bool:
+    sets = build_sets(terms, build_roll(terms, record))
+    return bool(resolve_rules(terms, terms.decision_class(record.decision_class), record, sets).quorum.met)
 
 
 def list_asked(terms: Terms, facts: DecisionFacts) -> tuple[tuple[str, str], ...]:
@@ -153,10 +171,9 @@ def spoken_for(terms: Terms, facts: DecisionFacts) -> frozenset[str]:
     if terms.ballots.unit != "organisation" or facts.consenting or not (facts.ballots or facts.proxies):
         return frozenset()
     record = build_record(facts)
-    counted = build_roll(terms, record)
-    kind = terms.decision_class(record.decision_class)
-    if facts.room is None and not resolve_rules(terms, kind, record, build_sets(terms, counted)).quorum.met:
+    if facts.room is None and not _is_quorate(terms, record):
         return frozenset()
+    counted = build_roll(terms, record)
     leads = frozenset(terms.leads.values())
     return frozenset(seat.id for seat in terms.seats if seat.organisation in counted.votes and seat.id not in leads)
 

@@ -9,6 +9,7 @@ from bot.rules.facts.record import Capacity
 from bot.services.people.recusals import list_withdrawn_on
 from bot.services.people.stays import map_deputies_at
 from bot.services.record.ratification_roll import load_as_held
+from bot.services.record.voteless import find_instructed_seats
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -69,20 +70,20 @@ def _list_actors(terms: Terms, facts: DecisionFacts, outcome: Outcome) -> Iterat
         for seat, person in facts.room.there.items():
             if seat in terms.voters and person not in facts.ruled.people:
                 yield Participant(seat, person)
-    yield from _list_proxy_voters(facts)
+    yield from _list_proxy_voters(facts, find_instructed_seats(terms, facts))
     if facts.casting is not None:
         yield Participant(facts.casting.seat, facts.casting.person)
     if facts.alone or any(finding.code == "planned" for finding in outcome.findings):
         yield Participant(facts.alone or "", facts.decision.opened_by)
 
 
-def _list_proxy_voters(facts: DecisionFacts) -> Iterator[Participant]:
+def _list_proxy_voters(facts: DecisionFacts, instructed: frozenset[str]) -> Iterator[Participant]:
     is_agreed = facts.room is not None and facts.room.agreed
     for proxy in facts.proxies_in_force:
         is_used = proxy.instruction is not None or is_agreed or proxy.grantor in facts.count_voters
-        if is_used and proxy.grantor not in facts.responded:
+        if is_used and (proxy.grantor in instructed or proxy.grantor not in facts.responded):
             yield Participant(proxy.grantor, proxy.lodged_by)
-            if proxy.holder_person not in facts.ruled.people:
+            if proxy.holder_person and proxy.holder_person not in facts.ruled.people:
                 yield Participant(proxy.grantor, proxy.holder_person)
 
 
@@ -108,7 +109,8 @@ def list_ratifiers(tx: Transaction, meeting: Meeting, vote: MeetingVote, at: dat
         participants.append(Participant(vote.casting.seat, vote.casting.person))
     for proxy in vote.proxies:
         is_used = proxy.instruction is not None and not proxy.recused
-        if is_used and proxy.grantor not in (*vote.present, *vote.barred):
+        is_absent = proxy.grantor not in vote.present or (proxy.binding and proxy.grantor in vote.acting)
+        if is_used and is_absent and proxy.grantor not in vote.barred:
             people = (held.holders.get(proxy.grantor), held.holders.get(proxy.holder))
             participants += [Participant(proxy.grantor, person) for person in people if person]
     return participants

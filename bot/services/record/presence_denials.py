@@ -193,7 +193,7 @@ def vote_without(vote: MeetingVote, said: Iterable[Denial]) -> MeetingVote:
         against=amend(vote.against, _find_claiming(said, None, Claim.AGAINST)),
         abstained=amend(vote.abstained, _find_claiming(said, Claim.ABSTAIN)),
         not_voting=amend(vote.not_voting, silent if vote.is_counted else ()),
-        proxies=tuple(proxy for proxy in vote.proxies if proxy.holder not in absent),
+        proxies=tuple(proxy for proxy in vote.proxies if proxy.binding or proxy.holder not in absent),
     )
 
 

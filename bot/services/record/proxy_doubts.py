@@ -41,7 +41,12 @@ MAX_TRIED = 4
 def list_awaited_on_motion(tx: Transaction, facts: DecisionFacts) -> dict[str, str]:
     """Return, by seat, the members who have yet to confirm something that a closed motion's result depends on."""
     room, decision = facts.room, facts.decision
-    proxies = {proxy.grantor: proxy for proxy in facts.proxies if room is not None and proxy.grantor not in room.there}
+    proxies = {
+        proxy.grantor: proxy
+        for proxy in facts.proxies
+        if room is not None
+        if proxy.grantor not in room.there or (proxy.is_binding and room.there[proxy.grantor] != proxy.lodged_by)
+    }
     doubts: dict[str, set[Choice | None]] = {}
     for seat, proxy in proxies.items():
         if proxy.set_aside_by:

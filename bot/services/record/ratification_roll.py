@@ -72,6 +72,7 @@ def asked_at(
     roll = take_roll(tx, held, item, list_interests(tx, decision.matter), unconfirmed=unconfirmed)
     judged = find_current_class(held.terms, tx.terms_on(decision).decision_class(decision.judged_as))
     vote = _convert_roll(roll, judged.id)
+    vote = _keep_binding(tx, vote, decision, meeting, recorded)
     vote = replace(vote, terms="" if held.body.terms == decision.terms else held.body.terms)
     people = {seat.id: held.there.get(seat.id) or held.holders.get(seat.id) for seat in held.terms.seats}
     counted = {seat: person for seat, person in people.items() if person and seat not in (*vote.vacant, *vote.barred)}
@@ -90,6 +91,22 @@ def asked_at(
         deputies={} if noted else held.there,
         seat_changes=seat_changes or {},
     )
+
+
+def _keep_binding(
+    tx: Transaction, vote: MeetingVote, decision: Decision, meeting: Meeting, recorded: MeetingVote | None
+) -> MeetingVote:
+    """Keep the rule by which a stored answer counted each proxy. Before 0.8.0, a deputy outranked an instruction."""
+    if not any(proxy.binding for proxy in vote.proxies):
+        return vote
+    if recorded is None and (stored := tx.ratification(decision.id)) is not None and stored.meeting == meeting.id:
+        recorded = stored.vote
+    proxies = recorded.proxies if recorded else ()
+    earlier = {proxy.grantor for proxy in proxies if proxy.instruction and not proxy.binding} & {*vote.acting}
+    kept = (
+        replace(proxy, binding=False) if proxy.grantor in earlier and proxy.holder else proxy for proxy in vote.proxies
+    )
+    return replace(vote, proxies=tuple(kept))
 
 
 def _find_edition(tx: Transaction, meeting: MeetingFacts, decision: Decision, recorded: MeetingVote | None) -> int:

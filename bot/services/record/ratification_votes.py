@@ -183,10 +183,16 @@ def on_record(vote: MeetingVote | None) -> dict[str, object] | None:
     data["lapsed"] = dict(vote.lapsed)
     data["officer_seats"] = [list(pair) for pair in vote.officer_seats]
     data["unruled_seconds"] = [list(pair) for pair in vote.unruled_seconds]
+    data["proxies"] = list(map(describe_proxy, vote.proxies))
     for late in _LATER_FIELDS:
         if not data[late]:
             del data[late]  # Earlier releases logged answers without this field.
     return data
+
+
+def describe_proxy(proxy: Proxy) -> dict[str, object]:
+    """Return a proxy for the audit log. One that is not binding has the form that it had before 0.8.0."""
+    return {name: value for name, value in asdict(proxy).items() if name != "binding" or value}
 
 
 def unruled_there(tx: Transaction, decision: Decision, meeting: Meeting) -> Finding | None:

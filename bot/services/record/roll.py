@@ -24,7 +24,7 @@ from bot.services.people.at_meeting import put_there
 from bot.services.people.meeting_cover import list_ended_since
 from bot.services.people.moves import reseat_cover
 from bot.services.people.on_decision import doubled_seats
-from bot.services.people.proxy_instructions import apply_instructions
+from bot.services.people.proxy_instructions import add_unheld, apply_instructions
 from bot.services.people.recusals import as_conflict
 from bot.services.people.room import Room
 from bot.services.people.seats import judged_as_of
@@ -147,7 +147,8 @@ def list_mandates(tx: Transaction, meeting: MeetingFacts) -> list[Mandate]:
     """Return the deputies and proxies that are in force at a meeting, and the named deputies who could attend."""
     at = judged_as_of(meeting.meeting, meeting.sitting.closed_at or tx.now())
     cover = [*list_accepted_cover(tx, meeting.body.id), *list_ended_since(tx, meeting.meeting, meeting.sitting)]
-    return [mandate for mandate in reseat_cover(tx, cover, meeting.holders) if _is_in_force(meeting, mandate, at)]
+    cover = [mandate for mandate in reseat_cover(tx, cover, meeting.holders) if _is_in_force(meeting, mandate, at)]
+    return add_unheld(tx, cover, meeting.meeting, meeting.holders)
 
 
 def assemble_roll(
@@ -242,19 +243,21 @@ def _list_nominations(
 
 
 def _list_proxies(meeting: MeetingFacts, mandates: Iterable[Mandate]) -> tuple[LodgedProxy, ...]:
-    """Return each seat's earliest proxy whose holder is still a member."""
+    """Return each seat's earliest proxy that is instructed, or whose holder is still a member."""
     proxies: dict[str, LodgedProxy] = {}
     for mandate in mandates:
         holder = mandate.holder or ""
-        if meeting.holders.get(holder) == mandate.person and mandate.seat not in proxies:
+        is_held = meeting.holders.get(holder) == mandate.person
+        if (is_held or mandate.instruction) and mandate.seat not in proxies:
             proxies[mandate.seat] = LodgedProxy(
                 team=mandate.team,
                 id=mandate.id,
                 decision="",
                 grantor=mandate.seat,
-                holder=holder,
-                holder_person=mandate.person,
+                holder=holder if is_held else "",
+                holder_person=mandate.person if is_held else "",
                 instruction=mandate.instruction,
+                is_binding=mandate.instruction is not None,
                 lodged_by=mandate.given_by,
                 lodged_at=mandate.given_at,
                 state=OfferState.ACCEPTED,

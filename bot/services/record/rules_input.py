@@ -28,6 +28,7 @@ from bot.rules.terms.counting_seats import list_officer_seats
 from bot.services.common.spending import is_vote_called
 from bot.services.people.addresses import is_unconfirmed_on
 from bot.services.people.at_meeting import put_there
+from bot.services.people.binding_votes import load_proxies
 from bot.services.people.missed import lapsed_on
 from bot.services.people.on_decision import doubled_seats, find_urgent_seat, get_seat_holders
 from bot.services.people.recusals import recusals
@@ -47,6 +48,7 @@ from bot.services.record.facts import (
     is_casting_vote_disowned,
 )
 from bot.services.record.presence_denials import fallen
+from bot.services.record.ratification_votes import describe_proxy
 from bot.services.record.second_votes import find_second_votes, find_unruled_second_seats, list_unruled_seconds
 from storage.canonical import canonical
 from storage.facts import DecisionState, OfferState, Said, StepKind
@@ -93,7 +95,7 @@ def load_departed_votes(tx: Transaction, decision: Decision, departures: tuple[D
 def load_facts_with(tx: Transaction, decision: Decision, departures: tuple[Departure, ...]) -> DecisionFacts:
     """Load a decision's facts as they are with these late departures, which may be only some of those stored."""
     terms, electorate = tx.terms_on(decision), reseat_electors(tx.frozen_electorate(decision.id), departures)
-    conflicts, proxies = tx.conflicts(decision.id), tx.proxies(decision.id)
+    conflicts, proxies = tx.conflicts(decision.id), load_proxies(tx, decision)
     statements, steps = tx.statements(decision.id), tx.steps(decision.id)
     ballots = tx.ballots(decision.id)
     if departures or tx.departures(decision.id):
@@ -374,6 +376,7 @@ def serialize_record(record: Record) -> str:
     for name in newer:
         if not values[name]:
             del values[name]  # Records from before these facts existed keep their hashes.
+    values["proxies"] = list(map(describe_proxy, record.proxies))
     return canonical(values).decode()
 
 
@@ -511,13 +514,17 @@ def build_proxies(facts: DecisionFacts) -> tuple[Proxy, ...]:
     """Return the proxies in force. A ruling against the person who gave a proxy, or chose its vote, bars the proxy."""
     barred, possibly_barred, unruled = facts.ruled.people, facts.unruled.people, find_unruled_seats(facts)
     free = {lodged.id for lodged in facts.proxies if lodged.instruction is None}
+    answered = {
+        seat for seat, answer in facts.consensus.items() if facts.consenting and answer.capacity is Capacity.SELF
+    }
     proxies = []
     for lodged in facts.proxies_in_force:
         deciders = {lodged.lodged_by, lodged.holder_person} if lodged.id in free else {lodged.lodged_by}
         recused = not deciders.isdisjoint(barred)
         doubtful = lodged.grantor not in unruled and not recused and not deciders.isdisjoint(possibly_barred)
         proxy = Proxy(grantor=lodged.grantor, holder=lodged.holder, instruction=lodged.instruction)
-        proxies.append(replace(proxy, unruled=doubtful, recused=recused))
+        binding = bool(lodged.is_binding) and lodged.grantor not in answered  # The member's own objection is no ballot.
+        proxies.append(replace(proxy, unruled=doubtful, recused=recused, binding=binding))
     return tuple(proxies)
 
 

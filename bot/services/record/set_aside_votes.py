@@ -16,7 +16,7 @@ from bot.services.people.recusals import find_stopped_deputies
 from bot.services.people.stays import load_attendance
 from bot.services.record.deputy_votes import can_replace_deputy_vote, find_member_covered, get_voter
 from bot.services.record.rules_input import load_departed_votes, load_facts
-from bot.services.record.voteless import find_seats_over_limit
+from bot.services.record.voteless import find_instructed_seats, find_seats_over_limit, is_response_needed
 from storage.facts import CastBallotFact, ProxyVote, Statement
 from storage.facts.stating import CONSENSUS_ANSWERS
 from storage.queries.ballots import parse_action_ts
@@ -137,9 +137,13 @@ def displace_deputy(tx: Transaction, decision: Decision, vote: Vote, member: str
     if not can_replace_deputy_vote(tx, decision, tx.terms_on(decision), vote, member):
         return False
     mark_vote(tx, vote, MEMBER_RESTORED)
+    tell_overruled(tx, decision, vote)
+    return True
+
+
+def tell_overruled(tx: Transaction, decision: Decision, vote: Vote) -> None:
     data = {"ballot": vote.id, "seat": vote.seat, "why": "member-voted"}
     notify_each_time(tx, "ballot-void", decision, get_voter(vote), f"{decision.id}:{vote.id}", data=data)
-    return True
 
 
 def restore_cover_votes(tx: Transaction, decision: Decision, seats: Collection[str]) -> None:
@@ -178,6 +182,8 @@ def _can_count(tx: Transaction, decision: Decision, vote: Vote) -> bool:
 def _has_place(tx: Transaction, facts: DecisionFacts, vote: Vote) -> bool:
     """Return whether a deputy's vote would be the only one of their seat and their own, and within the limit."""
     is_instructed = any(proxy.grantor == vote.seat and proxy.instruction for proxy in facts.proxies_in_force)
+    if vote.seat in find_instructed_seats(terms := tx.terms_on(facts.decision), facts):
+        is_instructed = not is_response_needed(terms, facts.decision)
     is_needed_elsewhere = any(
         offer.person == get_voter(vote) and offer.seat != vote.seat and offer.state in LIVE_OFFER_STATES
         for offer in facts.nominations
@@ -188,7 +194,7 @@ def _has_place(tx: Transaction, facts: DecisionFacts, vote: Vote) -> bool:
         facts = replace(facts, statements=(*facts.statements, vote))
     else:
         facts = replace(facts, ballots=(*facts.ballots, vote))
-    return vote.seat not in find_seats_over_limit(tx.terms_on(facts.decision), facts)
+    return vote.seat not in find_seats_over_limit(terms, facts)
 
 
 def end_set_aside(tx: Transaction, decision: Decision, votes: Collection[str], why: str) -> None:
@@ -203,11 +209,12 @@ def list_stakes(tx: Transaction, decision: Decision) -> frozenset[Stake]:
     """Return each person's part in the votes and proxies that count. What a change adds to them has been restored."""
     facts, stakes = load_facts(tx, decision), set()
     votes: Iterable[Vote] = facts.consensus.values() if facts.consenting else facts.ballots
-    for vote in (vote for vote in votes if not is_ruled_out(facts, vote)):
+    instructed = find_instructed_seats(tx.terms_on(decision), facts)
+    for vote in (vote for vote in votes if not is_ruled_out(facts, vote) and vote.seat not in instructed):
         stakes.add(Stake(get_voter(vote), vote.id, Counting.RESPONSE if facts.consenting else Counting.VOTE))
         if (member := find_member_covered(tx, decision, vote)) is not None:
             stakes.add(Stake(member, vote.id, Counting.DEPUTY))
-    for proxy in (proxy for proxy in facts.proxies_in_force if proxy.grantor not in facts.answered):
+    for proxy in (proxy for proxy in facts.proxies_in_force if proxy.grantor not in facts.answered.keys() - instructed):
         stakes.add(Stake(proxy.lodged_by, proxy.id, Counting.PROXY))
     for choice in facts.proxy_votes:
         if choice.seat not in facts.answered:

@@ -6,9 +6,11 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import get_deputy_limit
-from bot.rules.decision.rights import find_voteless, split_alternates
+from bot.rules.decision.franchise import build_roll, find_voteless
+from bot.rules.decision.rights import split_alternates
 from bot.rules.facts.record import Capacity, Channel
 from bot.services.common.permissions import not_met
+from bot.services.people.binding_votes import has_binding_vote
 from bot.services.people.on_decision import doubled_seats
 from bot.services.record.rules_input import build_alternates, build_record, load_facts
 from bot.services.record.second_votes import find_second_votes
@@ -28,6 +30,33 @@ def find_voteless_present(terms: Terms, facts: DecisionFacts) -> frozenset[str]:
     if facts.room is None or not (terms.tie.only_vote or facts.acting):
         return frozenset()
     return find_voteless(terms, build_record(facts)).intersection(facts.room.there)
+
+
+def find_instructed_seats(terms: Terms, facts: DecisionFacts) -> frozenset[str]:
+    """Return the seats in which the member's instructed vote counts, so that a deputy has none."""
+    if not any(proxy.is_binding for proxy in facts.proxies):
+        return frozenset()
+    return build_roll(terms, build_record(facts)).instructed
+
+
+def is_response_needed(terms: Terms, decision: Decision) -> bool:
+    """Return whether the deputy of a member who has instructed a vote adds to the quorum only by responding."""
+    if decision.channel is Channel.MEETING or terms.alternates is None or terms.proxies is None:
+        return False
+    return terms.alternates.counts_as_present and not terms.proxies.counts_as_present
+
+
+def explain_instructed(terms: Terms, seat: str) -> Finding:
+    return not_met(terms, "member-has-instructed", "proxies", seat=seat)
+
+
+def check_instructed(tx: Transaction, decision: Decision, terms: Terms, right: Right) -> Finding | None:
+    """Return a `Finding` if this is a deputy who has nothing to add, because their member's instructed vote counts."""
+    if right.capacity is Capacity.SELF or is_response_needed(terms, decision):
+        return None
+    is_instructed = has_binding_vote(tx, decision, right.seat)
+    is_instructed = is_instructed and right.seat in find_instructed_seats(terms, load_facts(tx, decision))
+    return explain_instructed(terms, right.seat) if is_instructed else None
 
 
 def find_seats_over_limit(terms: Terms, facts: DecisionFacts) -> frozenset[str]:

@@ -129,5 +129,7 @@ def _vacate(facts: DecisionFacts, seat: str) -> DecisionFacts:
         room=room,
         electorate=tuple(replace(row, person=None) if row.seat == seat else row for row in facts.electorate),
         ballots=tuple(ballot for ballot in facts.ballots if ballot.seat != seat),
-        proxies=tuple(proxy for proxy in facts.proxies if seat not in (proxy.grantor, proxy.holder)),
+        proxies=tuple(
+            proxy for proxy in facts.proxies if proxy.grantor != seat and (proxy.is_binding or proxy.holder != seat)
+        ),
     )

@@ -27,7 +27,7 @@ from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.deputy_votes import can_replace_deputy_vote, tell_member_covered
 from bot.services.record.displaced_votes import apply_deputy_limit, ask_freed_deputies
 from bot.services.record.periods import still_discussed
-from bot.services.record.voteless import check_deputy_limit, check_second_vote
+from bot.services.record.voteless import check_deputy_limit, check_instructed, check_second_vote
 from bot.services.votes.calling import call_vote_if_opposed
 from storage.facts import Act, CastBallotFact
 from storage.message_keys import make_key, name_ballot
@@ -179,7 +179,8 @@ def _check_eligibility(
     finding = may_cast(terms, by=right.seat, channel=decision.channel, recused=recused, acting=acting, voted=voted)
     if not finding.met:
         return finding
-    return check_second_vote(tx, decision, terms, right) or check_deputy_limit(tx, decision, terms, right)
+    obstacle = check_second_vote(tx, decision, terms, right) or check_deputy_limit(tx, decision, terms, right)
+    return obstacle or check_instructed(tx, decision, terms, right)
 
 
 def _explain_conflicting_ballot(terms: Terms, right: Right, other: CastBallotFact) -> Finding:

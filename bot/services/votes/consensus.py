@@ -26,7 +26,7 @@ from bot.services.record.displaced_votes import apply_deputy_limit
 from bot.services.record.owing_votes import list_asked
 from bot.services.record.periods import still_discussed
 from bot.services.record.rules_input import load_facts
-from bot.services.record.voteless import check_deputy_limit
+from bot.services.record.voteless import check_deputy_limit, check_instructed
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import Act, Said, Statement, Step, StepKind
 from storage.facts.stating import CONSENSUS_ANSWERS
@@ -130,7 +130,7 @@ def _check_may_answer(
     person = command.act.person
     if previous and previous.person != person and not can_replace_deputy_vote(tx, decision, terms, previous, person):
         return not_met(terms, "seat-has-answered", "alternates", seat=right.seat)
-    return check_deputy_limit(tx, decision, terms, right)
+    return check_deputy_limit(tx, decision, terms, right) or check_instructed(tx, decision, terms, right)
 
 
 def _find_answer(tx: Transaction, decision: Decision, seat: str) -> Statement | None:

@@ -59,8 +59,8 @@ class MyVote:
     acting: bool
     ended: str
     received: str
-    carried_by: str = ""
-    """The person who holds the proxy."""
+    carried_by: str | None = None
+    """The person who holds the proxy. It is empty if no one does, and None for a vote in person."""
     on_web: bool = False
     was_agreed: bool = False
     """The ballot only stands for the room's agreement."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import may_be_free
@@ -24,6 +24,7 @@ from bot.services.common.roles import Role
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import recusals_on
+from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.calling import call_vote_if_opposed
 from storage.facts import Act, LodgedProxy, OfferState
@@ -94,7 +95,10 @@ class ProxyRevoked:
 
 
 def give_proxy(tx: Transaction, command: GiveProxy) -> ProxyGiven | Refusal:
-    """Ask a member to hold the actor's proxy, replacing any earlier one for the seat. It counts once accepted."""
+    """Ask a member to hold the actor's proxy, replacing any earlier one for the seat.
+
+    A free proxy counts once it is accepted and cast. An instructed one counts at once, and its holder is only told.
+    """
     decision = tx.lock_decision(command.decision, exclusive=True)
     if decision is None:
         return refuse_unknown("no-such-decision")
@@ -121,6 +125,8 @@ def give_proxy(tx: Transaction, command: GiveProxy) -> ProxyGiven | Refusal:
         lodged_by=command.act.person,
         lodged_at=now,
     )
+    if command.instruction is not None:
+        proxy = replace(proxy, state=OfferState.ACCEPTED, answered_at=now, is_binding=True)
     if (finding := _check_proxy(tx, decision, terms, proxy)) is not None:
         return refuse(tx, "proxy", finding, decision)
     if command.instruction is None and not (free := may_be_free(terms, by=seat)).met:
@@ -142,6 +148,9 @@ def _store_proxy(tx: Transaction, decision: Decision, proxy: LodgedProxy, instru
     )
     notify(tx, "proxy-offer", decision, proxy.holder_person, proxy.id, data=data)
     settle_cover(tx, decision.body)
+    if instruction is not None:
+        notify(tx, "proxy-answered", decision, proxy.lodged_by, proxy.id, data={**data, "accepted": True})
+        call_vote_if_opposed(tx, decision)
     return ProxyGiven(
         proxy=proxy.id,
         decision=decision.id,
@@ -161,7 +170,8 @@ def _check_proxy(tx: Transaction, decision: Decision, terms: Terms, proxy: Lodge
         return not_met(terms, "already-voted", "proxies", seat=seat)
     if elsewhere is not None:
         return not_met(terms, "one-person-one-vote", "membership", seat=elsewhere.seat)
-    if any(n.state is OfferState.ACCEPTED and n.mandate is None for n in nominations_for(tx, decision, seat)):
+    has_deputy = any(n.state is OfferState.ACCEPTED and n.mandate is None for n in nominations_for(tx, decision, seat))
+    if has_deputy and proxy.instruction is None:
         return not_met(terms, "alternate-acts", "alternates", seat=seat)
     if proxies_of(tx, decision, holder):
         return not_met(terms, "proxy-chain", "proxies", seat=holder)
@@ -180,7 +190,10 @@ def found_proxy(tx: Transaction, ident: str) -> tuple[LodgedProxy, Decision] | N
 
 
 def answer_proxy(tx: Transaction, command: AnswerProxy) -> ProxyAnswered | Refusal:
-    """Accept or decline a request to hold a proxy. On acceptance, the proxy's validity is checked again."""
+    """Accept or decline a request to hold a proxy. On acceptance, the proxy's validity is checked again.
+
+    An instructed vote is the member's, so its holder can't decline it.
+    """
     locked = found_proxy(tx, command.proxy)
     if locked is None:
         return refuse_unknown("no-such-offer")
@@ -189,6 +202,12 @@ def answer_proxy(tx: Transaction, command: AnswerProxy) -> ProxyAnswered | Refus
     terms = tx.terms_on(decision)
     roles = frozenset({Role.PROXY_HOLDER} if proxy.holder_person == command.act.person else ())
     finding = check_permission("proxy-answer", roles, decision=decision, terms=terms, now=now)
+    if finding is None and proxy.instruction is not None and proxy.state in LIVE_OFFER_STATES:
+        if command.accept:
+            return ProxyAnswered(
+                proxy=proxy.id, decision=decision.id, ref=decision.ref, seat=proxy.grantor, accepted=True
+            )
+        finding = not_met(terms, "proxy-is-instructed", "proxies", seat=proxy.grantor)
     if finding is None and proxy.state is not OfferState.OFFERED:
         code = "offer-ended" if proxy.state is OfferState.ENDED else "already-answered"
         finding = not_met(terms, code, "proxies", state=proxy.state.value)
@@ -202,11 +221,10 @@ def answer_proxy(tx: Transaction, command: AnswerProxy) -> ProxyAnswered | Refus
     tx.log(decision.body, "slack:proxy:answered", {**data, "grantor": proxy.grantor}, decision=decision.id)
 
     notify(tx, "proxy-answered", decision, proxy.lodged_by, proxy.id, data={**data, "seat": proxy.grantor})
-    if command.accept and proxy.instruction is None:
+    if command.accept:
         notify(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
-    if not command.accept:
+    else:
         settle_cover(tx, decision.body)
-    call_vote_if_opposed(tx, decision)
     return ProxyAnswered(
         proxy=proxy.id, decision=decision.id, ref=decision.ref, seat=proxy.grantor, accepted=command.accept
     )
@@ -232,4 +250,7 @@ def revoke_proxy(tx: Transaction, command: RevokeProxy) -> ProxyRevoked | Refusa
 
     end_proxies(tx, decision, proxy.grantor, "revoked")
     settle_cover(tx, decision.body)
+    for seat, person in owing(terms, load_facts(tx, decision)) if proxy.instruction else ():
+        if seat == proxy.grantor and person != proxy.lodged_by:  # The deputy was told that they had no vote.
+            notify(tx, "reminder", decision, person, f"{proxy.id}:revoked", data={"seat": seat})
     return ProxyRevoked(proxy=proxy.id, decision=decision.id, ref=decision.ref, seat=proxy.grantor)

@@ -31,6 +31,7 @@ case-objected = { $count ->
    *[other] Gofynnwyd i’r aelodau a oeddent yn cytuno, a gwrthwynebodd y rhain: { $seats }
  }
 case-proxy = Rhoddodd { $seat } brocsi ({ $holder } sy’n ei ddal): { $choice }
+    .unheld = Cofnododd { $seat } bleidlais brocsi: { $choice }
 case-proxy-free = Rhoddodd { $seat } brocsi, â rhyddid i ddewis ({ $holder } sy’n ei ddal)
 case-voted = { $choice } ({ $count }): { $seats }
 case-entry-unconfirmed = Nid yw’r cofnod wedi’i gadarnhau

@@ -276,7 +276,6 @@ attendance-takes-over = Os ychwanegwch aelod y mae rhywun arall ({ $alternate })
 attendance-deputy = { $name } ({ $alternate }), { $seat }
 attendance-cover = A yw { $name } yn dirprwyo yn y cyfarfod hwn?
     .none = Ddim yn dirprwyo
-    .proxy = Ni fydd pleidleisiau procsi’r aelod yn cyfrif.
     .needed = Dewiswch a yw’n dirprwyo.
 attendance-both = Dewiswch naill ai Yn bresennol neu Ymddiheuriadau ar gyfer { $names }.
 attendance-never = Wedi’u nodi’n bresennol ar gam

@@ -31,6 +31,7 @@ case-objected = { $count ->
    *[other] Consensus was sought, and these members objected: { $seats }
  }
 case-proxy = { $seat } gave a proxy to { $holder }: { $choice }
+    .unheld = { $seat } lodged a proxy vote: { $choice }
 case-proxy-free = { $seat } gave a proxy to { $holder }, who is free to choose
 case-voted = { $choice } ({ $count }): { $seats }
 case-entry-unconfirmed = The record has not been confirmed

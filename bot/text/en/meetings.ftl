@@ -280,7 +280,6 @@ attendance-takes-over = A member who arrives takes over from their { $alternate 
 attendance-deputy = { $name } ({ $alternate }), { $seat }
 attendance-cover = Is { $name } deputising at this meeting?
     .none = Not deputising
-    .proxy = The member’s proxy votes will not count.
     .needed = Choose whether they are deputising.
 attendance-both = Choose either Present or Apologies for { $names }.
 attendance-never = Marked present by mistake

@@ -239,6 +239,7 @@ minute-by-casting-vote-of = { $result }, on the casting vote of { $who } ({ $fig
 minute-not-quorate = { $result } (not quorate):
 minute-figures-required = { $figures }; { $needed } required
 minute-voted-by-proxy = { CAP($member) } voted by proxy, held by { $holder }.
+    .unheld = { CAP($member) } voted by proxy.
 minute-to-ratify = to ratify the decision of { $day }:
 minute-the-decision = the decision of { $day }:
 minute-to-approve = to approve the minutes of the meeting on { $day } as a true record.
@@ -311,6 +312,7 @@ minute-count-corrected = { $count ->
 }
 minute-result-stands = This did not affect the result.
 minute-represented-by-proxy = { CAP($member) } was represented by proxy, held by { $holder }.
+    .unheld = { CAP($member) } was represented by proxy.
 minute-presenter = The agenda named { $who } as presenter.
 minute-to-approve-amended = to approve the minutes of the meeting on { $day }, as amended, as a true record.
 minute-correction-unanswered = Not answered before the minutes were approved.

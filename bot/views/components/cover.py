@@ -94,12 +94,24 @@ def end_button(mandate: str, label: str, words: Words, text: str = "", keep: str
     return asking_first(end, title, warning, text, keep or words.say("close-form"))
 
 
+def withdraw_button(mandate: str, words: Words, action: str = "mandate.end") -> Block:
+    """Return the button with which a member ends their proxy for a meeting, and their lodged votes with it."""
+    label, title, warning = map(words.say, ("button-proxy-withdraw", "proxy-withdraw-sure", "proxy-withdraw-sure.text"))
+    return asking_first(button(action, label, mandate), title, warning, label, words.say("button-keep-proxy"))
+
+
 def describe_cover(mandate: Mandate | VoteCover, terms: Terms, names: Mapping[str, str], words: Words) -> str:
     """Name a deputy or proxy, and say so if they have not yet accepted."""
     name = own(names.get(mandate.person, ""), MAX_NAME_LENGTH) or person(mandate.person)
     kind = "named" if isinstance(mandate, Mandate) and mandate.only_when_away else mandate.kind.value
     line = words.say(f"acting-given-{kind}", who=name, **body_words(terms))
     return line if mandate.state is OfferState.ACCEPTED else words.say("acting-not-accepted", line=line)
+
+
+def drop_renewals(mandates: Sequence[Mandate]) -> list[Mandate]:
+    """Return a meeting's cover, without any request to someone who already covers it in the same way."""
+    accepted = {(mandate.kind, mandate.person) for mandate in mandates if mandate.state is OfferState.ACCEPTED}
+    return [m for m in mandates if m.state is OfferState.ACCEPTED or (m.kind, m.person) not in accepted]
 
 
 def describe_not_covered(asked: str, names: Mapping[str, str], words: Words) -> str:
@@ -121,9 +133,18 @@ def list_proxy_warnings(absent: Absent, names: Mapping[str, str], words: Words) 
 
 
 def render_cover_rows(
-    mandates: Sequence[Mandate], terms: Terms, names: Mapping[str, str], words: Words, action: str = "mandate.end"
+    mandates: Sequence[Mandate],
+    terms: Terms,
+    names: Mapping[str, str],
+    words: Words,
+    action: str = "mandate.end",
+    *,
+    has_votes: bool = False,
 ) -> list[Block]:
-    """Render each deputy or proxy with End cover. One who covers more than a single meeting has their dates."""
+    """Render each deputy or proxy with End cover. One who covers more than a single meeting has their dates.
+
+    `has_votes` means that the member has lodged votes for the meeting, which go with a proxy for it.
+    """
     rows = []
     for mandate in mandates[:MAX_ROWS]:
         dates = "" if mandate.meeting else span(words, terms.time_zone, None, mandate.begins_at, mandate.ends_at)
@@ -131,6 +152,8 @@ def render_cover_rows(
         end = {**end_button(mandate.id, label, words), "action_id": action}
         if mandate.state is OfferState.OFFERED:
             end = button(action, words.say("button-cancel-request"), mandate.id)
+        elif has_votes and mandate.meeting and mandate.holder:
+            end = withdraw_button(mandate.id, words, action)
         rows.append(section(describe_cover(mandate, terms, names, words), dates, accessory=end))
     return rows
 

@@ -23,10 +23,10 @@ VOTES = {"no": False, "yes": True}
 NAME = 60
 
 
-def instruction(rule: ProxiesForm | None, words: Words, entered: str = "", *, is_secret: bool = False) -> Block:
+def instruction(rule: ProxiesForm | None, words: Words, entered: str = "") -> Block:
     """Render the choice of how a proxy must vote. Offer a free vote too if the terms allow it."""
     choices = [(choice, words.say(f"choice-{choice}"), "") for choice in CHOICES]
-    hint = words.say("proxy-instruction.secret" if is_secret else "proxy-instruction.hint")
+    hint = words.say("proxy-instruction.hint")
     if rule is not None and not rule.must_be_instructed:
         choices.append((FREE, words.say("proxy-instruction.free"), ""))
     field = Field(name="instruction", label=words.say("proxy-instruction"), hint=hint)

@@ -78,20 +78,18 @@ def your_vote(brief: DecisionBrief, words: Words) -> list[str]:
         return [words.say("you-answered", answer=answer)]
     if reader.my_ballot is not None:
         voted = describe_ballot(brief, reader.my_ballot[0], reader.voted_for, words)
-        return list(filter(None, [voted, warn_of_casting_only(brief, words)]))
+        return list(filter(None, [voted, warn_of_uncounted(brief, words)]))
     if reader.deputy_vote is not None:
         return [describe_deputy_vote(brief, reader.deputy_vote, words)]
+    if reader.responds_for:
+        return [warn_of_uncounted(brief, words)]
     owes = [words.say("you-owe-answer" if brief.consenting else "you-owe")] if reader.owes else []
     proxy = lodged(brief)
     if proxy is None or brief.consenting:
         return owes or [_explain_not_asked(brief, reader, words)]
     key = "you-lodged" if proxy.state == "accepted" else "you-lodged-asked"
-    holder = by_names(brief, [proxy.holder_person], words)
-    return [
-        *owes,
-        words.say(key, who=holder),
-        words.say("you-instructed", choice=instruction(proxy.instruction, words)),
-    ]
+    holder = [words.say(key, who=by_names(brief, [proxy.holder_person], words))] if proxy.holder_person else []
+    return [*owes, *holder, words.say("you-instructed", choice=instruction(proxy.instruction, words))]
 
 
 def explain_voteless_deputy(brief: DecisionBrief, words: Words) -> str:
@@ -100,9 +98,11 @@ def explain_voteless_deputy(brief: DecisionBrief, words: Words) -> str:
     return words.why(reader.not_yet, brief.terms) if reader and reader.acting_for and reader.not_yet else ""
 
 
-def warn_of_casting_only(brief: DecisionBrief, words: Words) -> str:
-    """Tell a reader who votes only to break a tie what their ballot does. Return "" for anyone else."""
+def warn_of_uncounted(brief: DecisionBrief, words: Words) -> str:
+    """Tell a reader whose ballot only shows that they took part why that is. Return "" for anyone else."""
     seat, reader = find_casting_only(brief.terms, brief.room.presiding if brief.room else None), brief.reader
+    if reader is not None and reader.responds_for:
+        return words.say("you-only-respond", seat=sitting(brief, reader.responds_for, words))
     applies = reader is not None and seat in (*reader.seats, *reader.acting_for)
     return words.say("you-only-break-ties") if applies and not (brief.consenting or brief.needs_no_vote) else ""
 
@@ -111,6 +111,8 @@ def describe_ballot(brief: DecisionBrief, choice: str, acting_for: str, words: W
     """Say how the reader voted. `acting_for` is the seat in which they voted as a deputy, if any."""
     if brief.reached.was_agreed:
         return describe_agreeing(acting_for and sitting(brief, acting_for, words), words)
+    if acting_for and brief.reader is not None and brief.reader.responds_for == acting_for:
+        return words.say("you-responded-as-deputy", choice=words.say(f"choice-{choice}"))
     if acting_for:
         return words.say("you-voted-as-deputy", choice=str(choice), seat=sitting(brief, acting_for, words))
     return words.say("you-voted", choice=str(choice))

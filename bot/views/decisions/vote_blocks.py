@@ -11,7 +11,7 @@ from bot.views.decisions.buttons import offer_papers
 from bot.views.decisions.consensus import to_answer
 from bot.views.decisions.details import by_when, kept, to_read, warn_of_replacing
 from bot.views.decisions.layout import join_facts
-from bot.views.decisions.readers import warn_of_casting_only
+from bot.views.decisions.readers import warn_of_uncounted
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -36,7 +36,7 @@ def render_vote(brief: DecisionBrief, words: Words, *notes: str, live: bool = Fa
             kept(brief, words),
             *notes,
             warn_of_replacing(brief, words),
-            warn_of_casting_only(brief, words),
+            warn_of_uncounted(brief, words),
         ),
         *render_proposal(brief, words),
         *to_answer(brief, words),

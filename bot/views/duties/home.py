@@ -22,6 +22,7 @@ from bot.views.components.blocks import (
 from bot.views.components.cover import (
     describe_cover,
     describe_planned_absence,
+    drop_renewals,
     identify_absence,
     render_cover_rows,
     span,
@@ -232,7 +233,7 @@ def _describe_vote_cover(vote: DecisionBrief, words: Words) -> list[str]:
         return [words.say(key, who=by_names(vote, [reader.deputy_vote.person], words))]
     deputies = (n for n in vote.nominations if n.seat in reader.seats and n.state == "accepted" and not n.mandate)
     proxies = (p for p in vote.proxies if p.grantor in reader.seats and p.state == "accepted" and not p.mandate)
-    cover = [*(("you-vote-by", n.person) for n in deputies), *(("you-lodged", p.holder_person) for p in proxies)]
+    cover = [("you-lodged", p.holder_person) for p in proxies] or [("you-vote-by", n.person) for n in deputies]
     return [words.say(key, who=by_names(vote, [who], words)) for key, who in cover]
 
 
@@ -253,7 +254,7 @@ def _render_meeting(entry: HomeMeeting, names: Mapping[str, str], words: Words) 
         words.say("deputy-away", who=own(names.get(mandate.person, ""), MAX_NAME_LENGTH) or person(mandate.person))
         if mandate.id in entry.absent_deputies
         else describe_cover(mandate, entry.role.terms, names, words)
-        for mandate in entry.cover
+        for mandate in drop_renewals(entry.cover)
     ]
     action = "agenda.edit" if entry.role.is_secretary else "agenda.show"
     return render_row([when, detail, away, *cover], row_button(action, "button-agenda", entry.meeting.id, when, words))

@@ -22,7 +22,13 @@ from bot.views.components.blocks import (
     section,
     top_text,
 )
-from bot.views.components.cover import MAX_NAME_LENGTH, describe_cover, list_proxy_warnings, render_cover_rows
+from bot.views.components.cover import (
+    MAX_NAME_LENGTH,
+    describe_cover,
+    drop_renewals,
+    list_proxy_warnings,
+    render_cover_rows,
+)
 from bot.views.components.message_data import text_of
 from bot.views.meetings.forecast import describe_quorum
 from bot.views.meetings.items import item_title
@@ -57,9 +63,11 @@ def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         return render_about_meeting(brief, words, words.say("absent-role-ended"), [])
     if seat not in brief.around.absent:
         # Withdrawing apologies does not end cover, so show what is left.
-        cover = brief.around.own_cover.mandates if brief.around.own_cover else ()
+        own_cover = brief.around.own_cover
+        cover, has_votes = (own_cover.mandates, own_cover.has_votes) if own_cover else ((), False)
         notes = [words.say("absent-cover-remains")] if cover else []
-        rows = render_cover_rows(cover, brief.terms, brief.names, words)
+        notes += [words.say("proxy-votes-unless-present")] if has_votes else []
+        rows = render_cover_rows(cover, brief.terms, brief.names, words, has_votes=has_votes)
         is_coming = any((entry.seat, entry.state) == (seat, "expected") for entry in brief.presences)
         return render_about_meeting(
             brief, words, words.say("absent-comes" if is_coming else "absent-removed"), notes, *rows
@@ -172,7 +180,7 @@ def _describe_deputy_deadline(brief: MeetingBrief, words: Words) -> str:
 
 def _list_arrangements(brief: MeetingBrief, seat: str, words: Words) -> list[str]:
     absent = brief.around.absent[seat]
-    lines = [describe_cover(mandate, brief.terms, brief.names, words) for mandate in absent.mandates]
+    lines = [describe_cover(mandate, brief.terms, brief.names, words) for mandate in drop_renewals(absent.mandates)]
     lines += list_proxy_warnings(absent, brief.names, words)
     lines += [words.say("absent-view-shared")] if absent.view else []
     if seat == brief.terms.chair and brief.holders.get(brief.stand_in):

@@ -26,10 +26,7 @@ def describe_cover(seat: str, terms: Terms, words: Words) -> str:
 
 
 def ask_about_cover(name: str, covers: Sequence[Cover], terms: Terms, words: Words, entered: str = "") -> Block:
-    warning = words.say("attendance-cover.proxy")
-    choices = [
-        (row.seat, describe_cover(row.seat, terms, words), warning if row.has_proxy_votes else "") for row in covers
-    ]
+    choices = [(row.seat, describe_cover(row.seat, terms, words), "") for row in covers]
     field = form.Field(
         name=COVER + covers[0].person, label=words.say("attendance-cover", name=own(name, NAME)), optional=True
     )

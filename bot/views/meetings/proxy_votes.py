@@ -37,17 +37,20 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
 
     from bot.services.read_models.items import ItemBrief
-    from bot.services.read_models.meeting import MeetingBrief, OwnProxyVote
+    from bot.services.read_models.meeting import MeetingBrief, OwnProxyCover, OwnProxyVote
+    from bot.services.read_models.own_proxy_votes import LodgedVotes
     from bot.services.read_models.proxy_votes import ProxyVotesForm
     from bot.text import Words
     from bot.views.components.message_data import Data
 
 RECORD, MEMBER, DISOWN = "proxyvotes.record", "proxyvotes.member", "proxyvotes.disown"
+WITHDRAW = "proxyvotes.withdraw"
 BLANK = "blank"
 """The option that gives no vote on an item. Slack has no way to clear every kind of choice."""
 LATER_ITEMS = "later-items"
 MAX_ITEMS, MAX_TITLE = 80, 120
 """A modal holds 100 blocks."""
+MAX_MEETINGS = 3
 MAX_UNUSED = 15
 """A receipt must keep room for the votes that its reader can object to."""
 
@@ -140,11 +143,12 @@ def render_recording_form(options: ProxyVotesForm, words: Words) -> Block:
     blocks = [context(heading(brief, words)), {**member, "dispatch_action": True}]
     if proxy is not None and proxy.recorded_by:
         blocks.append(context(words.say("proxy-votes-removing")))
-    if proxy is not None and proxy.recorded_by is None:
+    if proxy is not None and proxy.holder and proxy.recorded_by is None:
         blocks.append(context(words.say("proxy-votes-held-by", who=_name(brief, proxy.person))))
     else:
         holders = [(voter, _name(brief, voter)) for voter in options.voters if voter != options.member]
-        field = question("holder", "proxy-votes-holder", words, action=f"holder~{proxy.id if proxy else ''}")
+        action, is_unheld = f"holder~{proxy.id if proxy else ''}", proxy is not None and proxy.holder is None
+        field = question("holder", "proxy-votes-holder", words, action=action, optional=is_unheld)
         blocks.append(form.one_of(field, holders, entered=proxy.person if proxy else ""))
     blocks += [
         ask_how_received(words),
@@ -191,16 +195,16 @@ def ask_different_question(item: ItemBrief, brief: MeetingBrief, words: Words) -
 def render_receipt(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Show a member their proxy votes. The notification has no item and no choice."""
     apologies, apology_rows = _render_own_apologies(brief, data, words)
-    if state := text_of(data, "state"):
-        return render_about_meeting(brief, words, words.say(f"proxy-votes-{state}"), apologies, *apology_rows)
-    holder, recorder = _name(brief, text_of(data, "holder")), text_of(data, "by")
+    proxy, recorder = brief.own_proxy, text_of(data, "by")
+    if (state := text_of(data, "state")) or proxy is None:
+        lead = words.say(f"proxy-votes-{state or 'ended'}")
+        return render_about_meeting(brief, words, lead, apologies, *apology_rows)
     changed_first = sorted(brief.own_proxy_votes, key=lambda vote: not vote.is_changed)
     votes = [_describe_lodged(vote, brief, words) for vote in changed_first]
-    rest = text_of(data, "rest")
-    notes = [words.say(f"proxy-votes-rest-{rest if rest in (FREE, NO_VOTE) else 'set'}", who=holder)]
+    notes = [_describe_rest(proxy, brief, words)]
     if brief.sitting.state == "closed":
         notes = [words.say("proxy-votes-over")]
-    lead = words.say("proxy-votes-lodged" if votes else "proxy-votes-all-free")
+    lead = words.say("proxy-votes-lodged" if votes or proxy.has_votes else "proxy-votes-all-free")
     if recorder and (received_on := text_of(data, "received_on")):
         day = words.plain_day(date.fromisoformat(received_on))
         lead = words.say("proxy-votes-recorded", who=_name(brief, recorder))
@@ -215,6 +219,30 @@ def render_receipt(brief: MeetingBrief, data: Data, words: Words) -> Message:
         lead = words.say("sub-item-separated")
         blocks.insert(0, section(words.say("sub-item-separated.vote", title=listed_title(separated, brief, words))))
     return render_about_meeting(brief, words, lead, [*apologies, *notes], *blocks, *apology_rows)
+
+
+def _describe_rest(proxy: OwnProxyCover, brief: MeetingBrief, words: Words) -> str:
+    key = f"proxy-votes-rest-{proxy.rest if proxy.rest in (FREE, NO_VOTE) else 'set'}"
+    if proxy.mandate.holder is None:
+        return words.say(f"{key}.unheld")
+    return words.say(key, who=_name(brief, proxy.mandate.person))
+
+
+def render_lodged(lodged: Sequence[LodgedVotes], words: Words) -> list[Block]:
+    """List a member's lodged votes, which count whichever cover they now choose."""
+    blocks = []
+    for entry in lodged[:MAX_MEETINGS]:
+        brief = entry.meeting
+        votes = [_name_vote(vote, brief, words) for vote in entry.votes[:MAX_UNUSED]]
+        if len(entry.votes) > MAX_UNUSED:
+            votes.append(words.say("proxy-votes-more", count=len(entry.votes) - MAX_UNUSED))
+        if entry.general:
+            votes.append(
+                words.say("colon", label=words.say("proxy-votes-rest"), said=_name_answer(entry.general, words))
+            )
+        lead = words.say("proxy-votes-listed", day=words.due(brief.meeting.held_at, brief.meeting.zone))
+        blocks += [rich(paragraph(lead), bullets(votes))] if votes else []
+    return blocks
 
 
 def _render_own_apologies(brief: MeetingBrief, data: Data, words: Words) -> tuple[list[str], list[Block]]:
@@ -271,6 +299,13 @@ def _list_receipt_buttons(brief: MeetingBrief, *, is_recorded: bool, words: Word
     row = []
     if brief.sitting.state in ("called", "sitting") and not brief.has_dispersed:
         row.append(button("proxyvotes.change", words.say("button-proxy-votes-change"), brief.meeting.id))
+        if brief.own_proxy is not None and brief.own_proxy.has_votes and not is_recorded:
+            label, title, warning = map(
+                words.say, ("button-votes-withdraw", "votes-withdraw-sure", "votes-withdraw-sure.text")
+            )
+            row.append(
+                asking_first(button(WITHDRAW, label, brief.meeting.id), title, warning, label, words.say("close-form"))
+            )
     if is_recorded and not brief.sitting.has_approved_minutes and brief.sitting.state != "stood-down":
         label, title, warning = map(words.say, ("title-object", "entry-refuse-title", "proxy-votes-disown-sure"))
         row.append(

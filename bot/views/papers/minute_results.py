@@ -437,6 +437,8 @@ def _describe_proxies(
     key = "minute-voted-by-proxy" if voted else "minute-represented-by-proxy"
     return [
         words.say(key, member=name_member(seat, brief, words), holder=name_person(who, brief, words))
+        if who
+        else words.say(f"{key}.unheld", member=name_member(seat, brief, words))
         for seat, who in proxies.items()
     ]
 

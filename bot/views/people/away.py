@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import are_deputies_voteless, can_deputies_vote
-from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.alternates.mandate_spans import MEETING, PERIOD
 from bot.services.meetings.absences import DEPUTY, NO_ONE, PROXY, STAND_IN, VIEWS_ONLY, VOTE
 from bot.services.meetings.apologies import WORDS_LIMIT as MEETING_VIEWS_LIMIT
@@ -18,7 +17,7 @@ from bot.views.components.cover import MAX_ROWS, describe_cover, list_proxy_warn
 from bot.views.components.form import Field, question
 from bot.views.components.person_field import ask_for_person
 from bot.views.meetings.items import menu_title
-from bot.views.meetings.proxy_votes import BLANK, ask_votes
+from bot.views.meetings.proxy_votes import BLANK, ask_votes, render_lodged
 from bot.views.people.names import name_both_ways
 from bot.views.votes.stand_ins import ask_for_member
 from storage.facts.acting import NO_VOTE
@@ -51,13 +50,15 @@ def render_form(away: AwayBrief, words: Words, cover: str = "", entered: Mapping
     wants_views = cover == VIEWS_ONLY or "words" in entered
     keeps_cover = cover == VIEWS_ONLY and away.chosen.kind == MEETING and (away.chosen.is_settled or bool(away.cover))
     covers = [NO_ONE] if keeps_cover else covers
-    cover = cover or (PROXY if away.proxy else "")
+    cover = cover or (PROXY if away.has_holder else "")
     chosen = cover if cover in covers else NO_ONE if cover else covers[0]
     blocks = [
         _ask_committee(away, words),
         _ask_absence(away, words),
         *_offer_to_come(away, words),
-        *render_cover_rows(away.cover, away.terms, away.names, words, END),
+        *render_cover_rows(
+            away.cover, away.terms, away.names, words, END, has_votes=bool(away.proxy and away.proxy.has_votes)
+        ),
         *map(section, list_proxy_warnings(away.arrangements, away.names, words) if away.arrangements else ()),
         *_describe_vote_cover(away, words),
         *_ask_dates(away, chosen, words, entered),
@@ -72,6 +73,7 @@ def render_form(away: AwayBrief, words: Words, cover: str = "", entered: Mapping
             else ()
         ),
         *([ask_for_member(away.vote_stand_ins, away.terms, words)] if chosen == STAND_IN else []),
+        *([] if chosen == PROXY and away.chosen.kind == MEETING else render_lodged(away.lodged, words)),
         *_ask_chair(away, words),
         *(_ask_views(away, chosen, words) if wants_views or not _is_chair_covering(away, chosen) else ()),
     ]
@@ -251,16 +253,17 @@ def _ask_proxy(away: AwayBrief, words: Words, entered: Mapping[str, str]) -> lis
     hint = "" if rule is None or rule.counts_as_present else words.say("away-proxy.no-quorum")
     holders = [(holder.person, fields.carrier(holder.name, holder.seat, words)) for holder in away.holders]
     wanted = entered.get("holder") or (away.proxy.mandate.person if away.proxy else "")
-    blocks = [form.one_of(Field(name="holder", label=words.say("away-proxy"), hint=hint), holders, entered=wanted)]
+    is_unheld = away.proxy is not None and not away.has_holder
+    field = Field(name="holder", label=words.say("away-proxy"), hint=hint, optional=is_unheld)
+    blocks = [form.one_of(field, holders, entered=wanted)]
     if wanted and wanted not in dict(holders):
         reason = away.unavailable.get(wanted, "no-vote")
         why = words.say(f"away-holder-{reason}") if isinstance(reason, str) else words.why(reason, away.terms)
         lead = words.say("away-holder-unavailable", who=person(wanted))
         blocks.append(context(f"{lead} {why}"))
     if away.chosen.kind == VOTE or (rule is not None and rule.must_be_instructed):
-        is_secret = away.terms.ballots.shown == "never" if away.chosen.kind == VOTE else has_secret_ballots(away.terms)
         preset = entered.get("instruction") or (away.proxy and away.proxy.mandate.instruction) or ""
-        blocks.append(fields.instruction(rule, words, preset, is_secret=is_secret))
+        blocks.append(fields.instruction(rule, words, preset))
     return [*blocks, *_ask_item_votes(away, words, entered)] if away.chosen.kind == MEETING else blocks
 
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import TYPE_CHECKING
 
-from bot.text import HOME_ZONE, Words, own, plainly, stress, strong
+from bot.text import HOME_ZONE, Words, own, plainly, strong
 from bot.views.components.blocks import Block, Message, actions, button, header, message, primary, section
 from bot.views.components.message_data import text_of
 from bot.views.decisions.conflicts import member_barred
@@ -53,19 +53,9 @@ def render_heading(line: str) -> Block:
     return header(line) if plainly(line) == line else section(strong(line))
 
 
-def render_request(
-    question: str, subject: Subject, effects: Sequence[str], answers: Block, private: str = ""
-) -> Message:
-    """Render a request. `private` is an effect that the notification leaves out."""
-    blocks = [render_heading(question), subject.block, section(*effects, private), answers]
+def render_request(question: str, subject: Subject, effects: Sequence[str], answers: Block) -> Message:
+    blocks = [render_heading(question), subject.block, section(*effects), answers]
     return message([question, *subject.lines, *effects], blocks)
-
-
-def describe_proxy(choice: str, first: str, words: Words, *, is_free: bool) -> tuple[list[str], str]:
-    """Return the public and private effects of accepting a proxy. In a secret ballot there is no `choice`."""
-    if choice:
-        return [], words.say("cover-effect-choice", first=first, choice=stress(words.say(f"choice-{choice}")))
-    return [words.say("cover-effect-free" if is_free else "cover-effect-set", first=first)], ""
 
 
 def render_outcome(outcome: str, subject: Subject, notes: Sequence[str] = (), *rows: Block) -> Message:
@@ -130,14 +120,15 @@ def alternate_offer(brief: DecisionBrief, data: Data, words: Words) -> Message |
 
 
 def proxy_offer(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
-    """Ask a member to hold a proxy on one vote."""
+    """Ask a member to hold a free proxy on one vote, or tell them that they hold an instructed one."""
     proxy = next((p for p in brief.proxies if p.id == text_of(data, "proxy")), None)
     if proxy is None:
         return None
     member, first = name_both_ways(proxy.lodged_by, brief.names.get(proxy.lodged_by, ""))
     subject = describe_vote(brief, words)
     if (state := get_request_state(brief, proxy.grantor, proxy.state)) != "offered":
-        return render_outcome(describe_state("proxy", state, member, words), subject)
-    effects, private = describe_proxy(proxy.instruction or "", first, words, is_free=proxy.id in brief.free_proxies)
-    question = words.say("cover-ask-proxy", member=member)
-    return render_request(question, subject, effects, render_answers("proxy", proxy.id, words), private)
+        is_instructed = state == "accepted" and proxy.id not in brief.free_proxies
+        notes = [words.say("cover-effect-set", first=first)] if is_instructed else []
+        return render_outcome(describe_state("proxy", state, member, words), subject, notes)
+    question, effect = words.say("cover-ask-proxy", member=member), words.say("cover-effect-free", first=first)
+    return render_request(question, subject, [effect], render_answers("proxy", proxy.id, words))

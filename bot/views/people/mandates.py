@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.lodged import can_cast_free_proxy
-from bot.services.common.cover import NOT_NEEDED
+from bot.services.common.cover import NOT_NEEDED, RENEWED, WITHDRAWN
 from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components.blocks import Block, Message, actions, button, message, quote, rich, section
 from bot.views.components.cover import (
@@ -19,6 +19,7 @@ from bot.views.components.cover import (
     proxy_choices,
     remove_button,
     span,
+    withdraw_button,
 )
 from bot.views.components.message_data import text_of
 from bot.views.decisions.buttons import offer_papers
@@ -27,7 +28,6 @@ from bot.views.decisions.wording import running
 from bot.views.people.cover_requests import (
     Subject,
     describe_apologies,
-    describe_proxy,
     describe_state,
     describe_vote,
     get_request_state,
@@ -54,17 +54,16 @@ def offer(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
         return _render_expired(data, "held", words)
     if data.get("only_when_away") and state in ("offered", "accepted"):
         return _render_naming(data, words)
+    if text_of(data, "ended_as") == RENEWED:
+        return render_outcome(words.say("mandate-renewed"), subject)
     if kind == "proxy":
-        effects, private = describe_proxy(
-            text_of(data, "choice"), facts["first"], words, is_free=bool(data.get("free"))
-        )
+        effect = "cover-effect-free" if data.get("free") else "cover-effect-set"
     else:
         effect = "cover-effect-attend" if data.get("authority") is False else "cover-effect-deputy"
-        effects, private = [words.say(effect, **facts)], ""
     if state == "offered":
-        effects += _warn_of_gap("cover-effect-cuts-short", data, words)
+        effects = [words.say(effect, **facts), *_warn_of_gap("cover-effect-cuts-short", data, words)]
         answers = render_answers("mandate", text_of(data, "mandate"), words)
-        return render_request(words.say(f"cover-ask-{kind}", **facts), subject, effects, answers, private)
+        return render_request(words.say(f"cover-ask-{kind}", **facts), subject, effects, answers)
     outcome = describe_state(kind, state or "ended", facts["member"], words)
     if state != "accepted":
         return render_outcome(outcome, subject)
@@ -185,7 +184,8 @@ def answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     kind, state, facts = _get_kind(data), text_of(data, "state"), _read_facts(data)
     subject = _describe_mandate(data, words, is_own=True)
     if state == "ended":
-        return render_outcome(words.say(f"mandate-{kind}-ended-given", **facts), subject)
+        key = "mandate-renewed" if text_of(data, "ended_as") == RENEWED else f"mandate-{kind}-ended-given"
+        return render_outcome(words.say(key, **facts), subject)
     if state == "accepted" and data.get("has_ended"):
         return _render_expired(data, "given", words)
     if state != "declined":
@@ -195,7 +195,15 @@ def answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
         notes += describe_apologies(data, words)
         rows = [_render_end_row(data, "given", words)] if state == "accepted" else []
         return render_outcome(words.say(key, **facts), subject, notes, *rows)
-    return render_outcome(words.say("mandate-declined", **facts), subject, [], *_render_ask_another(data, words))
+    notes = _describe_votes(data, words)
+    return render_outcome(words.say("mandate-declined", **facts), subject, notes, *_render_ask_another(data, words))
+
+
+def _describe_votes(data: Data, words: Words) -> list[str]:
+    """Tell a member what has happened to their lodged votes, now that a proxy has ended."""
+    if text_of(data, "why") == WITHDRAWN:
+        return [words.say("proxy-votes-withdrawn")]
+    return [words.say("proxy-votes-stay")] if data.get("has_votes") else []
 
 
 def _render_ask_another(data: Data, words: Words) -> list[Block]:
@@ -214,7 +222,10 @@ def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     subject = _describe_mandate(data, words, is_own=side == "-given")
     if text_of(data, "was") == "offered":
         key = "cover-own-ended" if side == "-given" else "cover-ended"
-        return render_outcome(words.say(key, **_read_facts(data)), subject)
+        notes = _describe_votes(data, words) if side == "-given" else []
+        return render_outcome(words.say(key, **_read_facts(data)), subject, notes)
+    if text_of(data, "why") == RENEWED:
+        return render_outcome(words.say("mandate-renewed"), subject, [words.say("mandate-ended-gap")])
     if side == "-held" and text_of(data, "why") == NOT_NEEDED and text_of(data, "held_at") and not data.get("item"):
         notes = [words.say("cover-rest-stays")] if data.get("has_other_cover") else []
         return render_outcome(words.say("cover-not-needed", **_read_facts(data)), subject, notes)
@@ -227,6 +238,7 @@ def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
         notes.append(words.say("mandate-still-away"))
     if text_of(data, "why") == "replaced":
         notes.append(words.say("mandate-ended-gap" if data.get("leaves_gap") else "mandate-ended-replaced"))
+    notes += _describe_votes(data, words) if side == "-given" else []
     has_backed_out = side == "-given" and text_of(data, "by") == text_of(data, "person")
     rows = _render_ask_another(data, words) if has_backed_out else []
     return render_outcome(outcome, subject, notes, *rows)
@@ -381,6 +393,8 @@ def _describe_authority(data: Data, words: Words) -> list[str]:
 def _render_end_row(data: Data, side: str, words: Words) -> Block:
     if data.get("only_when_away"):
         return actions("mandate", remove_button(text_of(data, "mandate"), words))
+    if side == "given" and data.get("has_votes") and text_of(data, "meeting_id"):
+        return actions("mandate", withdraw_button(text_of(data, "mandate"), words))
     label = end_label(_get_kind(data), side, text_of(data, "name"), text_of(data, "member"), words)
     back = back_button(text_of(data, "mandate"), words) if side == "given" and data.get("begins_at") else None
     return actions("mandate", back, end_button(text_of(data, "mandate"), label, words))

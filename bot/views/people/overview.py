@@ -25,6 +25,7 @@ from bot.views.components.cover import (
     end_label,
     identify_absence,
     remove_button,
+    withdraw_button,
 )
 from bot.views.people.names import name_both_ways
 
@@ -142,6 +143,8 @@ def _render_end_button(brief: ActingBrief, line: MandateLine, side: str, words: 
     if mandate.only_when_away:
         return remove_button(mandate.id, words)
     name, member = (brief.names.get(who, "") for who in (mandate.person, mandate.given_by))
+    if line.own and line.has_votes and mandate.state == "accepted":
+        return withdraw_button(mandate.id, words)
     if (mandate.kind, side) == ("proxy", "given"):
         label = words.say("button-proxy-revoke")
         about = words.say("button-about", label=label, ref=own(name, 40))

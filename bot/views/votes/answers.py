@@ -24,7 +24,7 @@ from bot.views.decisions.details import closing_time
 from bot.views.decisions.layout import Quote, compose_about, get_cost
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.periods import is_veto
-from bot.views.decisions.readers import can_vote, find_own_response, proxy_quorum, signing
+from bot.views.decisions.readers import can_vote, find_own_response, lodged, proxy_quorum, signing
 from bot.views.decisions.result import result
 from bot.views.decisions.titles import by_names, sitting
 from bot.views.decisions.vote_blocks import render_notice
@@ -111,6 +111,8 @@ def _describe_deputy(brief: DecisionBrief, offer: Nomination | None, who: str, w
         return words.say("alternate-out-here", who=who)
     if brief.reader is not None and brief.reader.my_ballot is not None:
         return words.say("request-voted")
+    if (proxy := lodged(brief)) is not None and proxy.is_binding and running(brief):
+        return words.say("deputy-after-instruction", who=who)
     if offer is not None and _has_answered(brief, offer.seat) and not find_own_response(brief):
         return words.say("you-voted-by", who=who)
     if offer is not None and _is_over_limit(brief, offer):
@@ -130,7 +132,8 @@ def _ask_deputy_to_vote(brief: DecisionBrief, offer: Nomination, words: Words) -
     if offer.state in ("ended", "declined"):
         member = by_names(brief, [offer.nominated_by], words)
         return render_notice(brief, words, [words.say("alternate-left-out", seat=member)])
-    if not running(brief) or _has_answered(brief, offer.seat):
+    has_responded = brief.reader is not None and brief.reader.my_ballot is not None
+    if not running(brief) or has_responded or _has_answered(brief, offer.seat):
         return spent(brief, {}, words)
     if brief.reader is not None and brief.reader.not_yet is not None:
         return render_notice(brief, words, [words.why(brief.reader.not_yet, brief.terms)])

@@ -27,7 +27,9 @@ def _render_vote(vote: MyVote, words: Words) -> Block:
     choice = words.say(f"choice-{vote.choice}" if vote.choice else "proxy-instruction-free")
     if vote.was_agreed:
         choice = words.say("uncounted-choice")
-    if vote.carried_by:
+    if vote.carried_by == "":
+        choice = words.say("decision-notice-by-proxy", choice=choice)
+    elif vote.carried_by:
         choice = words.say("votes-by-proxy", choice=choice, who=person(vote.carried_by))
     elif vote.acting:
         choice = words.say("votes-as-deputy", choice=choice, seat=vote.seat_title)

@@ -23,7 +23,7 @@ from bot.views.decisions.readers import (
     is_vote_changeable,
     may_fall,
     since_cast,
-    warn_of_casting_only,
+    warn_of_uncounted,
     what_you_can_do,
 )
 from bot.views.decisions.titles import by_names
@@ -46,7 +46,7 @@ def receipt(
     if ended := ended or explain_voteless_deputy(brief, words):
         return render_notice(brief, words, [ended, voted], summary=[ended])
     lines = [*_list_next_steps(brief, words), *own_lines_for(brief, seat, words), may_fall(brief, seat, words)]
-    if warning := warn_of_casting_only(brief, words):
+    if warning := warn_of_uncounted(brief, words):
         lines.insert(0, warning)
     if running(brief) and brief.terms.ballots.shown == "as-cast":
         lines.append(words.say("receipt-shown-as-cast"))

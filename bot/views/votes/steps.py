@@ -28,7 +28,7 @@ from bot.views.decisions.interest_notes import render_interest_notes
 from bot.views.decisions.layout import Heading, Part, Quote, compose_about, get_cost
 from bot.views.decisions.money import classes, how_much, money_told, overtaken, passed, said_by
 from bot.views.decisions.next_steps import describe_casting_deadline
-from bot.views.decisions.readers import your_vote
+from bot.views.decisions.readers import warn_of_uncounted, your_vote
 from bot.views.decisions.result import result
 from bot.views.decisions.rule import carries
 from bot.views.decisions.status import get_headline
@@ -61,7 +61,7 @@ def consensus_receipt(brief: DecisionBrief, data: Data, words: Words) -> Message
     if statement is None:
         return compose_about(brief, words, words.say("statement-over"))
     key = f"consensus-receipt-{statement.kind}"
-    parts: list[Part] = [Quote(statement.words), words.say(f"{key}.note")]
+    parts: list[Part] = [Quote(statement.words), warn_of_uncounted(brief, words) or words.say(f"{key}.note")]
     if running(brief) and brief.consenting:
         change = words.say("consensus-receipt-change", moment=until(brief, words), **body_words(brief.terms))
         parts += [change, *list_early_close(brief, words), answering(brief, words)]

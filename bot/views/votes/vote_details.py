@@ -186,7 +186,7 @@ def _list_cover(brief: DecisionBrief, words: Words) -> list[str]:
         ("details-deputy-over-limit" if s.over_limit else "details-deputy", s.alternate or "", s.seat)
         for s in deputised
     ]
-    cover += [("details-proxy", proxy.holder_person, proxy.grantor) for proxy in proxies]
+    cover += [("details-proxy", proxy.holder_person, proxy.grantor) for proxy in proxies if proxy.holder_person]
     own_words = body_words(brief.terms)
     lines = [
         words.say(key, who=by_names(brief, [person], words), seat=holder_of(brief.terms, seat, words), **own_words)

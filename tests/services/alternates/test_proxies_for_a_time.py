@@ -12,7 +12,6 @@ from storage import tables as t
 from storage.facts import OfferState
 from tests.support.faults.slack_requests import rows
 from tests.support.services.alternates.naming import answer, end, lodge, meeting, name
-from tests.support.services.running.own_terms import where
 from tests.support.services.world import (
     PEOPLE,
     refused,
@@ -76,12 +75,10 @@ async def test_a_new_proxy_for_the_same_time_ends_the_one_before_once_it_is_acce
     assert PEOPLE["gp"] in [p["to"] for p in await world.parcels("mandate-ended")]
 
 
-@pytest.mark.parametrize(("shown", "choice"), [("after-the-close", "against"), ("never", None)])
-async def test_the_request_for_a_meeting_has_the_instruction_unless_any_ballot_is_secret(world, shown, choice):
-    await where(world, ordinary={"shown": shown})
+async def test_the_request_for_a_meeting_never_has_the_instruction(world):
     await lodge(world, scope="meeting", meeting=await meeting(world), instruction=Choice.AGAINST)
     (request,) = await rows(world.store, t.Outbox, "data", kind="mandate-offer")
-    assert request["data"].get("choice") == choice
+    assert "against" not in str(request["data"])
 
 
 async def read_messages(world, kind, given, seat):

@@ -126,7 +126,7 @@ async def test_a_member_cannot_vote_once_a_meeting_may_be_under_way_elsewhere(wo
     assert isinstance(await instruct(world, meeting, {first: "for"}), FieldErrors) is not is_in_time
 
 
-async def test_votes_are_kept_when_the_holder_changes_and_end_if_the_holder_declines(world):
+async def test_votes_are_kept_when_the_holder_changes_or_declines(world):
     meeting, first, _ = await plan(world)
     await instruct(world, meeting, {first: "against"})
     accepted(await instruct(world, meeting, {}, holder=PEOPLE["pharmacy"]))
@@ -134,8 +134,7 @@ async def test_votes_are_kept_when_the_holder_changes_and_end_if_the_holder_decl
     await start(world, meeting, 7)
     assert list_errors(await agree(world, meeting, first)) == {"consensus": "proxy-against"}
     accepted(await world.do(answer_mandate, AnswerMandate, PEOPLE["pharmacy"], mandate=mandate.id, accept=False))
-    assert (await world.parcels("proxy-votes"))[-1]["data"]["state"] == "ended"
-    accepted(await agree(world, meeting, first))
+    assert list_errors(await agree(world, meeting, first)) == {"consensus": "proxy-against"}
 
 
 async def test_a_proxy_for_a_period_takes_votes_for_one_meeting_and_keeps_its_period(world):
@@ -342,8 +341,8 @@ async def test_an_officer_cannot_remove_a_vote_once_the_meeting_has_begun(world)
     await start(world, meeting, 7)
     assert list_errors(await lodge(world, meeting, {first: ""})) == {"item": "proxy-vote-stays"}
     (mandate,) = await world.look(lambda tx: tx.mandates(world.body))
-    ending = await world.do(end_cover_as_officer, EndCoverAsOfficer, SECRETARY, cover=mandate.id, reason="Not needed")
-    refused(ending, "proxy-vote-stays")
+    accepted(await world.do(end_cover_as_officer, EndCoverAsOfficer, SECRETARY, cover=mandate.id, reason="Not needed"))
+    assert list_errors(await agree(world, meeting, first)) == {"consensus": "proxy-against"}
 
 
 async def test_a_proxy_that_was_lodged_for_the_wrong_member_is_removed_with_its_apologies(world):

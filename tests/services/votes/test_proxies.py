@@ -9,6 +9,7 @@ from bot.services.votes.proxies import (
     RevokeProxy,
     revoke_proxy,
 )
+from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from storage.facts import OfferState
 from tests.support.services.votes.proxies import answer, give
 from tests.support.services.world import ATTENDING, COLLEAGUE, DEADLINE, PEOPLE, SECRETARY, SIGNATORY, refused
@@ -32,11 +33,12 @@ async def test_an_accepted_proxy_counts_at_the_close_as_a_vote_and_not_as_presen
 
 
 @pytest.mark.parametrize("accept", [False, None])
-async def test_a_proxy_that_nobody_accepted_is_no_vote(world, accept):
+async def test_a_free_proxy_that_nobody_accepted_cannot_be_cast(world, accept):
     decision = await world.opened(decision_class="ordinary", amount="")
-    given = await give(world, decision)
+    given = await give(world, decision, instruction=None)
     if accept is not None:
         await answer(world, given, accept=accept)
+    await world.do(cast_for_proxy, CastForProxy, PEOPLE["gp"], proxy=given.proxy, choice=Choice.FOR)
     await world.votes(decision, SIX)
     assert (await world.close(decision)).votes_for == 6
 
@@ -59,7 +61,7 @@ async def test_one_holder_carries_one_proxy(world):
 
 async def test_of_two_offers_to_one_holder_only_one_can_be_accepted(world):
     decision = await world.opened()
-    first, second = await give(world, decision, "dental"), await give(world, decision, "ahp")
+    first, second = [await give(world, decision, seat, instruction=None) for seat in ("dental", "ahp")]
     await answer(world, second)
     refused(await answer(world, first), "proxy-over-limit", "3.2.2")
     assert (await answer(world, first, accept=False)).accepted is False
@@ -99,7 +101,7 @@ async def test_who_has_voted_gives_no_proxy_and_who_has_no_vote_neither(world):
 
 async def test_a_vote_cast_between_offer_and_acceptance_wins(world):
     decision = await world.opened()
-    given = await give(world, decision)
+    given = await give(world, decision, instruction=None)
     await world.vote(decision, "dental", Choice.AGAINST)
     refused(await answer(world, given), "already-voted", "3.2.2")
 
@@ -117,7 +119,7 @@ async def test_a_new_proxy_ends_the_one_before(world):
 
 async def test_only_the_holder_answers_and_only_once(world):
     decision = await world.opened()
-    given = await give(world, decision)
+    given = await give(world, decision, instruction=None)
     refused(await answer(world, given, "ahp"), "not-the-proxy-holder", "3.2.2")
     await answer(world, given)
     refused(await answer(world, given), "already-answered", "3.2.2")

@@ -106,4 +106,6 @@ async def test_a_proxy_vote_is_lodged_for_a_member_who_then_changes_it(demo, vis
     await window.tap(await window.sees("Physiotherapy: Against"), "proxyvotes.change")
     await window.dialog.get_by_label("Physiotherapy").select_option(label="Abstain")
     await window.send()
-    await window.sees("Physiotherapy: Abstain")
+    await window.tap(await window.sees("Physiotherapy: Abstain"), "proxyvotes.withdraw")
+    await window.page.locator("[data-role=confirm]").click()
+    await window.sees("You have given no vote on any item")

@@ -123,6 +123,7 @@ _STORIES = {
     """,
     "test_a_proxy_vote_is_lodged_for_a_member_who_then_changes_it": """
         proxyvotes.record proxyvotes.member proxyvotes.record+ proxyvotes.disown proxyvotes.change
+        proxyvotes.withdraw
     """,
     "test_a_deputy_for_some_days_and_a_proxy_whose_holder_chooses": """
         /proxy proxyvote.for
