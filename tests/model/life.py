@@ -350,10 +350,10 @@ class Life:
         """Have the latest member to give a proxy for the next meeting vote on one of its items."""
         require(not self.meeting and self.model.next_proxies and not self.model.list_decisions(matter))
         proxy, item = self.model.next_proxies[-1], self.find_item(matter)
-        member, holder = self.model.get_holder(proxy.seat), self.model.get_holder(proxy.holder)
+        member, holder = self.model.get_holder(proxy.seat), proxy.holder and self.model.get_holder(proxy.holder)
         require(item and item.meeting == self.meeting_id and member not in self.model.get_rulings(matter))
         self.model.instruct_proxy(proxy.seat, matter, choice)
-        fields = {"body": self.body, "target": f"meeting:{self.meeting_id}", "cover": "proxy", "person": holder}
+        fields = {"body": self.body, "target": f"meeting:{self.meeting_id}", "cover": "proxy", "person": holder or ""}
         instruction = proxy.choice and Choice(proxy.choice)
         self.run(report_absence, ReportAbsence, member, instruction=instruction, answers={item.id: choice}, **fields)
 

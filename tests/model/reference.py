@@ -47,7 +47,8 @@ class Ballot:
 @dataclass
 class Proxy:
     seat: str
-    holder: str
+    holder: str | None
+    """None once its holder has left. The member's own instructions still count."""
     choice: str | None
     """None if the holder is free to choose."""
     on_items: dict[str, str] = field(default_factory=dict)
@@ -142,7 +143,11 @@ class Model:
         """Cover that the member gave or held ends. Votes already cast stand, including a proxy's on an open vote."""
         self.end_cover(self.get_holder(seat))
         self.appointments.append((seat, person))
-        self.next_proxies = [proxy for proxy in self.next_proxies if seat not in (proxy.seat, proxy.holder)]
+        self.next_proxies = [
+            replace(proxy, holder=None) if proxy.holder == seat else proxy
+            for proxy in self.next_proxies
+            if proxy.seat != seat and (proxy.holder != seat or proxy.choice or proxy.on_items)
+        ]
         for decision in (decision for decision in self.decisions if not decision.closed):
             has_ended = seat == self.committee.chair or decision.stand_in in self.list_leavers()
             if has_ended and not self._has_stand_in_voted(decision, self.get_rulings(decision.matter)):
@@ -308,7 +313,9 @@ class Model:
                 decision.set_aside_proxy_votes[proxy.seat] = decision.proxy_votes.pop(proxy.seat)
 
     def _is_proxy_stopped(self, decision: Decision, proxy: Proxy) -> bool:
-        return any(self.is_ruled_out(decision.matter, self.get_holder(seat)) for seat in (proxy.seat, proxy.holder))
+        return any(
+            self.is_ruled_out(decision.matter, self.get_holder(seat)) for seat in (proxy.seat, proxy.holder) if seat
+        )
 
     def _restore_votes(self, decision: Decision, rulings: dict) -> None:
         """A vote counts again once its bar is lifted. A role has one vote, and between meetings it is the member's."""
@@ -362,6 +369,11 @@ class Model:
         }
         proxies = {proxy.seat: self._get_proxy_vote(decision, proxy, rulings) for proxy in self.list_proxies(decision)}
         present = {seat for seat in seats if actors[seat]} if meeting else set(votes)
+        deputies = {deputy for _, deputy, _ in self.deputies}
+        deputised = {ballot.seat for ballot in decision.ballots if not ballot.is_void and ballot.person in deputies}
+        for proxy in self.list_proxies(decision):  # The deputy counts for the quorum, and the instruction is the vote.
+            if proxy.choice and proxy.seat in deputised & votes.keys() - ruled_out:
+                votes[proxy.seat] = proxy.choice
         roll = Roll(
             in_post=set(seats),
             present=present,
@@ -382,11 +394,16 @@ class Model:
         if not decision.meeting:
             return decision.proxies
         matter = None if decision.is_ratification else decision.matter
-        return [replace(proxy, choice=proxy.on_items.get(matter, proxy.choice)) for proxy in decision.meeting.proxies]
+        proxies = (
+            replace(proxy, choice=proxy.on_items.get(matter, proxy.choice)) for proxy in decision.meeting.proxies
+        )
+        return [proxy for proxy in proxies if proxy.holder or proxy.choice]
 
     def _get_proxy_vote(self, decision: Decision, proxy: Proxy, rulings: dict) -> str | None:
+        if proxy.choice:
+            return proxy.choice
         is_holder_barred = self._is_barred(rulings, self.get_holder(proxy.holder), proxy.holder)
-        return proxy.choice or (None if is_holder_barred else decision.proxy_votes.get(proxy.seat))
+        return None if is_holder_barred else decision.proxy_votes.get(proxy.seat)
 
     def list_voters(self, decision: Decision) -> list[str]:
         rulings = self.get_rulings(decision.matter)
@@ -406,6 +423,7 @@ class Model:
         return decision.meeting is not None and any(
             proxy.seat == seat and decision.meeting.attendance.get(proxy.holder) != self.get_holder(proxy.holder)
             for proxy in self.list_proxies(decision)
+            if proxy.holder
         )
 
     def can_cast_free_proxy(self, decision: Decision, seat: str) -> bool:
@@ -660,7 +678,7 @@ class Model:
         live = {ballot.seat: ballot for ballot in decision.ballots if not ballot.is_void}.values()
         own = [ballot for ballot in live if ballot.recorded_by in (None, ballot.person)]
         recorded = [ballot for ballot in live if ballot not in own]
-        holders = {proxy.seat: self.get_holder(proxy.holder) for proxy in self.list_proxies(decision)}
+        holders = {proxy.seat: self.get_holder(proxy.holder) for proxy in self.list_proxies(decision) if proxy.holder}
         proxies = {
             seat: by for seat, by in decision.recorded_proxies.items() if seat in decision.proxy_votes
             if by != holders[seat]
