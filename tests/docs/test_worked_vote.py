@@ -26,7 +26,6 @@ async def test_the_worked_vote_ends_as_its_page_says(tmp_path):
         await _asked(workspace, "U0ALTERNATE1", "alternate.accept")
         await workspace.tap("U0AHP", "away.open")
         await workspace.ask_proxy("U0AHP", holder="U0DEVELOPMENTMANAGER", instruction="for")
-        await _asked(workspace, "U0DEVELOPMENTMANAGER", "proxy.accept")
         await workspace.tap("U0FINANCE", "vote.for")
         assert "2.2" in (await workspace.told("U0FINANCE", "Your vote was not recorded"))["text"]
         for person in ("U0ALTERNATE1", "U0THIRDSECTOR", "U0MENTALHEALTH", "U0DEVELOPMENTMANAGER"):

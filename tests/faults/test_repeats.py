@@ -103,7 +103,7 @@ SETS: dict[str, tuple[dict[str, Make], tuple[str, ...]]] = {
         ("a", "b", "c"),
     ),
     "a proxy given and accepted, and the vote of another": (
-        {"a": fill_in("U0GP", "proxy.give", 1, holder="U0AHP", instruction="for"),
+        {"a": fill_in("U0GP", "proxy.give", 1, holder="U0AHP", instruction="free"),
          "b": answer("U0AHP", "proxy.accept", t.Proxies, 2), "c": vote("U0DENTAL", "against", 3)},
         ("a", "b"),
     ),

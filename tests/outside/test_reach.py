@@ -128,7 +128,7 @@ async def test_rule_11_people_reach_their_acts_by_buttons_and_meet_no_one_outsid
     holders = await read_store(workspace, lambda tx: tx.holders(body.id))
     by_phone = {"choice": Choice.FOR, "received": ReceivedBy.PHONE, "evidence": "Rang at 9am"}
     await act(workspace, SECRETARY, record_vote, RecordVote, decision=vote.id, seat="dental", **by_phone)
-    proxy = {"holder_person": holders["dental"], "instruction": Choice.FOR}
+    proxy = {"holder_person": holders["dental"], "instruction": None}
     await act(workspace, "U0PHARMACY", give_proxy, GiveProxy, decision=vote.id, **proxy)
     await act(workspace, "U0OPTOMETRY", nominate_alternate, NominateAlternate, decision=vote.id, **deputy)
     cover = {"body": body.id, "scope": "meeting", "meeting": meeting.id}

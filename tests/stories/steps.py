@@ -125,21 +125,17 @@ async def send_a_deputy(window):
 
 
 async def give_a_proxy(window):
-    """A member gives a proxy with an instruction; the holder accepts."""
+    """A member gives a proxy with an instruction, and its holder is told."""
     await window.become("Anita Desai")
     await window.tap(card(window), "away.open")
     await window.fill(cover="A proxy")
     await window.fill(holder="Cluster Development Manager", instruction="For")
     await window.picture("proxy-form")
     await window.send()
-    await window.go(MESSAGES)
-    await window.sees("Request sent to")
     await window.become("Bethan Rowlands")
     await window.go(MESSAGES)
-    offer = await window.sees(TITLE, "Will you be Anita Desai’s proxy?")
-    await window.picture("proxy-asked")
-    await window.tap(offer, "proxy.accept")
     await window.sees(TITLE, "You’re Anita Desai’s proxy.")
+    await window.picture("proxy-asked")
     await window.become("Anita Desai")
     await window.go(MESSAGES)
     await window.sees("holds your proxy")

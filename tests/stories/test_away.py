@@ -128,7 +128,7 @@ async def test_a_request_can_be_cancelled(away):
         await away.enter(MEMBER, "/away")
         await away.choose(MEMBER, miss=away.targets[kind], cover=cover)
         earlier = {message["ts"] for message in away.slack.dms(MEMBER)}
-        await away.send(MEMBER, **TASKS[kind, cover][0])
+        await away.send(MEMBER, **TASKS[kind, cover][0] | ({"instruction": "free"} if cover == "proxy" else {}))
 
         def find(earlier=earlier):
             messages = (m for m in away.slack.dms(MEMBER) if m["ts"] not in earlier)

@@ -88,16 +88,7 @@ async def _alternate(workspace):
 async def _proxy(workspace):
     await workspace.tap("U0PHARMACY", "away.open")
     await workspace.ask_proxy("U0PHARMACY", holder="U0DEVELOPMENTMANAGER", instruction="for")
-    message = await workspace.until(
-        lambda: next(
-            (m for m in workspace.slack.dms("U0DEVELOPMENTMANAGER") if "proxy.accept" in workspace.slack.actions(m)),
-            None,
-        ),
-        "an offer",
-    )
-    await workspace.slack.press(
-        "U0DEVELOPMENTMANAGER", workspace.slack.dm_channel("U0DEVELOPMENTMANAGER"), message["ts"], "proxy.accept"
-    )
+    await workspace.told("U0DEVELOPMENTMANAGER", "it is cast automatically")
     await workspace.until(lambda: workspace.slack.dms("U0PHARMACY"), "the grantor hears of it")
 
 
@@ -111,7 +102,7 @@ async def _outsiders(workspace):
 
 
 async def _reminder(workspace):
-    """A proxy lodged and accepted is a vote: its grantor owes none. Neither does anybody who answered or is recused."""
+    """An instructed proxy is a vote: its grantor owes none. Neither does anybody who answered or is recused."""
     owing = ("U0AHP", "U0MENTALHEALTH", "U0DEVELOPMENTMANAGER")
     others = ("U0GP", "U0DENTAL", "U0OPTOMETRY", "U0FINANCE", "U0THIRDSECTOR", "U0PHARMACY", "U0ALTERNATE1")
     await workspace.move(seconds=1, settle=True)

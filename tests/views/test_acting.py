@@ -131,8 +131,10 @@ def test_what_was_chosen_is_said_to_the_holder_and_after_the_close_nothing_is_as
 def test_whoever_is_asked_to_carry_a_free_proxy_learns_that_the_choice_is_theirs():
     offered = free(proxies=(b.proxy(id="P2"),))
     assert "You would decide how to cast" in RENDER["proxy-offer"](offered, {"proxy": "P2"}, SAY).text
-    bound = dataclasses.replace(offered, free_proxies=frozenset())
-    assert "Accepting casts the vote" in RENDER["proxy-offer"](bound, {"proxy": "P2"}, SAY).text
+    bound = dataclasses.replace(
+        offered, free_proxies=frozenset(), proxies=(b.proxy(id="P2", state=b.OfferState.ACCEPTED),)
+    )
+    assert "it is cast automatically" in RENDER["proxy-offer"](bound, {"proxy": "P2"}, SAY).text
 
 
 def test_who_acts_for_whom_is_listed_with_each_ones_own_buttons():

@@ -26,7 +26,7 @@ from bot.services.people.chair_order import find_absentees
 from bot.services.people.looking_at_meetings import find_expected_chair
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.proxy_instructions import add_unheld, apply_instructions, find_instructions
+from bot.services.people.proxy_instructions import add_unheld, apply_instructions, has_lodged_votes
 from bot.services.people.proxy_vote_receipts import has_apologies_message, will_confirm_apologies
 from bot.services.record.roll import assemble_roll
 from storage.facts import Act, MandateKind, OfferState, SittingState
@@ -79,7 +79,7 @@ class Absent:
     absent_deputies: tuple[str, ...] = ()
     """The deputies who have sent apologies themselves. They are not among `alternates`."""
     has_votes: bool = False
-    """The member has votes lodged, which count whatever their cover."""
+    """The member has a proxy, and has lodged votes."""
 
     @property
     def awaited(self) -> str:
@@ -98,10 +98,9 @@ def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
     excused = tuple(mandate.person for mandate in named if sent_apologies(tx, house, mandate.person))
     named = [mandate for mandate in named if mandate.person not in excused]
     accepted = [mandate for mandate in named if mandate.state is OfferState.ACCEPTED]
-    lodged = find_instructions(tx, house.meeting, house.holders.get(seat) or "")
     return Absent(
         seat=seat,
-        has_votes=lodged is not None and lodged.has_votes,
+        has_votes=any(has_lodged_votes(tx, mandate) for mandate in live),
         alternates=tuple(mandate.person for mandate in accepted or named),
         accepted=bool(accepted),
         mandates=tuple(live),
@@ -144,7 +143,8 @@ def forecast_quorum(
     expected = replace(meeting, there=there, sitting=replace(meeting.sitting, presiding=chair))
     accepted = list_meeting_cover(tx, meeting.meeting)
     accepted += [replace(mandate, state=OfferState.ACCEPTED) for mandate in assumed if mandate not in accepted]
-    accepted = add_unheld(tx, accepted, meeting.meeting, meeting.holders)
+    if meeting.terms.proxies is not None and meeting.terms.proxies.counts_as_present:
+        accepted = add_unheld(tx, accepted, meeting.meeting, meeting.holders)
     mandates = apply_instructions(tx, accepted, meeting.meeting.id, None)
     return quorum_at(meeting.terms, expected, record=assemble_roll(expected, mandates=mandates).to_record())
 

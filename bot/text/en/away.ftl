@@ -137,7 +137,7 @@ mandate-ended-member-left = { $member } has left.
 mandate-ended-holder-left = { $who } has left. Ask someone else if you still need cover.
 mandate-proxy-stands = On open votes, an instruction or a vote already cast still counts.
 mandate-ended-replaced = Another member holds it instead.
-mandate-renewed = A later proxy with the same holder has replaced this one.
+mandate-renewed = A later proxy to the same person has replaced this one.
 mandate-ended-gap = A new proxy has replaced it, but covers only part of the time. The rest of this period is no longer covered.
 button-mandate-end = End cover
 end-alternate-given = End cover by { $who }
@@ -148,7 +148,7 @@ mandate-end-sure = End this cover?
     .text = It ends now and the other person is told. Free proxies on open votes will not count. Votes that have been cast in person still count.
 button-proxy-withdraw = Withdraw proxy and votes
 proxy-withdraw-sure = Withdraw your proxy and votes?
-    .text = Your proxy ends now, and its holder is told. The votes that you lodged for this meeting will not be cast.
+    .text = Your proxy ends now, and the other person is told. The votes that you lodged for this meeting will not be cast.
 
 ## Naming a deputy
 

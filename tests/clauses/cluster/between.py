@@ -33,7 +33,6 @@ async def a_proxy_vote_counts_once(room):
     await opened(room, "Rota for Easter", **{"class": "ordinary"})
     await room.taps("PHARMACY", "away.open", on="Rota for Easter")
     await room.workspace.ask_proxy("U0PHARMACY", holder="U0GP", instruction="for")
-    await room.taps("GP", "proxy.accept", on="Rota for Easter")
     for who in ("LEAD", "GP", "DENTAL", "OPTOMETRY", "AHP", "MEDICINES"):
         await room.taps(who, "vote.for", on="Rota for Easter")
     await room.goes_to(room.at(2, 13))

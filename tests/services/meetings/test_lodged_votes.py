@@ -258,7 +258,7 @@ async def test_no_one_is_told_of_a_replacement_if_the_holder_is_the_same(world):
     await books_leave(world, meeting)
     assert await inbox.texts(DENTIST) == []
     earlier, _ = await inbox.texts(GP)
-    assert "A later proxy with the same holder has replaced this one." in earlier
+    assert "A later proxy to the same person has replaced this one." in earlier
 
 
 @pytest.mark.parametrize("cover", ["deputy", "none"])

@@ -74,7 +74,8 @@ async def give_cover(world, seat, target, cover, person, **facts):
     person = PEOPLE.get(person, person)
     facts |= {"body": world.body, "target": target, "cover": cover, "person": person}
     mandate = (await world.do(report_absence, ReportAbsence, PEOPLE[seat], **facts)).request.partition(":")[2]
-    await world.do(answer_mandate, AnswerMandate, person, mandate=mandate, accept=True)
+    if (await world.look(lambda tx: tx.mandate(mandate))).state == "offered":
+        await world.do(answer_mandate, AnswerMandate, person, mandate=mandate, accept=True)
     return mandate
 
 

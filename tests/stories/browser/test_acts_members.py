@@ -41,7 +41,7 @@ OUTSIDER = {
 }
 
 MEETING_PROXY = {"cover": "A proxy", "holder": CARRIER}
-PROXY = MEETING_PROXY | {"instruction": "For"}
+PROXY = MEETING_PROXY | {"instruction": "Let them decide"}
 LIST, UNWELL = ("Cover for members",), {"member": OPTICIAN, "reason": "Unwell"}
 STANDING_IN = (
     Step(who=PHARMACIST, on=CARD, taps="away.open", fills=PROXY, told=("Request sent to",)),

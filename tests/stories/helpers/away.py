@@ -116,7 +116,7 @@ TASKS = {
     ("vote", "deputy"): ({"person": DEPUTY}, {"deputies": [(MEMBER, DEPUTY, "offered")]}),
     ("vote", "proxy"): (
         {"holder": HOLDER, "instruction": "against"},
-        {"proxies": [(MEMBER, HOLDER, Choice.AGAINST, "offered")]},
+        {"proxies": [(MEMBER, HOLDER, Choice.AGAINST, "accepted")]},
     ),
     ("vote", "none"): ({"words": "Parking"}, {"views": [(MEMBER, "Parking")]}),
     ("meeting", "deputy"): (

@@ -121,19 +121,17 @@ def test_a_proxy_request_says_who_asks_on_what_and_until_when():
         "Will you be Tomos Vaughan’s proxy?",
         "Wound-care clinic",
         "Rhydfelin Cluster · Voting closes Tue 1 Dec 2026, 5pm",
-        "Accepting casts the vote Tomos has chosen. You still have your own vote.",
+        "You would decide how to cast Tomos’s vote.",
     ]
     confidential = RENDER["proxy-offer"](replace(brief, confidential="Staff"), {"proxy": "P000000001"}, SAY)
     assert "Wound-care" not in confidential.text + str(confidential.blocks[0])
 
 
-def test_a_proxys_instruction_is_never_in_the_notification_or_the_first_block():
-    for instruction in (None, b.Choice.AGAINST):
-        brief = b.opened(proxies=(b.proxy(instruction=instruction),))
-        drawn = RENDER["proxy-offer"](brief, {"proxy": "P000000001"}, SAY)
-        assert "Against" not in drawn.text + str(drawn.blocks[0])
-        assert ("Against" in str(drawn.blocks)) == (instruction is not None)
-        assert [one["action_id"] for one in buttons(drawn.blocks)] == ["proxy.accept", "proxy.decline"]
+def test_the_holder_of_an_instructed_proxy_is_never_shown_the_vote_and_has_nothing_to_answer():
+    brief = b.opened(proxies=(b.proxy(instruction=b.Choice.AGAINST, state=b.OfferState.ACCEPTED),))
+    drawn = RENDER["proxy-offer"](brief, {"proxy": "P000000001"}, SAY)
+    assert "Against" not in drawn.text + str(drawn.blocks)
+    assert list(buttons(drawn.blocks)) == []
 
 
 def test_an_accepted_proxy_can_be_taken_back_from_the_message_that_says_so():
