@@ -149,6 +149,11 @@ class LodgedProxy:
     is_binding: bool | None = None
     """The member chose the vote, so no cover overrides it. It is not set on what closed before 0.8.0."""
 
+    @property
+    def is_withdrawal(self) -> bool:
+        """Whether this only records that, on an officer's word, the member withdrew the vote in `unconfirmed_from`."""
+        return bool(self.is_binding and self.unconfirmed_from) and self.instruction is None
+
 
 FREE, NO_VOTE = "free", "none"
 """Besides a `Choice`, what a proxy can be on an agenda item: its holder decides, or it casts no vote."""

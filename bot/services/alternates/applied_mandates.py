@@ -77,6 +77,7 @@ def carry_over(tx: Transaction, decision: Decision, meeting: str | None = None, 
     if held is not None and meeting is None:  # How a proxy votes depends on the item, which is not known yet.
         mandates = [mandate for mandate in mandates if mandate.kind is not MandateKind.PROXY]
     _apply_mandates(tx, decision, holders, _instruct(tx, decision, mandates), decision.opened_at, set_aside=set_aside)
+    _note_withdrawals(tx, decision, reseat_cover(tx, mandates, holders))
     call_named_deputies(tx, decision)
 
 
@@ -87,6 +88,34 @@ def renew_proxy(tx: Transaction, motion: Decision, mandate: Mandate) -> None:
     holders = {elector.seat: elector.person for elector in tx.electorate(motion.id)}
     earlier = frozenset(proxy.id for proxy in tx.proxies(motion.id) if proxy.mandate == mandate.id)
     _apply_mandates(tx, motion, holders, _instruct(tx, motion, [mandate]), tx.now(), renewable=earlier)
+    _note_withdrawals(tx, motion, [mandate])
+
+
+def _note_withdrawals(tx: Transaction, motion: Decision, mandates: Iterable[Mandate]) -> None:
+    """Keep each vote that only an officer says was withdrawn, so that a result which depends on that can wait."""
+    proxies = _carry_cover(tx, motion, [mandate for mandate in mandates if mandate.kind is MandateKind.PROXY])
+    tabled = tx.tabled(motion.id) if proxies and motion.channel is Channel.MEETING else None
+    if tabled is None:
+        return
+    scope = find_motion_scope(tx, tabled)
+    for mandate in proxies:
+        if withdrawn := load_instructions(tx, mandate, tabled.meeting).find_withdrawn(scope):
+            proxy = LodgedProxy(
+                team=motion.team,
+                id=tx.new_id(),
+                decision=motion.id,
+                grantor=mandate.seat,
+                holder="",
+                holder_person="",
+                instruction=None,
+                lodged_by=mandate.given_by,
+                lodged_at=tx.now(),
+                state=OfferState.ENDED,
+                mandate=mandate.id,
+                unconfirmed_from=withdrawn,
+                is_binding=True,
+            )
+            tx.add_proxy(proxy)
 
 
 def _reseat(tx: Transaction, decision: Decision, mandates: Iterable[Mandate]) -> list[Mandate]:

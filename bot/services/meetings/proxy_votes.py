@@ -93,7 +93,7 @@ def check_items(
 ) -> FieldErrors | None:
     """Return an error for each answer that would change a vote on an item that is no longer open to it."""
     allowed = {item.id for item in list_open_items(tx, meeting, member)}
-    valid = {"", *Choice, *([NO_VOTE] if member == tx.act.person else [])}
+    valid = {"", *Choice, NO_VOTE}
     changed = (item for item, answer in answers.items() if answer != current.get(item, ""))
     closed = (item for item in changed if item not in allowed or answers[item] not in valid)
     errors = {f"{ITEM_FIELD}{item}": Finding(code="proxy-item-taken", met=False, reading="entry") for item in closed}

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import may_ratify
 from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.rules.facts.record import CastingReply, CastingVote, Choice, MeetingVote
-from bot.rules.forecast.ratified import RULING_NEEDED
+from bot.rules.forecast.ratified import RULING_NEEDED, count_proxy_votes
 from bot.services.agenda.declarations import declarations_first
 from bot.services.alternates.seat_returns import return_seats
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
@@ -440,7 +440,10 @@ def build_meeting_vote(
 
 
 def _enter_votes(asked: MeetingAsked, said: Ratify) -> MeetingVote:
-    vote = replace(asked.vote, against=said.against, abstained=said.abstained, not_voting=said.not_voting)
+    """A deputy's hand is left out where their member's instructed vote counts."""
+    instructed = count_proxy_votes(asked.terms, asked.vote).keys() & asked.vote.acting
+    against, abstained = (tuple(s for s in seats if s not in instructed) for seats in (said.against, said.abstained))
+    vote = replace(asked.vote, against=against, abstained=abstained, not_voting=said.not_voting)
     return cast_free_proxies(vote, dict(said.proxy_votes), said.unused_proxies) if said.ratified or said.voted else vote
 
 

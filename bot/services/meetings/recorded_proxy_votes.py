@@ -62,8 +62,9 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordProxyVotes:
-    """Proxy votes that `member` sent to an officer. `answers` has a `Choice` by item, or "" to take one back.
+    """Proxy votes that `member` sent to an officer.
 
+    `answers` has a `Choice` by item, `NO_VOTE` if the member withdrew their own, or "" to take an entry back.
     `holder` is ignored if the member has chosen their own, and can be empty if they already have lodged votes. With
     `is_rest_free`, the holder decides on other business.
     """

@@ -179,6 +179,10 @@ class Instructions:
             return read_choice(earlier.answer) or (ASSUMED if vote.is_assumed else NO_VOTE)
         return ASSUMED if vote.is_assumed or earlier.is_assumed else None
 
+    def find_withdrawn(self, scope: Scope | None) -> Choice | None:
+        """Return the member's vote if an officer has recorded that they withdrew it."""
+        return read_choice(self.find_unconfirmed_from(scope)) if self.find_vote(scope).answer == NO_VOTE else None
+
     def _has_changed(self, item: str, row: ProxyInstruction) -> bool:
         """Return whether an item, or a heading through which it takes this vote, was added or renamed afterwards."""
         path = list_with_headings(self.agenda, item)

@@ -60,6 +60,7 @@ class ProxyVotesForm:
     """What officers have lodged for `member`, by item."""
     answered: frozenset[str] = frozenset()
     """The items on which `member` has given a vote themselves."""
+    has_own_votes: bool = False
 
 
 def list_votable(tx: Transaction, facts: MeetingFacts, meeting: MeetingBrief, member: str) -> tuple[ItemBrief, ...]:
@@ -91,7 +92,9 @@ def read_proxy_votes_form(tx: Transaction, query: ProxyVotesQuery) -> ProxyVotes
         return form
     recorded = {item: row.answer for item, row in instructions.recorded.items()}
     proxy = replace(instructions.mandate, instruction=None)
-    return replace(form, proxy=proxy, recorded=recorded, answered=frozenset(instructions.own))
+    has_own_votes = instructions.keep(lambda row: row.recorded_by is None).has_votes
+    answered = frozenset(instructions.own)
+    return replace(form, proxy=proxy, recorded=recorded, answered=answered, has_own_votes=has_own_votes)
 
 
 def find_meeting_to_lodge_for(tx: Transaction, query: CommitteeQuery) -> str:

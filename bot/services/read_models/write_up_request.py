@@ -62,7 +62,8 @@ def _describe(tx: Transaction, brief: MeetingBrief, entry: MeetingEntry, reader:
         givers = list_entry_givers(tx, entry)
         own = (proxy for proxy in (entry.vote.proxies if entry.vote else ()) if givers.get(proxy.grantor) == reader)
         if (proxy := next(own, None)) is None:
-            return other
+            is_withdrawn = reader in givers.values()
+            return replace(other, own_proxy=OwnProxy(choice=None, is_withdrawn=True)) if is_withdrawn else other
         doubts = {mandate.seat: was for mandate, was in map_unconfirmed(tx, decision, brief.meeting).items()}
         return replace(other, own_proxy=OwnProxy(choice=proxy.instruction, is_assumed=doubts[proxy.grantor] == ASSUMED))
     minutes_of = tx.meeting(entry.about) if entry.is_approval else None

@@ -53,6 +53,8 @@ class OwnProxy:
     is_set_aside: bool = False
     is_assumed: bool = False
     """As in `AppliedVote`."""
+    is_withdrawn: bool = False
+    """An officer recorded that they withdrew it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -202,7 +204,12 @@ def _find_own_proxy(facts: DecisionFacts, person: str) -> OwnProxy | None:
     if proxy is None:
         return None
     is_assumed = proxy.unconfirmed_from == ASSUMED
-    return OwnProxy(choice=proxy.instruction, is_set_aside=bool(proxy.set_aside_by), is_assumed=is_assumed)
+    return OwnProxy(
+        choice=proxy.instruction,
+        is_set_aside=bool(proxy.set_aside_by),
+        is_assumed=is_assumed,
+        is_withdrawn=proxy.is_withdrawal,
+    )
 
 
 def map_other_entries(tx: Transaction, meeting: str) -> dict[str, list[MeetingEntry]]:

@@ -11,7 +11,7 @@ from bot.rules.decision.entitled import assign_votes, list_entitled
 from bot.rules.decision.franchise import find_proxies_against
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Waiting
-from bot.rules.facts.record import Choice, Entry
+from bot.rules.facts.record import Choice, Entry, Proxy
 from bot.rules.terms.by_class import as_for
 from bot.services.matters.headings import find_scope
 from bot.services.people.proxy_instructions import load_instructions, read_choice
@@ -51,7 +51,7 @@ def list_awaited_on_motion(tx: Transaction, facts: DecisionFacts) -> dict[str, s
     for seat, proxy in proxies.items():
         if proxy.set_aside_by:
             doubts[seat] = {proxy.instruction}
-        if proxy.unconfirmed_from and (proxy.set_aside_by or proxy.state is OfferState.ACCEPTED):
+        if proxy.unconfirmed_from and (proxy.set_aside_by or proxy.is_withdrawal or proxy.state is OfferState.ACCEPTED):
             doubts.setdefault(seat, set()).add(read_choice(proxy.unconfirmed_from))
     if not doubts or room is None:
         return {}
@@ -92,7 +92,9 @@ def _is_held_for_proxies(facts: DecisionFacts) -> bool:
 def list_awaited_on_answer(tx: Transaction, decision: Decision, answer: Ratification) -> dict[str, str]:
     """Return, by seat, the members who have yet to confirm a proxy vote that a ratification depends on."""
     vote, meeting = answer.vote, tx.meeting(answer.meeting)
-    if vote is None or meeting is None or not vote.proxies or not (answer.ratified or vote.voted):
+    if vote is None or meeting is None or not (answer.ratified or vote.voted):
+        return {}
+    if not (vote.proxies or tx.proxy_instructions(meeting.id)):
         return {}
     confirmed = _list_confirmed(tx, decision, meeting.id)
     doubts = {
@@ -100,7 +102,9 @@ def list_awaited_on_answer(tx: Transaction, decision: Decision, answer: Ratifica
     }
 
     def summarise(votes: Votes) -> Hashable:
-        proxies = (replace(proxy, instruction=votes.get(proxy.grantor, proxy.instruction)) for proxy in vote.proxies)
+        proxies = [replace(proxy, instruction=votes.get(proxy.grantor, proxy.instruction)) for proxy in vote.proxies]
+        withdrawn = votes.keys() - {proxy.grantor for proxy in vote.proxies}
+        proxies += [Proxy(grantor=seat, holder="", instruction=votes[seat], binding=True) for seat in sorted(withdrawn)]
         return judged_there(tx, decision, replace(vote, proxies=tuple(proxies)), ratified=True).met
 
     seats = _list_decisive({mandate.seat: {read_choice(was)} for mandate, was in doubts.items()}, summarise)

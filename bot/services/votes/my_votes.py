@@ -98,7 +98,7 @@ def my_votes(tx: Transaction, query: VotesQuery) -> tuple[MyVote, ...]:
         for ballot in tx.ballots_by(person)
         if ballot.decision in decisions  # A motion that was removed as a slip is not listed.
     ]
-    proxies = (proxy for proxy in tx.proxies_by(person) if proxy.decision in decisions)
+    proxies = (proxy for proxy in tx.proxies_by(person) if proxy.decision in decisions and not proxy.is_withdrawal)
     carried = [_describe_proxy(tx, decisions[proxy.decision], proxy) for proxy in proxies]
     return tuple(sorted((*cast, *carried), key=lambda vote: vote.cast_at, reverse=True))
 

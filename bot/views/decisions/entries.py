@@ -146,6 +146,8 @@ def describe_own_proxy(proxy: OwnProxy | None, words: Words) -> list[Block]:
         key = "set-aside"
     elif proxy.is_assumed:
         key = "assumed"
+    elif proxy.is_withdrawn:
+        key = "withdrawn"
     choice = words.say(f"choice-{proxy.choice}") if proxy.choice else ""
     return [rich(paragraph(words.say(f"entry-proxy-{key}", choice=choice)))]
 

@@ -166,7 +166,10 @@ def _ask_recorded_votes(options: ProxyVotesForm, words: Words) -> list[Block]:
     is_own = proxy is not None and proxy.recorded_by is None
     blank = words.say("proxy-votes-unchanged" if is_own or options.answered else "proxy-votes-blank")
     scope = proxy.id if proxy else ""
-    blocks = ask_votes(options.items, answers, {BLANK: blank}, scope, words, numbers=options.meeting.menu_numbers)
+    others = {NO_VOTE: words.say("proxy-votes-taken-back")} if options.has_own_votes else {}
+    blocks = ask_votes(
+        options.items, answers, {**others, BLANK: blank}, scope, words, numbers=options.meeting.menu_numbers
+    )
     if rule is not None and not rule.must_be_instructed and not is_own:
         field = Field(name="rest", label=words.say("proxy-votes-rest"), optional=True, action=f"rest~{scope}")
         ticked = [FREE] if options.recorded.get(REST) else []

@@ -29,9 +29,11 @@ from tests.support.services.meetings.proxy_world import (
     NURSE,
     SIGNATURE,
     SPENDING,
+    WAITING,
     agree,
     ask_to_ratify,
     count_hands,
+    get_confirmers,
     instruct,
     list_errors,
     lodge,
@@ -42,7 +44,7 @@ from tests.support.services.meetings.proxy_world import (
 from tests.support.services.meetings.roll import name_deputy, seat_deputy
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
-from tests.support.services.write_up_world import audit, get_result
+from tests.support.services.write_up_world import answer, audit, get_result
 
 LOST = ("lost",)
 
@@ -217,8 +219,8 @@ async def test_it_outranks_a_deputy_on_a_ratification(world, tmp_path, choice, i
     await start_with_deputy(world, meeting, 6)
     against = ("dental",) if is_ratified else ()
     await ask_to_ratify(world, decision, voted=True, against=against)
-    answer = await world.look(lambda tx: tx.ratification(decision))
-    assert (answer is not None) is is_ratified
+    stored = await world.look(lambda tx: tx.ratification(decision))
+    assert (stored is not None and not stored.vote.against) is is_ratified
     assert not await audit(world, tmp_path)
 
 
@@ -235,7 +237,33 @@ async def test_an_officers_vote_waits_for_the_member_once_that_officer_holds_the
     accepted(await lodge(world, meeting, {first: "for"}, by=PEOPLE["lead"]))
     accepted(await lodge(world, meeting, {first: "for"}, by=PEOPLE["lead"], holder=PEOPLE["lead"]))
     await start(world, meeting, 8)
-    assert await get_result(world, await count_hands(world, meeting, first)) == ("undetermined", "confirmation")
+    assert await get_result(world, await count_hands(world, meeting, first)) == WAITING
+
+
+@pytest.mark.parametrize(("present", "expected"), [(7, LOST), (8, WAITING), (9, SIGNATURE)])
+async def test_a_result_that_depends_on_a_recorded_withdrawal_waits_for_the_member(world, tmp_path, present, expected):
+    meeting, first, _ = await plan(world)
+    await instruct(world, meeting, {first: "for"})
+    accepted(await lodge(world, meeting, {first: "none"}))
+    await start(world, meeting, present)
+    decision = await count_hands(world, meeting, first)
+    assert await get_result(world, decision) == expected
+    if expected is WAITING:
+        assert await get_confirmers(world, decision) == (DENTIST,)
+        accepted(await answer(world, DENTIST, decision))
+        assert await get_result(world, decision) == LOST
+    assert not await audit(world, tmp_path)
+
+
+@pytest.mark.parametrize(("choice", "waits"), [("against", True), ("for", False)])
+async def test_a_ratification_that_depends_on_a_recorded_withdrawal_waits_for_the_member(world, choice, waits):
+    """Six agree. That is a consensus, but with a proxy against it would need 7 votes."""
+    decision, meeting, item = await plan_ratification(world)
+    await instruct(world, meeting, {item: choice})
+    accepted(await lodge(world, meeting, {item: "none"}))
+    await start(world, meeting, 6)
+    accepted(await ask_to_ratify(world, decision))
+    assert (await get_result(world, decision) == ("carried",)) is not waits
 
 
 async def test_the_member_is_told_that_her_votes_still_count(world):
