@@ -203,6 +203,8 @@ def load_instructions(tx: Transaction, mandate: Mandate, meeting: str) -> Instru
     own = (row for row in tx.proxy_instructions(meeting) if row.person == mandate.given_by)
     rows = [_carry(row, mandate) for row in own if row.mandate == mandate.id or _outlasts_proxy(tx, row)]
     agenda = {item.id: item for item in tx.items(meeting)} if rows else {}
+    if mandate.id in _find_withdrawn(rows):
+        mandate = replace(mandate, instruction=None)
     held = tx.meeting(meeting)
     for general in list_general_proxies(tx, held) if held else ():
         if general.given_by == mandate.given_by:
@@ -235,9 +237,13 @@ def list_general_proxies(tx: Transaction, meeting: Meeting) -> list[Mandate]:
         if mandate.instruction and _has_kept_votes(mandate)
         if mandate.presumed or mandate.given_at <= meeting.held_at
     ]
-    rows = tx.proxy_instructions(meeting.id) if given else ()
-    withdrawn = {row.mandate for row in rows if (row.item, row.answer) == (REST, NO_VOTE)}
+    withdrawn = _find_withdrawn(tx.proxy_instructions(meeting.id) if given else ())
     return [mandate for mandate in given if mandate.id not in withdrawn]
+
+
+def _find_withdrawn(rows: Iterable[ProxyInstruction]) -> set[str]:
+    """Return the proxies whose general instruction has been withdrawn. The proxy itself may still be in force."""
+    return {row.mandate for row in rows if (row.item, row.answer) == (REST, NO_VOTE)}
 
 
 def add_unheld(

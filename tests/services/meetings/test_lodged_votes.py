@@ -118,6 +118,14 @@ async def test_only_the_members_own_withdrawal_removes_a_vote(world, give, chang
     assert await get_result(world, await count_hands(world, meeting, first)) == expected
 
 
+async def test_a_general_instruction_can_be_withdrawn_while_its_proxy_stays(world):
+    meeting, first, _ = await plan(world)
+    await on_everything(world, meeting, first)
+    accepted(await world.do(withdraw_proxy_votes, WithdrawProxyVotes, DENTIST, meeting=meeting))
+    await start(world, meeting, 8)
+    assert await get_result(world, await count_hands(world, meeting, first)) == LOST
+
+
 async def test_a_withdrawn_vote_does_not_return_with_a_new_proxy(world):
     meeting, first, second = await plan(world)
     await instruct(world, meeting, {first: "for"})
