@@ -115,6 +115,19 @@ class Workspace(Database):
             self._connection.execute("RELEASE trial")
             self.now, self._cache = now, QueryCache()
 
+    @contextmanager
+    def atomic(self) -> Iterator[None]:
+        """Undo whatever is done in the block if it raises an exception."""
+        self._connection.execute("SAVEPOINT attempt")
+        try:
+            yield
+        except Exception:
+            self._connection.execute("ROLLBACK TO attempt")
+            self._cache = QueryCache()
+            raise
+        finally:
+            self._connection.execute("RELEASE attempt")
+
     def run_jobs(self) -> None:
         store = _JobStore(self)
         asyncio.run(sweep(store))
