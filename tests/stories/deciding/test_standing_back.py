@@ -4,22 +4,16 @@ from __future__ import annotations
 
 import re
 from datetime import UTC, datetime, timedelta
-from functools import partial
-from unittest.mock import patch
 
 import pytest
 
 from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.slack_simulator import SlackSimulator
-from storage.facts import PersonKind
-from tests.storage.released.kept import upgraded
-from tests.storage.released.story import Told
+from tests.stories.deciding.helpers.upgraded import open_upgraded_workspace
 from tests.support.outside.phone import HUW, Phone
-from tests.support.services.reminded import jumps_to
-from tests.support.services.world import SEATS, TEAM
+from tests.support.services.world import SEATS
 from tests.support.stories.console import Console
 from tests.support.stories.forms import find_option, read_page, read_store, submit, wait_for_confirmation
-from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, open_workspace, shown, text_of
+from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown, text_of
 from tests.support.stories.years import YEAR
 
 TITLE = "Frailty reviews in the practices"
@@ -122,42 +116,15 @@ async def test_spending_is_decided_without_the_lead_and_three_gps(demo):
     await sign_and_ratify(cluster)
 
 
-def describe_workspace(tx):
-    """Describe a Slack workspace with the people and channels that a database knows."""
-    people = (person for person in tx.everybody() if person.kind is not PersonKind.OUTSIDE)
-    return {
-        "team": {"id": TEAM},
-        "people": [
-            {"id": user.id, "name": user.id, "real_name": user.name, "kind": user.kind.value} for user in people
-        ],
-        "channels": [{"id": body.channel, "name": body.key, "members": ["everyone", "bot"]} for body in tx.bodies()],
-    }
-
-
-def make_simulator(workspace, **options):
-    """Earlier messages are edited, so everyone's conversation with Quorate must already exist."""
-    simulator = SlackSimulator(workspace=workspace, **options)
-    for person in workspace["people"]:
-        simulator.world.direct_message(person["id"])
-    return simulator
-
-
 @pytest.mark.provokes("undeliverable", only="channel_not_found")  # Some kept messages name made-up conversations.
 async def test_the_same_after_upgrading_0_5_0(tmp_path):
     """This cluster has two budgets, needs its landlord's consent to spend, and meets on 21 January."""
-    url, now = upgraded("0139", "sqlite", tmp_path), datetime(2027, 1, 21, 10, tzinfo=UTC)
-    world = await Told.start(url)
-    await jumps_to(world, now)
-    await world.carry()
-    simulator = partial(make_simulator, await world.look(describe_workspace))
-    await world.store.stop()
-    with patch("bot.cli.demo.SlackSimulator", simulator):
-        async with open_workspace(url, story=False, begins=now + timedelta(minutes=1)) as workspace:
-            cluster = await load_cluster(workspace, "harbour")
-            await cluster.start_vote(budget="2026/27")
-            await carry_without_the_gps(cluster)
-            await workspace.answer(cluster.secretary, f"Confirm the result: {TITLE}", "rule.met")
-            await sign_and_ratify(cluster, apologies=2)
+    async with open_upgraded_workspace("0139", tmp_path, datetime(2027, 1, 21, 10, tzinfo=UTC)) as workspace:
+        cluster = await load_cluster(workspace, "harbour")
+        await cluster.start_vote(budget="2026/27")
+        await carry_without_the_gps(cluster)
+        await workspace.answer(cluster.secretary, f"Confirm the result: {TITLE}", "rule.met")
+        await sign_and_ratify(cluster, apologies=2)
 
 
 async def test_a_lead_who_will_miss_a_vote_names_a_member_who_votes_on_the_web(tmp_path):
