@@ -34,7 +34,6 @@ from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.minutes.minutes import SendMinutes
 from bot.services.people.at_meeting import open_at
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from bot.services.votes.proxies import AnswerProxy, answer_proxy
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import Act, ItemKind, ItemState, SittingState
 from storage.store import Store
@@ -118,9 +117,6 @@ class Cast:
 
     async def accept_as_deputy(self, nomination: str, by: str) -> None:
         await self._run(answer_nomination, AnswerNomination, by, nomination=nomination, accept=True)
-
-    async def accept_proxy(self, proxy: str, by: str) -> None:
-        await self._run(answer_proxy, AnswerProxy, by, proxy=proxy, accept=True)
 
     async def call_meeting(self, by: str, days: int, **notice: str) -> None:
         """Call a meeting on the first free working day from `days` ahead. If that is negative, enter a past one."""

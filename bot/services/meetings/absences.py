@@ -14,7 +14,7 @@ from bot.services.alternates.absence_messages import describe_deputy
 from bot.services.alternates.absent_holders import warn_of_absence, warn_of_missed_vote
 from bot.services.alternates.cover_answers import choose_deputy, choose_no_one
 from bot.services.alternates.ending_mandates import end
-from bot.services.alternates.lodged_votes import has_begun
+from bot.services.alternates.lodged_votes import can_instruct, has_begun
 from bot.services.alternates.mandate_messages import get_confirmation_kind, tell_mandate
 from bot.services.alternates.mandate_spans import MEETING, PERIOD, STANDING, UNTIL_BACK, Span, meet, read_span, span_of
 from bot.services.alternates.mandates import (
@@ -38,7 +38,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.proposals import warn_proposers
 from bot.services.meetings.apologies import ShareView, ViewGiven, sent_apologies, share_view
 from bot.services.meetings.attendance import NoteSelf, note_self
-from bot.services.meetings.proxy_votes import ProxyVotesLodged, check_items, lodge_own_votes
+from bot.services.meetings.proxy_votes import ProxyVotesLodged, check_items, lodge_own_votes, update_open_motions
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.away import describe_missed_meetings, list_absences
 from bot.services.people.cover_choices import record_choice
@@ -428,6 +428,9 @@ def _run_proxy_steps(
         given = give_standing_proxy(tx, proxy)
         mandate = tx.mandate(given.mandate) if isinstance(given, MandateGiven) else None
     lodged = lodge_own_votes(tx, meeting, mandate, command.answers) if meeting and mandate else None
+    if meeting and earlier and instruction not in (None, earlier.mandate.instruction) and can_instruct(tx, meeting):
+        current_votes = find_instructions(tx, meeting.meeting, command.act.person) or earlier
+        update_open_motions(tx, meeting, earlier, current_votes)
     yield from (result for result in (given, lodged) if result is not None)
 
 

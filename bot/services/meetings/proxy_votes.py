@@ -8,14 +8,16 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.acting import may_be_free
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
+from bot.services.alternates.applied_mandates import renew_proxy
 from bot.services.alternates.lodged_votes import build_instruction, can_instruct, store_instruction
 from bot.services.alternates.mandate_answers import presume_accepted
 from bot.services.alternates.mandate_messages import list_cut_short, update_own_message
 from bot.services.common.fields import FieldErrors
 from bot.services.matters.headings import Scope, find_motion_scope, find_scope
 from bot.services.matters.interests import list_ruled_out
+from bot.services.people.at_meeting import open_at
 from bot.services.people.confidence import is_item_hidden
-from bot.services.people.proxy_instructions import REST, load_instructions
+from bot.services.people.proxy_instructions import REST, Instructions, list_set_aside, load_instructions
 from bot.services.people.proxy_items import is_votable, map_titles
 from bot.services.people.proxy_vote_receipts import send_receipt
 from storage.facts import (
@@ -124,3 +126,15 @@ def lodge_own_votes(
     if stored.rows or is_instructed:
         send_receipt(tx, meeting, stored)
     return ProxyVotesLodged(count=len(stored.answers.keys() - {REST}))
+
+
+def update_open_motions(tx: Transaction, meeting: MeetingFacts, before: Instructions, after: Instructions) -> None:
+    """Apply a member's proxy again to each open motion on which its vote has changed, unless it was set aside there."""
+    for listed in open_at(tx, meeting.meeting.id):
+        motion, tabled = tx.lock_decision(listed.id, exclusive=True), tx.tabled(listed.id)
+        proxies = tx.proxies(listed.id)
+        if motion is None or tabled is None or after.mandate.seat in list_set_aside(proxies):
+            continue
+        is_applied, scope = any(proxy.mandate == after.mandate.id for proxy in proxies), find_motion_scope(tx, tabled)
+        if not is_applied or before.find_vote(scope).answer != after.find_vote(scope).answer:
+            renew_proxy(tx, motion, after.mandate)

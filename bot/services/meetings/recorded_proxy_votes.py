@@ -9,7 +9,6 @@ from zoneinfo import ZoneInfo
 from bot.rules.conduct.acting import may_be_free
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.order import is_listed
-from bot.services.alternates.applied_mandates import renew_proxy
 from bot.services.alternates.ending_mandates import end
 from bot.services.alternates.lodged_votes import build_instruction, has_begun, store_instruction
 from bot.services.alternates.mandate_answers import presume_accepted
@@ -31,8 +30,9 @@ from bot.services.meetings.proxy_votes import (
     ProxyVotesLodged,
     check_items,
     list_decided_items,
+    update_open_motions,
 )
-from bot.services.people.at_meeting import change, load_meeting, open_at, refuse_at, tell_at, unfit_at
+from bot.services.people.at_meeting import change, load_meeting, refuse_at, tell_at, unfit_at
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.cover_choices import record_choice
 from bot.services.people.proxy_instructions import REST, Instructions, find_instructions, load_instructions
@@ -269,17 +269,8 @@ def _store_recorded(
             has_own = has_own or before.mandate.instruction is not None
             store_instruction(tx, meeting, replace(row, needs_confirmation=bool(answer) and (is_doubtful or has_own)))
     after = load_instructions(tx, mandate, meeting.meeting.id)
-    _update_open_motions(tx, meeting, before, after)
+    update_open_motions(tx, meeting, before, after)
     return after
-
-
-def _update_open_motions(tx: Transaction, meeting: MeetingFacts, before: Instructions, after: Instructions) -> None:
-    for listed in open_at(tx, meeting.meeting.id):
-        motion, tabled = tx.lock_decision(listed.id, exclusive=True), tx.tabled(listed.id)
-        is_applied = any(proxy.mandate == after.mandate.id for proxy in tx.proxies(listed.id))
-        scope = find_motion_scope(tx, tabled) if tabled else None
-        if motion and scope and (not is_applied or before.find_vote(scope).answer != after.find_vote(scope).answer):
-            renew_proxy(tx, motion, after.mandate)
 
 
 def disown_proxy_votes(tx: Transaction, command: DisownProxyVotes) -> ProxyVotesLodged | Refusal:
@@ -296,7 +287,7 @@ def disown_proxy_votes(tx: Transaction, command: DisownProxyVotes) -> ProxyVotes
     is_used = _object_where_counted(tx, meeting, before)
     _take_back(tx, meeting, before, list_decided_items(tx, meeting) if is_used else set())
     after = load_instructions(tx, before.mandate, command.meeting)
-    _update_open_motions(tx, meeting, before, after)
+    update_open_motions(tx, meeting, before, after)
     for officer in sorted({row.recorded_by or "" for row in before.recorded.values()}):
         tell_at(tx, "proxy-votes-disowned", meeting, officer, tx.new_id(), member=member)
     if after.is_removed:

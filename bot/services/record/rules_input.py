@@ -163,7 +163,7 @@ def _add_new_officers(tx: Transaction, facts: DecisionFacts, terms: Terms) -> De
         own = {row.person: row.seat for row in facts.electorate if facts.holders.get(row.seat) == row.person}
         own |= {person: seat for seat, person in facts.responders.items()}
         officers = map_current_officers(tx, decision.body, terms)
-        unused = {seat: person for seat, person in officers.items() if seat not in facts.responded}
+        unused = {seat: person for seat, person in officers.items() if seat not in facts.responded | facts.doubled}
         moved = {seat: own[person] for seat, person in unused.items() if own.get(person, seat) != seat}
         seats = dict(set(list_officer_seats(terms, moved)).difference(facts.officer_seats))
     if not seats:

@@ -169,7 +169,7 @@ async def test_a_round_ends_where_the_database_is_away_and_not_after_the_patienc
         await breaking.choose("away")
         return found
 
-    world.store.due = then_gone
+    world.store.due, world.is_delivered_at_once = then_gone, False
     before = world.store.acts
     with pytest.raises(sqlite3.OperationalError, match="gone"):
         await sweep(world.store)

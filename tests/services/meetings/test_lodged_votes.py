@@ -44,7 +44,7 @@ from tests.support.services.meetings.proxy_world import (
 from tests.support.services.meetings.roll import name_deputy, seat_deputy
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
-from tests.support.services.write_up_world import answer, audit, get_result
+from tests.support.services.write_up_world import answer, audit, get_result, record_hands
 
 LOST = ("lost",)
 
@@ -178,6 +178,17 @@ async def test_a_vote_cannot_be_withdrawn_once_the_meeting_may_be_under_way_else
         refused(withdrawal, "proxy-withdrawal-late")
     await start(world, meeting, 8)
     assert await get_result(world, await count_hands(world, meeting, first)) == expected
+
+
+async def test_a_general_instruction_that_is_changed_during_a_vote_applies_to_it(world):
+    meeting, first, _ = await plan(world)
+    facts = {"body": world.body, "target": f"meeting:{meeting}", "cover": "proxy", "person": GP}
+    accepted(await world.do(report_absence, ReportAbsence, DENTIST, instruction=Choice.AGAINST, **facts))
+    await start(world, meeting, 8)
+    decision = accepted(await put(world, meeting, SECRETARY, first, **SPENDING)).decision
+    await on_everything(world, meeting, first)
+    await record_hands(world, decision)
+    assert await get_result(world, decision) == SIGNATURE
 
 
 async def start_with_deputy(world, meeting, present):

@@ -129,11 +129,11 @@ async def test_a_deputy_covers_the_days_on_either_side_of_a_proxy_until_the_memb
     assert not await world.look(lambda tx: sent_apologies(tx, load_meeting(tx, meeting, lock=False), MEMBER))
 
 
-async def test_a_proxy_for_one_vote_takes_it_from_the_deputy_until_it_is_cancelled(world):
+async def test_a_free_proxy_for_one_vote_takes_it_from_the_deputy_until_it_is_cancelled(world):
     await register(world)
     vote, other = await world.opened(), await world.opened(if_asked="different")
     await go_away(world)
-    proxy = await report(world, f"vote:{vote}", cover="proxy", person=GP, instruction=Choice.AGAINST)
+    proxy = await report(world, f"vote:{vote}", cover="proxy", person=GP)
     assert await told(world, "alternate-ended") == [COLLEAGUE]
     assert not hasattr(await world.vote(vote, COLLEAGUE), "seat")
     assert (await world.vote(other, COLLEAGUE)).seat == "dental"

@@ -89,11 +89,11 @@ async def test_after_the_close_each_seats_counted_choice_is_shown(world):
     assert {seat.via for seat in seats} == {"self"}
 
 
-@pytest.mark.parametrize(("shown", "seats"), [("after-the-close", {"ahp", "gp"}), ("never", {"ahp"})])
-async def test_only_the_member_and_their_proxy_see_the_instruction_and_no_proxy_in_a_secret_ballot(world, shown, seats):
+@pytest.mark.parametrize("shown", ["after-the-close", "never"])
+async def test_only_the_member_sees_their_instruction(world, shown):
     decision = await (await governed(world, {"shown": shown})).opened()
     facts = {"decision": decision, "holder_person": PEOPLE["gp"], "instruction": Choice.AGAINST}
     await world.do(give_proxy, GiveProxy, PEOPLE["ahp"], **facts)
     briefs = {reader: await world.brief(decision, reader) for reader in READERS}
     readers = {reader for reader, brief in briefs.items() if brief and brief.proxies[0].instruction is not None}
-    assert readers == {PEOPLE[seat] for seat in seats}
+    assert readers == {PEOPLE["ahp"]}

@@ -29,7 +29,9 @@ async def voted(world):
     await world.vote(decision, "gp", Choice.AGAINST)
     await takes_down(world, decision, choice=Choice.AGAINST)
     carried = {"decision": decision, "holder_person": PEOPLE["lead"]}
-    await world.do(give_proxy, GiveProxy, PEOPLE["ahp"], instruction=Choice.AGAINST, **carried)
+    await world.do(
+        give_proxy, GiveProxy, PEOPLE["ahp"], instruction=Choice.AGAINST, **carried | {"holder_person": PEOPLE["gp"]}
+    )
     free = await world.do(give_proxy, GiveProxy, PEOPLE["optometry"], instruction=None, **carried)
     await world.do(answer_proxy, AnswerProxy, PEOPLE["lead"], proxy=free.proxy, accept=True)
     await world.do(cast_for_proxy, CastForProxy, PEOPLE["lead"], proxy=free.proxy, choice=Choice.AGAINST)
