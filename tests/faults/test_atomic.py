@@ -144,6 +144,7 @@ async def test_each_event_that_needs_a_message_has_one_row_a_recipient_and_no_ro
         "result-notice",
         "signature-request",
         "answer-overtaken",
+        "proxy-ballot",
         "reminder",
     }
     assert kinds.keys() <= followed | {"signature-void", "opened"}, "a message that no event asked for"
@@ -160,7 +161,7 @@ async def _a_full_life(world, decision):
     await world.do(rule_on_conflict, RuleOnConflict, PEOPLE["lead"], conflict=declared.conflict, ruling=Ruling.WITHDRAW)
     sent = await world.do(nominate_alternate, NominateAlternate, PEOPLE["dental"], decision=decision, person=COLLEAGUE)
     await world.do(answer_nomination, AnswerNomination, COLLEAGUE, nomination=sent.nomination, accept=True)
-    given = await world.do(give_proxy, GiveProxy, PEOPLE["optometry"], decision=decision, holder_person=PEOPLE["lead"], instruction=Choice.FOR)  # fmt: skip
+    given = await world.do(give_proxy, GiveProxy, PEOPLE["optometry"], decision=decision, holder_person=PEOPLE["lead"], instruction=None)  # fmt: skip
     await world.do(answer_proxy, AnswerProxy, PEOPLE["lead"], proxy=given.proxy, accept=True)
     await world.close(decision)
 

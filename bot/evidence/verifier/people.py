@@ -88,7 +88,7 @@ class Count:
     def add_proxies(self, own: set[str]) -> frozenset[str]:
         """Add the valid proxy votes to `votes`, and return the seats that gave them.
 
-        A binding vote gives way only to a member's `own` ballot, and has no limit for its holder.
+        A binding vote gives way only to a member's `own` ballot, and needs no holder.
         """
         rule, carried, taken = self.rules["proxies"], dict[str, int](), dict[str, str]()
         limit, in_all = (rule.get("per_holder", 1), rule.get("at_most")) if rule else (0, 0)
@@ -96,7 +96,7 @@ class Count:
             seat, holder, binds = proxy["grantor"], proxy["holder"], proxy.get("binding")
             if seat in (own if binds else self.votes) or not self.may_lodge(proxy) or proxy["instruction"] is None:
                 continue
-            if (binds or carried.get(holder, 0) < limit) and len(taken) != in_all:
+            if (not holder or carried.get(holder, 0) < limit) and len(taken) != in_all:
                 carried[holder] = carried.get(holder, 0) + 1
                 taken[seat] = str(proxy["instruction"])
         self.votes.update(taken)

@@ -72,7 +72,7 @@ def _is_over_limit(facts: Facts, proxy: Proxy, accepted: Collection[Proxy]) -> b
     rule = facts.terms.proxies
     if rule is None or len(accepted) == rule.at_most:
         return True
-    return not proxy.binding and sum(other.holder == proxy.holder for other in accepted) >= rule.per_holder
+    return bool(proxy.holder) and sum(other.holder == proxy.holder for other in accepted) >= rule.per_holder
 
 
 def list_uncast_proxies(facts: Facts, present: frozenset[str], proxied: Collection[str]) -> list[str]:

@@ -203,7 +203,7 @@ def _list_vote_cover(tx: Transaction, body: Body) -> Iterator[VoteCoverLine]:
                 (n, MandateKind.ALTERNATE, n.seat, n.nominated_by, n.person) for n in tx.nominations(decision=vote.id)
             ]
         for offer, kind, seat, member, person in offers:
-            if offer.mandate is None and offer.state in LIVE_OFFER_STATES:
+            if offer.mandate is None and person and offer.state in LIVE_OFFER_STATES:
                 yield VoteCoverLine(
                     id=offer.id,
                     kind=kind,

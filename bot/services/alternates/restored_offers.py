@@ -5,6 +5,7 @@ Cover for a meeting or a period that had given no vote is left to `restore_manda
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.votes import may_give_proxy
@@ -69,8 +70,12 @@ def restore_proxies(tx: Transaction, decision: Decision, seats: Collection[str])
         is_own_vote = proxy.instruction is not None
         if elsewhere or (standing and not (is_own_vote and _overrule_deputy(tx, decision, standing, proxy))):
             continue
-        tx.answer_proxy(proxy.id, state, tx.now())
-        data = {"proxy": proxy.id, "grantor": proxy.grantor}
+        restored = proxy
+        if proxy.holder and not _has_room(tx, decision, proxy):  # An instructed vote then counts with no holder.
+            restored = replace(proxy, id=tx.new_id(), holder="", holder_person="", is_binding=True)
+            tx.add_proxy(restored)
+        tx.answer_proxy(restored.id, state, tx.now())
+        data = {"proxy": restored.id, "grantor": proxy.grantor}
         tx.log(decision.body, "slack:proxy:restored", data, decision=decision.id)
         if not is_own_vote and (state is OfferState.OFFERED or not has_vote):
             kind = "proxy-offer" if state is OfferState.OFFERED else "proxy-ballot"
@@ -102,8 +107,12 @@ def _can_restore_proxy(
     deputies = (offer for offer in nominations_for(tx, decision, seat) if offer.mandate is None)
     if any(offer.state is OfferState.ACCEPTED for offer in deputies):
         return False
-    held = sum(other.holder == proxy.holder for other in facts.proxies_in_force)
-    return may_give_proxy(tx.terms_on(decision), by=seat, holder=proxy.holder, holder_has=held).met is True
+    return _has_room(tx, decision, proxy)
+
+
+def _has_room(tx: Transaction, decision: Decision, proxy: LodgedProxy) -> bool:
+    held = sum(other.holder == proxy.holder for other in load_facts(tx, decision).proxies_in_force)
+    return may_give_proxy(tx.terms_on(decision), by=proxy.grantor, holder=proxy.holder, holder_has=held).met is True
 
 
 def _is_still_given(tx: Transaction, decision: Decision, proxy: LodgedProxy) -> bool:

@@ -303,7 +303,9 @@ def add_vote_cover(away: AwayBrief, vote: DecisionBrief) -> AwayBrief:
         VoteCover(kind=MandateKind.ALTERNATE, person=n.person, state=n.state) for n in live_deputies if n.seat in seats
     ]
     cover += [
-        VoteCover(kind=MandateKind.PROXY, person=p.holder_person, state=p.state) for p in live if p.grantor in seats
+        VoteCover(kind=MandateKind.PROXY, person=p.holder_person, state=p.state)
+        for p in live
+        if p.grantor in seats and p.holder
     ]
     away = replace(away, vote_cover=tuple(cover), names=vote.names, vote_stand_ins=vote.possible_stand_ins)
     return replace(away, terms=terms, seats=seats[:1], obstacles=obstacles, can_share_views=True)

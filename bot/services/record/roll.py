@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import get_deputy_limit
 from bot.rules.conduct.meetings import may_take_chair
+from bot.rules.conduct.votes import may_give_proxy
 from bot.rules.decision.franchise import build_roll
 from bot.rules.facts.record import Channel
 from bot.rules.terms.counting_seats import list_officer_seats
@@ -248,6 +249,9 @@ def _list_proxies(meeting: MeetingFacts, mandates: Iterable[Mandate]) -> tuple[L
     for mandate in mandates:
         holder = mandate.holder or ""
         is_held = meeting.holders.get(holder) == mandate.person
+        if is_held and mandate.instruction:  # A vote that its holder has no room for counts without them.
+            held = sum(proxy.holder == holder for proxy in proxies.values())
+            is_held = bool(may_give_proxy(meeting.terms, by=mandate.seat, holder=holder, holder_has=held).met)
         if (is_held or mandate.instruction) and mandate.seat not in proxies:
             proxies[mandate.seat] = LodgedProxy(
                 team=mandate.team,

@@ -57,7 +57,7 @@ def acting_lines(tx: Transaction, asked: Asked) -> tuple[ActingLine, ...]:
     tx.together("meetings", {mandate.meeting for mandate in mandates if mandate.meeting})
     lines = [_build_mandate_line(tx, asked, mandate) for mandate in mandates]
     for proxy in proxies:
-        decision = tx.decision(proxy.decision) if proxy.mandate is None else None
+        decision = tx.decision(proxy.decision) if proxy.mandate is None and proxy.holder else None
         if decision is not None and not decision.is_removed:
             lines.append(_build_proxy_line(tx, asked, proxy, decision))
     for nomination in named:

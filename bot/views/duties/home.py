@@ -233,7 +233,9 @@ def _describe_vote_cover(vote: DecisionBrief, words: Words) -> list[str]:
         return [words.say(key, who=by_names(vote, [reader.deputy_vote.person], words))]
     deputies = (n for n in vote.nominations if n.seat in reader.seats and n.state == "accepted" and not n.mandate)
     proxies = (p for p in vote.proxies if p.grantor in reader.seats and p.state == "accepted" and not p.mandate)
-    cover = [("you-lodged", p.holder_person) for p in proxies] or [("you-vote-by", n.person) for n in deputies]
+    cover = [("you-lodged", p.holder_person) for p in proxies if p.holder_person] or [
+        ("you-vote-by", n.person) for n in deputies
+    ]
     return [words.say(key, who=by_names(vote, [who], words)) for key, who in cover]
 
 

@@ -47,10 +47,13 @@ def test_it_is_not_reported_as_refused_if_the_alternate_only_attends():
     assert (roll.votes["dental"], roll.refused) == (Choice.AGAINST, {})
 
 
-@pytest.mark.parametrize(("at_most", "counted"), [(1, ("ahp",)), (2, ("ahp", "dental")), (3, ("ahp", "dental"))])
-def test_it_counts_towards_the_total_but_not_towards_a_holders_limit(at_most, counted):
-    first = Proxy(grantor="ahp", holder="gp", instruction=Choice.FOR, binding=True)
-    terms, record = build_terms(at_most=at_most), build_record(first, replace(AGAINST, holder="gp"))
+@pytest.mark.parametrize(
+    ("at_most", "holder", "counted"),
+    [(1, "", ("ahp",)), (2, "", ("ahp", "dental")), (3, "", ("ahp", "dental")), (3, "gp", ("ahp",))],
+)
+def test_it_counts_towards_the_total_and_towards_the_limit_of_any_holder(at_most, holder, counted):
+    first = Proxy(grantor="ahp", holder=holder, instruction=Choice.FOR, binding=True)
+    terms, record = build_terms(at_most=at_most), build_record(first, replace(AGAINST, holder=holder))
     roll = build_roll(terms, record)
     assert roll.proxied == counted
     assert roll.votes["dental"] is (Choice.AGAINST if "dental" in counted else Choice.FOR)

@@ -158,6 +158,17 @@ async def test_it_outranks_the_deputys_answer_on_a_consensus(world, tmp_path, in
     assert (result, present) == (expected, 6)
 
 
+async def test_it_returns_after_a_ruling_although_its_holder_has_taken_another(world, tmp_path):
+    decision = await world.opened()
+    await give(world, decision)
+    interest = await declare(world, decision, "dental")
+    accepted(await rule(world, interest, Ruling.WITHDRAW))
+    accepted(await give(world, decision, by=OTHERS[-1]))
+    accepted(await rule(world, interest, Ruling.TAKE_PART))
+    await world.votes(decision, OTHERS[:7])
+    assert await count(world, decision, tmp_path) == ("carried", 9, 0, 7)
+
+
 async def test_the_members_own_block_replaces_it_although_a_deputy_covers(world, tmp_path):
     world = await seeking_agreement(world, block=True)
     decision = await world.opened(decision_class="ordinary", amount="")
