@@ -17,7 +17,7 @@ from bot.services.decisions.spending_notices import tell_to_resume, tell_to_stop
 from bot.services.record.decision_status import RECEIPTS, MayAct, State
 from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import is_committed_amount_due
-from bot.services.record.status_facts import read_status
+from bot.services.record.status_facts import read_outcome, read_status, read_status_of
 from bot.services.record.ties import find_casting_voter
 from storage.facts.acts import REPEATED
 from storage.facts.announced import AnnouncedState
@@ -44,7 +44,11 @@ def announce_changes(tx: Transaction, decisions: Iterable[str]) -> None:
         before = tx.announced_state(ident)
         if (decision := tx.decision(ident)) is None:
             continue
-        status = read_status(tx, decision)
+        # An undecided result is the slowest to count, and its first state is what the close has just announced.
+        is_undecided = (
+            before is None and decision.outcome is not None and decision.outcome.result is Result.UNDETERMINED
+        )
+        status = read_status_of(tx, decision, decision.outcome if is_undecided else read_outcome(tx, decision))
         after = _read_state(tx, decision, status, before or AnnouncedState(team=tx.team, decision=ident))
         if after != before and tx.store_announced_state(after) and before is not None:
             _announce(tx, decision, status, before, after)

@@ -33,7 +33,10 @@ FOLLOWING = frozenset({Waiting.SIGNATURE, Waiting.RATIFICATION})
 
 
 def read_status(tx: Transaction, decision: Decision) -> DecisionStatus:
-    outcome = read_outcome(tx, decision)
+    return read_status_of(tx, decision, read_outcome(tx, decision))
+
+
+def read_status_of(tx: Transaction, decision: Decision, outcome: Outcome | None) -> DecisionStatus:
     conditions = read_conditions(tx, decision, outcome)
     return derive_status(decision.current_state, outcome, dispute_on(tx, decision), conditions)
 
