@@ -57,7 +57,7 @@ from bot.views.meetings.times import render_times
 from bot.views.meetings.who_is_there import describe_shortfall, presence, who
 from bot.views.minutes.arising import render_inline
 from bot.views.minutes.own_file import own_file_button
-from bot.views.votes.decision_forms import describe_proxies_against
+from bot.views.votes.decision_forms import describe_proxy_votes
 from storage.facts import Conflict, InError, ItemState, StandingItem
 
 if TYPE_CHECKING:
@@ -427,7 +427,7 @@ def render_ratification(console: Console, entered: Entered, words: Words) -> Mid
     if answer in ("vote", "refused") and ratification is not None:
         render = render_show_of_hands if answer == "vote" else render_optional_hands
         blocks += render(list_hands(decision.id, ratification), entered.hands, words)
-    proxies = describe_proxies_against(ratification, words) if ratification else ""
+    proxies = describe_proxy_votes(ratification, words) if ratification else ""
     details = [
         way_out(item.dispute, words),
         (obstacle or proxies) if answer not in ("vote", "refused") else "",

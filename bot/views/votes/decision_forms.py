@@ -103,16 +103,16 @@ def _list_counted(asked: MeetingAsked, words: Words) -> list[tuple[str, str]]:
 def _ask_who_disagreed(asked: MeetingAsked, words: Words) -> list[Block]:
     members = _list_counted(asked, words)
     against, abstained = (question(name, f"ratify-{name}", words, optional=True) for name in NOT_AGREED)
-    against = replace(against, hint=describe_proxies_against(asked, words) or against.hint)
+    against = replace(against, hint=describe_proxy_votes(asked, words) or against.hint)
     return [form.several(against, members), form.several(abstained, members)] if members else []
 
 
-def describe_proxies_against(asked: MeetingAsked, words: Words) -> str:
-    """Say that a proxy is against, but not whose: instructions are secret until the vote is recorded."""
+def describe_proxy_votes(asked: MeetingAsked, words: Words) -> str:
+    """Say that a proxy vote may prevent a consensus. Instructions are secret until the vote is recorded."""
     if asked.noted and needs_secret_vote(asked):
         return words.say("ratify-proxy-secret")
     choices = count_proxy_votes(asked.terms, asked.vote) if asked.noted else {}
-    return words.say("ratify-proxy-against") if Choice.AGAINST in choices.values() else ""
+    return words.say("ratify-proxy-votes") if choices else ""
 
 
 def _ask_free_proxies(asked: MeetingAsked, words: Words) -> list[Block]:

@@ -188,13 +188,21 @@ async def test_the_member_who_takes_over_from_a_ruled_out_lead_records_the_ratif
     await assert_verifies(world)
 
 
+@pytest.mark.parametrize("instruction", [Choice.FOR, Choice.AGAINST])
+async def test_the_form_to_ratify_does_not_show_which_way_a_proxy_vote_goes(world, instruction):
+    decision, meeting = await carry(world)
+    await give_proxies(world, meeting, instruction)
+    await convene(world, meeting, 8)
+    asked = await world.ask(find_ratifying_meeting, AskedToRatify, LEAD, decision=decision)
+    form = decision_forms.ratify(await world.brief(decision, LEAD), EN, ratified=True, asked=asked)
+    assert "If a proxy vote is against, the rule for a vote decides." in json.dumps(form)
+
+
 async def test_no_one_learns_whose_proxy_is_against_before_the_vote(world):
     decision, meeting = await carry(world)
     await give_proxies(world, meeting, Choice.AGAINST)
     await convene(world, meeting, 8)
     asked = await world.ask(find_ratifying_meeting, AskedToRatify, LEAD, decision=decision)
-    form = decision_forms.ratify(await world.brief(decision, LEAD), EN, ratified=True, asked=asked)
-    assert "A proxy is against, so the rule for a vote decides." in json.dumps(form)
     on_motion = await world.look(lambda tx: check_consensus(take_roll(tx, load_meeting(tx, meeting, lock=False))))
     assert EN.bare(on_motion, asked.terms).endswith("a proxy vote is against")
 
