@@ -22,12 +22,13 @@ if TYPE_CHECKING:
 
 def _list_seats_without_votes(facts: DecisionFacts, terms: Terms) -> list[SeatBrief]:
     alternates, barred = facts.alternates, facts.recused
-    responded = facts.responded - find_instructed_seats(terms, facts)
+    instructed = find_instructed_seats(terms, facts)
+    responded = facts.responded - instructed
     people = facts.holders
     is_open = facts.decision.state is DecisionState.OPEN
     proxied = find_proxied_seats(terms, facts) if is_open else frozenset()
     over_limit = find_seats_over_limit(terms, facts) if is_open else frozenset()
-    voteless = find_voteless_present(terms, facts) - proxied
+    voteless = find_voteless_present(terms, facts) - proxied - instructed
     voted_elsewhere = find_seats_voted_elsewhere(facts)
     awaiting_alternate = facts.ruled.for_alternates - responded
     return [

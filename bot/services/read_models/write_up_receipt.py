@@ -113,7 +113,8 @@ def _list_recorded(tx: Transaction, facts: DecisionFacts, meeting: str, person: 
     if is_motion and not records and facts.room is not None and person not in facts.room.there.values():
         absent = tx.derive_once(list_unexplained_absences, decision.id, facts)
         records = [member for member in absent if member.person == person]
-    for counted in records[:1]:
+    # A member who left early can have a proxy vote too.
+    for counted in (*records[:1], *(later for later in records[1:] if later.how.is_of_proxy)):
         if counted.by != person and not (is_motion and counted.seat in facts.recused):
             denials = (
                 denial for denial in tx.denials(decision.id) if (denial.person, denial.meeting) == (person, meeting)

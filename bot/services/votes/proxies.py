@@ -24,6 +24,7 @@ from bot.services.common.roles import Role
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import recusals_on
+from bot.services.record.deputy_votes import tell_member_covered
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.calling import call_vote_if_opposed
@@ -250,7 +251,10 @@ def revoke_proxy(tx: Transaction, command: RevokeProxy) -> ProxyRevoked | Refusa
 
     end_proxies(tx, decision, proxy.grantor, "revoked")
     settle_cover(tx, decision.body)
-    for seat, person in owing(terms, load_facts(tx, decision)) if proxy.instruction else ():
+    facts = load_facts(tx, decision)
+    if proxy.instruction and (response := facts.answered.get(proxy.grantor)):  # It has become the seat's vote.
+        tell_member_covered(tx, decision, response)
+    for seat, person in owing(terms, facts) if proxy.instruction else ():
         if seat == proxy.grantor and person != proxy.lodged_by:  # The deputy was told that they had no vote.
             notify(tx, "reminder", decision, person, f"{proxy.id}:revoked", data={"seat": seat})
     return ProxyRevoked(proxy=proxy.id, decision=decision.id, ref=decision.ref, seat=proxy.grantor)

@@ -19,6 +19,7 @@ from bot.services.read_models.away import AwayQuery, read_away_options
 from bot.services.votes.counts import RecordCount, find_count_form
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from bot.text import words
+from bot.views.decisions.how_reached import list_for_signatory
 from bot.views.people.away import render_form
 from tests.support.services.alternates import naming
 from tests.support.services.inbox import Inbox
@@ -207,6 +208,14 @@ async def test_a_deputy_makes_the_quorum_and_votes_only_on_what_was_left_open(wo
     outcomes = [(await world.brief(decision)).outcome for decision in (lodged, left_open)]
     assert [(row.present, row.votes_for, row.votes_against) for row in outcomes] == [(6, 5, 1), (6, 6, 0)]
     assert not await audit(world, tmp_path)
+
+
+async def test_the_seat_is_among_those_present_for_a_consensus(world):
+    meeting, first, _ = await plan(world)
+    await instruct(world, meeting, {first: "for"})
+    await start_with_deputy(world, meeting, 8)
+    brief = await world.brief(accepted(await agree(world, meeting, first)).decision)
+    assert "with 9 of 12 voting members present" in " ".join(list_for_signatory(brief, words()))
 
 
 async def test_a_deputy_is_refused_a_vote_and_is_not_in_a_count_without_names(world, tmp_path):

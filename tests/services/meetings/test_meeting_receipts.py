@@ -12,6 +12,7 @@ from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.console.commands import SetProgress, put_for_show_of_hands, set_progress
 from bot.services.console.steps import Stage
 from bot.services.decisions.signature import Sign, sign
+from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.tabling import PutDecision
@@ -130,6 +131,20 @@ async def test_an_absent_member_has_one_receipt_for_proxy_votes_that_were_counte
     (receipt,) = await Inbox(world, RECEIPT, "counted").texts(DENTIST)
     for said in ("That we buy beds.", "£6,000", "was counted", "That we print leaflets.", "was not cast"):
         assert said in receipt
+
+
+async def test_a_member_who_left_early_is_told_that_her_proxy_vote_was_counted(world):
+    meeting, first, _ = await proxy_world.plan(world)
+    accepted(await proxy_world.instruct(world, meeting, {first: "for"}))
+    await proxy_world.start(world, meeting, 10)
+    for state in ("present", "left"):
+        world.now += SECOND
+        accepted(await world.do(note_others, NoteOthers, LEAD, meeting=meeting, seats={"dental": state}))
+    world.now += SECOND
+    await put(world, meeting, item=first, consensus="agreed", text="That we buy beds.", **SPENDING)
+    await close_at_once(world, meeting)
+    (receipt,) = await Inbox(world, RECEIPT, "counted").texts(DENTIST)
+    assert "Your proxy vote was counted on this." in receipt
 
 
 async def test_a_ratification_shares_the_receipt_with_the_motions(world):

@@ -115,6 +115,17 @@ async def test_once_it_is_withdrawn_the_deputy_is_asked_and_votes(world, tmp_pat
     assert await count(world, decision, tmp_path) == ("carried", 9, 0, 9)
 
 
+async def test_the_member_is_told_if_withdrawing_it_makes_the_deputys_response_the_vote(world, tmp_path):
+    decision = await world.opened()
+    given = await give(world, decision, instruction=Choice.AGAINST)
+    await send_for_period(world, decision)
+    await world.vote(decision, COLLEAGUE, Choice.FOR)
+    accepted(await world.do(revoke_proxy, RevokeProxy, MEMBER, proxy=given.proxy))
+    assert [row["to"] for row in await world.parcels("deputy-voted")] == [MEMBER]
+    await world.votes(decision, OTHERS[:8])
+    assert await count(world, decision, tmp_path) == ("carried", 9, 0, 9)
+
+
 async def test_a_deputys_response_never_stops_the_members_own_vote(world, tmp_path):
     terms = terms_data()
     terms = {**terms, "ballots": {**terms["ballots"], "may_change": False}}
