@@ -141,9 +141,9 @@ async def test_those_in_attendance_send_nobody(world):
     refused(await nominate(world, decision, by=ATTENDING["finance"]), "not-entitled", "2.2")
 
 
-async def test_an_alternate_who_accepts_ends_the_seats_proxy(world):
+async def test_an_alternate_who_accepts_ends_the_seats_free_proxy(world):
     decision = await world.opened()
-    facts = {"decision": decision, "holder_person": PEOPLE["gp"], "instruction": Choice.AGAINST}
+    facts = {"decision": decision, "holder_person": PEOPLE["gp"], "instruction": None}
     given = await world.do(give_proxy, GiveProxy, PEOPLE["dental"], **facts)
     await world.do(answer_proxy, AnswerProxy, PEOPLE["gp"], proxy=given.proxy, accept=True)
     nominated = await nominate(world, decision)

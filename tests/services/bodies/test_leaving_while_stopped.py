@@ -72,8 +72,9 @@ async def test_a_member_is_told_if_their_proxys_holder_left_before_the_meeting(w
     await sweep(world, days=3)
     assert [message["to"] for message in await world.parcels("mandate-ended")] == [DENTIST] * days_before
     (receipt,) = await world.parcels("proxy-votes")
-    assert receipt["data"].get("state") == ("ended" if days_before else None)
-    assert len(await world.look(lambda tx: list_mandates(tx, load_meeting(tx, meeting, lock=False)))) == 1 - days_before
+    assert receipt["data"].get("state") is None
+    (lodged,) = await world.look(lambda tx: list_mandates(tx, load_meeting(tx, meeting, lock=False)))
+    assert lodged.holder == (None if days_before else "gp")
     assert await audit(world, tmp_path) == ""
 
 

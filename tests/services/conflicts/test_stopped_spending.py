@@ -181,11 +181,12 @@ async def test_a_member_can_object_to_either_their_recorded_vote_or_their_part_i
     assert answers == ["agreeing", "abstain", "absent", f"vote:{ballot}:other", f"vote:{ballot}:none"]
 
 
-async def test_a_ratification_does_not_rest_on_the_proxy_of_a_holder_who_was_absent(world):
+@pytest.mark.parametrize("instruction", [None, Choice.FOR])
+async def test_a_ratification_rests_on_the_proxy_of_an_absent_holder_only_if_it_was_instructed(world, instruction):
     decision = await carried(world)
     meeting = (await world.look(lambda tx: tx.meetings(world.body)))[0].id
-    await gives_proxy(world, meeting, Choice.FOR, seat=SEATS[11])
+    await gives_proxy(world, meeting, instruction, seat=SEATS[11])
     await sits(world, meeting, LEAD, SEATS[1:10], MEETING)
     assert (await ratifies(world, decision, voted=True, against=SEATS[9:10])).ratified
     await says(world, decision, "gp", Denies.ABSENT)
-    assert await is_stopped(world, decision)
+    assert await is_stopped(world, decision) is (instruction is None)

@@ -19,7 +19,9 @@ from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict,
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.drafts import DraftVotes, draft_votes
 from bot.services.decisions.signature import Sign, sign
+from bot.services.meetings.earlier_lists import ChooseList, choose_list, offer_lists
 from bot.services.meetings.running import SettleItem, settle_item
+from bot.services.people.at_meeting import load_meeting
 from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.text import words
 from bot.views.corrections.forms import ChangeForm
@@ -27,7 +29,7 @@ from storage.facts import ItemState
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.meetings.helpers.everybody_heard import sits
 from tests.services.meetings.helpers.one_line_each import read_minutes
-from tests.services.meetings.helpers.ratification_interests import records
+from tests.services.meetings.helpers.ratification_interests import item_of, records
 from tests.services.meetings.helpers.ratification_roll import carry, convene
 from tests.services.meetings.helpers.record_outcome import AFTER
 from tests.services.meetings.helpers.unconfirmed_deputies import close
@@ -241,6 +243,10 @@ async def test_a_first_answer_from_before_the_meeting_was_started_is_counted_aga
     await apply(world, meeting, never_there("gp"))
     await attended(world, meeting, [LATE])
     wait(world)
+    item = (await item_of(world, meeting)).id
+    lists = await world.look(lambda tx: offer_lists(tx, load_meeting(tx, meeting, lock=False), tx.item(item)))
+    (with_latecomer,) = (offered for offered in lists if LATE in {row.seat for row in offered.people})
+    accepted(await world.do(choose_list, ChooseList, SECRETARY, item=item, key=with_latecomer.key))
     accepted(await records(world, decision))
     await close(world, meeting)
     for change, result in ((was_there(SEATS[9], other), RATIFIED), (was_there("gp"), REFUSED)):

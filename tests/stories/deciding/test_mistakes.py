@@ -67,21 +67,21 @@ async def test_papers_stand_on_the_card_and_stay_when_a_mistake_is_put_right_or_
     assert rota in page(workspace, "U0LEAD")
 
 
-async def test_the_private_question_is_the_one_that_changes_and_nobody_gets_a_second(workspace):
+async def test_a_corrected_question_is_one_new_message_so_that_members_notice_it(workspace):
     card = await newest(workspace)
     asked = await workspace.told("U0GP", "That we open a second clinic.")
     before = len(workspace.slack.dms("U0GP"))
     await starts_correcting(workspace, card)
     await workspace.fill_in("U0LEAD", text="That we open a clinic in May.")
     corrected = await workspace.told("U0GP", "That we open a clinic in May.")
-    assert corrected["ts"] == asked["ts"]
+    assert corrected["ts"] != asked["ts"]
     await workspace.said(f"Withdrawn, and corrected as cluster-{YEAR}-3: ")
-    assert len(workspace.slack.dms("U0GP")) == before
+    assert len(workspace.slack.dms("U0GP")) == before + 1
     await workspace.slack.press("U0GP", workspace.slack.dm_channel("U0GP"), corrected["ts"], "vote.for")
     await workspace.told("U0GP", "Vote recorded: A second clinic")
 
 
-async def test_of_a_confidential_decision_each_members_own_card_is_the_one_that_changes(workspace):
+async def test_each_member_gets_one_new_card_for_a_corrected_confidential_decision(workspace):
     await opens(workspace, CHANNEL, confidential="It names staff.")
     asked = await workspace.told("U0GP", "That we open a second clinic.")
     before = len(workspace.slack.dms("U0GP"))
@@ -89,6 +89,6 @@ async def test_of_a_confidential_decision_each_members_own_card_is_the_one_that_
     await workspace.slack.press_view("U0LEAD", "decision.change")
     await workspace.slack.press_view("U0LEAD", "decision.correct")
     await workspace.fill_in("U0LEAD", text="That we open a clinic in May.")
-    assert (await workspace.told("U0GP", "That we open a clinic in May."))["ts"] == asked["ts"]
+    assert (await workspace.told("U0GP", "That we open a clinic in May."))["ts"] != asked["ts"]
     await card_of(workspace, 3)
-    assert len(workspace.slack.dms("U0GP")) == before
+    assert len(workspace.slack.dms("U0GP")) == before + 1

@@ -428,21 +428,21 @@ cases:
     ballots: {lead: for, gp: for, pharmacy: for, dental: for, optometry: for, nursing: for}
     expect: {result: carried, for: 7, refused: {medicines: proxy-over-limit}}
 
-  - name: A deputy in the room replaces the proxy, even without a ballot
+  - name: A deputy in the room makes the quorum, and the member's instructed vote counts
     clause: "3.2.2"
     decision: {class: ordinary}
     alternates: {ahp: {}}
     proxies: {ahp: {holder: lead, instruct: for}}
     ballots: {lead: for, gp: for, pharmacy: for, dental: for, optometry: for, nursing: for}
-    expect: {result: lost, present: 7, for: 6, needed: 7}
+    expect: {result: carried, present: 7, for: 7, needed: 7}
 
-  - name: A deputy's ballot replaces the proxy
+  - name: A deputy's ballot does not replace the member's instructed vote
     clause: "3.2.2"
     decision: {class: ordinary}
     alternates: {ahp: {}}
     proxies: {ahp: {holder: lead, instruct: for}}
     ballots: {lead: for, gp: for, pharmacy: for, dental: for, optometry: for, nursing: for, ahp: against}
-    expect: {result: lost, present: 7, for: 6, against: 1}
+    expect: {result: carried, present: 7, for: 7, against: 0}
 
   - name: A member who came after all is present, and the lodged proxy is not counted
     clause: "3.2.2"
