@@ -18,6 +18,7 @@ from bot.services.people.in_body import may_sit
 from bot.services.people.on_decision import offices, seat_held
 from bot.services.people.seats import seated_under
 from bot.services.record.rules_input import build_record, load_facts
+from bot.services.record.stand_in_namings import STAND_IN_CHANGED
 from storage.facts import Act
 from storage.queries.inbox import service_result
 
@@ -28,8 +29,6 @@ if TYPE_CHECKING:
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision
     from storage.transaction import Transaction
-
-STAND_IN_CHANGED = "slack:stand-in:changed"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -70,7 +69,7 @@ def name_vote_stand_in(tx: Transaction, command: NameVoteStandIn) -> VoteStandIn
     seat = seat_held(tx, decision, terms, person)
     if isinstance(seat, Finding) or _map_candidates(tx, facts, command.act.person).get(seat) != person:
         return refuse(tx, "vote-stand-in", not_met(terms, "stand-in-not-free", "stand-in", person=person), decision)
-    if (person, seat) != (decision.stand_in, decision.stand_in_seat):
+    if (person, seat) != (facts.stand_in, decision.stand_in_seat):
         _store_stand_in(tx, decision, person, seat)
         notify(tx, "vote-stand-in", decision, person, tx.new_id())
     return VoteStandInNamed(decision=decision.id, person=person)
@@ -96,7 +95,7 @@ def describe_stand_in(terms: Terms, facts: DecisionFacts) -> StandIn | None:
     """Return who stands in on an open vote, or None if the terms provide for no stand-in on it."""
     if not _may_apply(terms, facts.decision) or not allows_stand_in(terms, record := build_record(facts)):
         return None
-    person, is_needed = facts.decision.stand_in, lacks_chair(terms, record)
+    person, is_needed = facts.stand_in, lacks_chair(terms, record)
     if person is None or person in facts.ruled.people or facts.decision.stand_in_seat in facts.recused:
         return StandIn(is_needed=is_needed)
     return StandIn(is_needed=is_needed, person=person, has_responded=facts.stand_in_seat in facts.responded)
@@ -133,7 +132,7 @@ def ask_for_stand_in(tx: Transaction, decision: Decision) -> None:
     if not _may_apply(terms, decision):
         return
     facts = load_facts(tx, decision)
-    if (decision.stand_in or _find_chair(tx, decision)) in facts.ruled.people:
+    if (facts.stand_in or _find_chair(tx, decision)) in facts.ruled.people:
         _ask_chair(tx, facts)
 
 
@@ -156,7 +155,7 @@ def _find_chair(tx: Transaction, decision: Decision) -> str | None:
 
 def _ask_chair(tx: Transaction, facts: DecisionFacts) -> None:
     """Ask once at first, and once more for each member who can no longer stand in."""
-    decision, former = facts.decision, facts.decision.stand_in or ""
+    decision, former = facts.decision, facts.stand_in or ""
     if (chair := _find_chair(tx, decision)) and list_candidates(tx, facts, chair):
         notify(tx, "stand-in-request", decision, chair, f"{decision.id}:{former}", data={"former": former})
 

@@ -71,12 +71,13 @@ def _apply_to_meeting(tx: Transaction, meeting: MeetingFacts, departures: tuple[
     departures = tuple(row for row in departures if row.seat or row.person in attended)
     for motion in open_at(tx, held.id):
         apply_to_open_vote(tx, tx.lock_decision(motion.id, exclusive=True) or motion, departures)
+    waiting = [(row, change) for row, change in rows if row.state is CorrectionState.WAITING]
+    left_out = [line for _, change in waiting for line in change.removed if line not in applied.removed]
     if departures == applied.departures:
-        for row, change in rows:
-            if row.state is CorrectionState.WAITING:
-                _withdraw(tx, meeting, row, [line for line in change.removed if line not in applied.removed])
+        for row, _ in waiting:
+            _withdraw(tx, meeting, row, left_out)
     elif not rows or departures != rows[-1][1].departures:
-        change = _describe_change(tx, meeting, departures, applied)
+        change = _describe_change(tx, meeting, departures, applied, left_out)
         draft = RecordCorrection(
             team=tx.team,
             id=tx.new_id(),
@@ -89,6 +90,7 @@ def _apply_to_meeting(tx: Transaction, meeting: MeetingFacts, departures: tuple[
         )
         if enter_corrections(tx, meeting, [draft], None):
             _leave_out_meanwhile(tx, load_meeting(tx, held.id) or meeting, change)
+        _bring_back(tx, meeting, [line for line in left_out if line not in change.removed])
 
 
 def _withdraw(
@@ -97,18 +99,29 @@ def _withdraw(
     """Withdraw the correction for a departure that was undone while it waited, and bring back those left out."""
     before = get_preview(list_waiting(tx, correction.meeting))
     end_correction(tx, correction, CorrectionState.WITHDRAWN)
-    meeting = load_meeting(tx, correction.meeting) or meeting
+    _bring_back(tx, meeting, lines)
+    review_waiting(tx, load_meeting(tx, correction.meeting) or meeting, None, before=before)
+
+
+def _bring_back(tx: Transaction, meeting: MeetingFacts, lines: list[AttendanceChange]) -> None:
+    meeting = load_meeting(tx, meeting.meeting.id) or meeting
     for line in lines:
         if line.has_left is False and line.seat not in meeting.there:
             note(tx, meeting, line.seat, line.person, line.state, tx.now())
     noted(tx, meeting)
-    review_waiting(tx, meeting, None, before=before)
 
 
 def _describe_change(
-    tx: Transaction, meeting: MeetingFacts, departures: tuple[Departure, ...], applied: DepartureChange
+    tx: Transaction,
+    meeting: MeetingFacts,
+    departures: tuple[Departure, ...],
+    applied: DepartureChange,
+    left_out: list[AttendanceChange],
 ) -> DepartureChange:
-    """Work out who comes off the attendance list, and who goes back on it, since the change that was last applied."""
+    """Work out who comes off the attendance list, and who goes back on it, since the change that was last applied.
+
+    `left_out` has the lines, as they were entered, of those whom a waiting change already keeps out.
+    """
     as_entered = replace(
         meeting, holders={**meeting.holders, **{row.seat: row.person for row in departures if row.seat}}
     )
@@ -117,6 +130,8 @@ def _describe_change(
         for row in list_attendance(tx, as_entered)
         if row.state in ARRIVED
     ]
+    earlier = {(line.seat, line.person): line for line in left_out}
+    lines = [earlier.get((line.seat, line.person), line) for line in lines]
     removed = [line for line in (*applied.removed, *lines) if any(_removes(row, line) for row in departures)]
     added = [line for line in applied.removed if line not in removed]
     other_seats = {

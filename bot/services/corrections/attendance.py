@@ -64,6 +64,24 @@ def correct_attendance(
     return [*((change.seat, person) for person in people), *((seat, change.person) for seat in regained), *ruled]
 
 
+def remove_from_seat(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    timeline: Timeline,
+    lines: Sequence[AttendanceChange],
+    correction: RecordCorrection,
+) -> None:
+    """Take the people on these lines out of one seat altogether, including anything entered since the correction.
+
+    They go together, because a correction's entries for a seat replace earlier ones, but add to its own.
+    """
+    if (made_at := _find_moment_made(tx, meeting, timeline, correction)) is not None:
+        timeline = timeline.stop_at(made_at)
+    absent = replace(lines[0], state=PresenceState.EXPECTED, missed=(), has_left=None)
+    people = {line.person for line in lines}
+    _replace_entries(tx, meeting, timeline, absent, correction, attended=(), displaced={}, without=people)
+
+
 def store_seat_changes(
     tx: Transaction, meeting: MeetingFacts, timeline: Timeline, question: Question, correction: RecordCorrection
 ) -> list[tuple[str, str]]:
@@ -148,12 +166,14 @@ def _replace_entries(
     *,
     attended: Collection[str],
     displaced: Mapping[str, Presence],
+    without: Collection[str] = (),
 ) -> None:
     """Replace a seat's entries with ones that have this person at the items attended, and anyone else as before.
 
-    `displaced` has whoever takes the seat for an item that this person gives up.
+    `displaced` has whoever takes the seat for an item that this person gives up. No entry is kept for anyone `without`.
     """
     entries = list_entries(tx, meeting.meeting.id, change.seat or change.person)
+    entries = [entry for entry in entries if entry.person not in without]
     later = [entry for entry in entries if ONWARDS in timeline.items and entry.at > timeline.moments[-1][0]]
     member = meeting.holders.get(change.seat) or change.person
     made_room = find_made_room(entries, member)
@@ -167,7 +187,7 @@ def _replace_entries(
     if _is_without_items(change, attended) and not is_last:
         opener: _Occupant | None = _Occupant(change.person, change.state)
     else:
-        opener = _find_opener(tx, meeting, timeline, change)
+        opener = _find_opener(tx, meeting, timeline, change, entries)
     rows = [(member, _find_reply(entries, change, member), timeline.began - JUST_AFTER)]
     rows += _list_movements(timeline, opener, occupants, member, _list_missed_answers(tx, timeline, entries, occupants))
     if is_last:
@@ -203,10 +223,9 @@ def _is_without_items(change: AttendanceChange, attended: Collection[str]) -> bo
 
 
 def _find_opener(
-    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: AttendanceChange
+    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: AttendanceChange, entries: Sequence[Presence]
 ) -> _Occupant | None:
     """Return anyone else who had the seat at the meeting, but only before its first item of business."""
-    entries = list_entries(tx, meeting.meeting.id, change.seat or change.person)
     occupants = {entry.person for entry in timeline.map_occupants(entries).values()}
     made_room = find_made_room(entries, meeting.holders.get(change.seat) or "")
     for entry, ending in pairwise(entries):

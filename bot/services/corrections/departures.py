@@ -5,10 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.services.corrections.attendance import correct_attendance
+from bot.services.corrections.attendance import correct_attendance, remove_from_seat
 from bot.services.corrections.business import list_closed_motions
 from bot.services.decisions.departures import store_departures
-from storage.facts import PresenceState
 from storage.facts.record_corrections import DepartureChange
 
 if TYPE_CHECKING:
@@ -30,9 +29,8 @@ def correct_members(  # noqa: PLR0917 - one case of applying a correction
     correction: RecordCorrection,
     edits: Mapping[str, Edits],
 ) -> None:
-    for line in change.removed:
-        absent = replace(line, state=PresenceState.EXPECTED, missed=(), has_left=None)
-        correct_attendance(tx, meeting, timeline, absent, correction)
+    for seat in dict.fromkeys(line.seat for line in change.removed):
+        remove_from_seat(tx, meeting, timeline, [line for line in change.removed if line.seat == seat], correction)
     for line in change.added:
         correct_attendance(tx, meeting, timeline, line, correction)
     for vote in change.added_votes:

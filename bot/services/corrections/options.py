@@ -13,6 +13,7 @@ from bot.services.corrections.business import can_restore, list_closed_motions, 
 from bot.services.corrections.ratifications import can_be_answered, list_questions
 from bot.services.corrections.timeline import find_made_room, list_entries, list_history, load_timeline
 from bot.services.people.confidence import can_read_decision, is_item_hidden
+from bot.services.people.departures import find_departure_change
 from bot.services.people.secretaries import list_implied_secretaries, map_secretary_lines
 from bot.services.people.stays import ARRIVED, find_attenders
 from bot.services.record.named_votes import can_name_voters, is_recorded_vote, was_agreed_without_count
@@ -97,8 +98,10 @@ def list_attendance(tx: Transaction, meeting: MeetingFacts, *, with_every_deputy
         *((entry.seat, entry.person) for entry in list_history(tx, meeting.meeting.id) if entry.state in ARRIVED),
     ]
     is_open = meeting.sitting.closed_at is None
+    former = {(row.seat, row.person) for row in find_departure_change(tx, meeting.meeting.id).departures}
+    former.difference_update(holders.items())
     attenders = []
-    for seat, person in dict.fromkeys(people):
+    for seat, person in dict.fromkeys(line for line in people if line not in former):
         in_seat = PresenceState.PRESENT if holders.get(seat) == person else PresenceState.ACTING
         arrives_as = in_seat if seat in holders else PresenceState.ATTENDING
         entries = list_entries(tx, meeting.meeting.id, seat or person)

@@ -12,6 +12,7 @@ from bot.services.record.departed_votes import DEPARTED
 from bot.services.record.deputy_votes import find_member_covered
 from bot.services.record.rules_input import load_departed_votes, load_facts
 from bot.services.record.set_aside_votes import list_stakes, tell_restored
+from bot.services.record.stand_in_namings import find_naming
 from storage.facts.departures import map_reseated
 
 if TYPE_CHECKING:
@@ -25,15 +26,17 @@ DEPARTURES_CHANGED, BALLOT_COPIED = "slack:decision:departures", "slack:ballot:c
 def apply_to_open_vote(tx: Transaction, vote: Decision, departures: tuple[Departure, ...]) -> None:
     """Store the departures on a vote that the caller has locked, and tell those whose votes stop or start counting."""
     before, stakes = load_facts(tx, vote), list_stakes(tx, vote)
+    members = {ballot.id: find_member_covered(tx, vote, ballot) for ballot in before.ballots}
     if not store_departures(tx, vote, departures):
         return
     reseat_interests(tx, vote)
     after = load_facts(tx, vote)
+    left = {row.person for row in departures}
     kept = {(ballot.cast_by, ballot.cast_at) for ballot in after.ballots}
     for ballot in before.ballots:
         if (ballot.cast_by, ballot.cast_at) not in kept:
-            _tell_set_aside(tx, vote, ballot, departures)
-    left, counted = {row.person for row in departures}, {proxy.id for proxy in after.proxies_in_force}
+            _tell_set_aside(tx, vote, ballot, None if members[ballot.id] in left else members[ballot.id])
+    counted = {proxy.id for proxy in after.proxies_in_force}
     for proxy in before.proxies_in_force:
         if proxy.id not in counted and proxy.lodged_by not in left:
             data = {"proxy": proxy.id, "why": HOLDER_LEFT, "seat": proxy.grantor}
@@ -44,11 +47,11 @@ def apply_to_open_vote(tx: Transaction, vote: Decision, departures: tuple[Depart
     refresh_card(tx, vote)
 
 
-def _tell_set_aside(tx: Transaction, vote: Decision, ballot: CastBallotFact, departures: tuple[Departure, ...]) -> None:
+def _tell_set_aside(tx: Transaction, vote: Decision, ballot: CastBallotFact, member: str | None) -> None:
+    """Tell the voter, and any `member` for whom they deputised."""
     data, about = {"ballot": ballot.id, "seat": ballot.seat, "why": DEPARTED}, f"{vote.id}:{ballot.id}"
     notify(tx, "ballot-void", vote, ballot.cast_by, about, data=data)
-    member = find_member_covered(tx, vote, ballot)
-    if member is not None and all(row.person != member for row in departures):
+    if member is not None:
         notify(tx, "ballot-void", vote, member, about, data=data | {"deputy": ballot.cast_by})
 
 
@@ -62,6 +65,7 @@ def store_departures(tx: Transaction, decision: Decision, departures: tuple[Depa
     voters = {ballot.cast_by for ballot in cast} | {row.person for row in tx.statements(decision.id)}
     voters |= {proxy.lodged_by for proxy in tx.proxies(decision.id)} | {v.cast_by for v in tx.proxy_votes(decision.id)}
     voters |= {nomination.nominated_by for nomination in tx.nominations(decision=decision.id)}
+    voters |= {naming.by} if (naming := find_naming(tx, decision)) else set()
     departures = tuple(
         row if (row.seat, row.person) in seated else replace(row, is_before=False, successor=None)
         for row in departures

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 
+from bot.services.people.departures import find_left_out
 from bot.services.people.stays import ARRIVED
 from storage.facts import Presence, PresenceState
 from storage.transaction import Transaction
@@ -70,7 +71,8 @@ def load_attendance_list(
         for entry in history
         if (entry.seat, entry.person) in attended or (members or {}).get(entry.seat, entry.person) == entry.person
     }
-    return AttendanceList(tuple(latest.values()))
+    left_out = find_left_out(tx, meeting, history)
+    return AttendanceList(tuple(entry for entry in latest.values() if entry.id not in left_out))
 
 
 def list_apologies_ever(tx: Transaction, meeting: str) -> list[str]:

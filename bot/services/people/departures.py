@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.dates import DAY
 from bot.rules.days.local_times import begins, day_of
 from bot.services.people.moves import Holders, find_seat
-from storage.facts import Appointment, AppointmentState, PlaceKind
+from storage.facts import Appointment, AppointmentState, PlaceKind, Presence, PresenceState
 from storage.facts.departures import Departure
 from storage.facts.record_corrections import CorrectionState, DepartureChange
 from storage.transaction import Transaction
@@ -70,3 +71,14 @@ def find_departure_change(tx: Transaction, meeting: str) -> DepartureChange:
     """Return the departures that were entered after a meeting began, unless their correction was dropped."""
     changes = (row.change for row in reversed(tx.record_corrections(meeting)) if row.state in _STANDING)
     return next((change for change in changes if isinstance(change, DepartureChange)), DepartureChange())
+
+
+def find_left_out(tx: Transaction, meeting: str, entries: Sequence[Presence]) -> set[str]:
+    """Return the IDs of the entries that keep former members and their deputies out while a correction waits.
+
+    No one reported that these people walked out, so nothing may say that they did.
+    """
+    last = {(entry.seat, entry.person): entry for entry in entries}
+    left = {place: entry.id for place, entry in last.items() if entry.state is PresenceState.LEFT}
+    lines = find_departure_change(tx, meeting).removed if left else ()
+    return {left[place] for line in lines if line.has_left is False and (place := (line.seat, line.person)) in left}

@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
+from bot.services.people.departures import find_left_out
 from bot.services.people.unconfirmed_alternates import not_sent
 from storage.facts import ItemKind, PresenceState
 
@@ -102,6 +103,8 @@ def load_attendance(tx: Transaction, meeting: str) -> Attendance:
         for entry in tx.comings(meeting)
         if (closed is None or entry.at <= closed) and (entry.seat, entry.person) not in strangers
     ]
+    left_out = find_left_out(tx, meeting, entries)
+    entries = [entry for entry in entries if entry.id not in left_out]
     has_endings = has_departures((entry.seat, entry.person, entry.state) for entry in entries)
     business = _load_business(tx, meeting, with_votes=_has_correction(entries)) if has_endings else Business()
     return build_attendance(entries, business)

@@ -7,7 +7,6 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.record import Choice
-from bot.services.alternates.vote_stand_ins import STAND_IN_CHANGED
 from bot.services.bodies.erasure import ERASED
 from bot.services.common.looking import find_visible_decision
 from bot.services.corrections.ratifications import VOIDED
@@ -27,6 +26,7 @@ from bot.services.record.ratification_votes import judged_there, on_record
 from bot.services.record.restored import DEADLINE_MOVED
 from bot.services.record.rules_input import load_facts
 from bot.services.record.silence import TIME_GIVEN
+from bot.services.record.stand_in_namings import STAND_IN_CHANGED
 from bot.services.record.unnamed_counts import COUNT_RECORDED, describe_count
 from bot.services.record.withdrawn_actions import WITHDRAWN
 from storage.facts import Act, DecisionState, StepKind

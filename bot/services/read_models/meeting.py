@@ -21,6 +21,7 @@ from bot.services.people.at_meeting import days_off, load_meeting
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.away import find_away
 from bot.services.people.confidence import decision_told
+from bot.services.people.departures import find_left_out
 from bot.services.people.elected_officers import list_elected
 from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
@@ -569,7 +570,8 @@ def presences_held(tx: Transaction, house: MeetingFacts) -> tuple[Presence, ...]
         return _drop_void_replies(tx, house, load_attendance_list(tx, house.meeting.id, house.holders).entries)
     then, now = tx.presences(house.meeting.id, until=house.sitting.closed_at), tx.presences(house.meeting.id)
     strangers = not_sent(tx.sendings(house.meeting.id))
-    latest = {row.seat: row for row in now}
+    latest, left_out = {row.seat: row for row in now}, find_left_out(tx, house.meeting.id, then)
+    then = tuple(row for row in then if row.id not in left_out)
     return tuple(latest[row.seat] if (row.seat, row.person) in strangers else row for row in then)
 
 

@@ -13,6 +13,7 @@ from bot.services.record.facts import DecisionFacts
 from bot.services.record.owing_votes import find_proxied_seats, find_seats_voted_elsewhere
 from bot.services.record.voteless import find_instructed_seats, find_seats_over_limit, find_voteless_present
 from storage.facts import DecisionState
+from storage.facts.departures import map_reseated
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Outcome
@@ -21,7 +22,9 @@ if TYPE_CHECKING:
 
 
 def _list_seats_without_votes(facts: DecisionFacts, terms: Terms) -> list[SeatBrief]:
-    alternates, barred = facts.alternates, facts.recused
+    # A former member's interest says nothing about a seat that was vacant from the start.
+    vacant = {seat for seat, successor in map_reseated(facts.departures).items() if successor is None}
+    alternates, barred = facts.alternates, facts.recused - vacant
     instructed = find_instructed_seats(terms, facts)
     responded = facts.responded - instructed
     people = facts.holders
@@ -30,7 +33,7 @@ def _list_seats_without_votes(facts: DecisionFacts, terms: Terms) -> list[SeatBr
     over_limit = find_seats_over_limit(terms, facts) if is_open else frozenset()
     voteless = find_voteless_present(terms, facts) - proxied - instructed
     voted_elsewhere = find_seats_voted_elsewhere(facts)
-    awaiting_alternate = facts.ruled.for_alternates - responded
+    awaiting_alternate = facts.ruled.for_alternates - responded - vacant
     return [
         SeatBrief(
             seat=seat.id,

@@ -102,6 +102,8 @@ class DecisionFacts:
     """The entries in `officer_seats` of people who took office during the vote."""
     departures: tuple[Departure, ...] = ()
     """The late departures that `electorate`, the ballots, the responses and the proxies allow for."""
+    is_naming_void: bool = False
+    """The Chair who named the stand-in had left, by one of those departures."""
     acted_in_second_seat: frozenset[str] = frozenset()
     """Doubled seats in which an alternate acts. They count only if the member really sent that person."""
     vouched: frozenset[str] = frozenset()
@@ -168,10 +170,15 @@ class DecisionFacts:
         return {ballot.seat: ballot.cast_by for ballot in self.ballots}
 
     @property
+    def stand_in(self) -> str | None:
+        """The member who is named to stand in for the Chair."""
+        return None if self.is_naming_void else self.decision.stand_in
+
+    @property
     def stand_in_seat(self) -> str | None:
         """The seat of the Chair's stand-in, unless someone else has responded in it, such as a deputy or successor."""
-        seat, person = self.decision.stand_in_seat, self.decision.stand_in
-        return seat if seat is not None and self.responders.get(seat, person) == person else None
+        seat, person = self.decision.stand_in_seat, self.stand_in
+        return seat if seat and person and self.responders.get(seat, person) == person else None
 
     @property
     def unreasoned(self) -> frozenset[str]:

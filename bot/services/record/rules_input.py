@@ -50,6 +50,7 @@ from bot.services.record.facts import (
 from bot.services.record.presence_denials import fallen
 from bot.services.record.ratification_votes import describe_proxy
 from bot.services.record.second_votes import find_second_votes, find_unruled_second_seats, list_unruled_seconds
+from bot.services.record.stand_in_namings import is_naming_void
 from storage.canonical import canonical
 from storage.facts import DecisionState, OfferState, Said, StepKind
 from storage.facts.around_meetings import Denies
@@ -89,7 +90,9 @@ def load_departed_votes(tx: Transaction, decision: Decision, departures: tuple[D
         for row in (*frozen, *tx.electorate(decision.id))
         if row.person and row.person in people.intersection(counting) and counting[row.person] != row.seat
     }
-    return DepartedVotes(departures=departures, nominations=tx.nominations(decision=decision.id), moves=moves)
+    # At a meeting, a deputy acts for the seat's member, whoever entered them on the attendance list.
+    nominations = () if decision.channel is Channel.MEETING else tx.nominations(decision=decision.id)
+    return DepartedVotes(departures=departures, nominations=nominations, moves=moves)
 
 
 def load_facts_with(tx: Transaction, decision: Decision, departures: tuple[Departure, ...]) -> DecisionFacts:
@@ -136,6 +139,7 @@ def load_facts_with(tx: Transaction, decision: Decision, departures: tuple[Depar
         proxy_votes=tx.proxy_votes(decision.id) if has_free_proxy else (),
         ballots=ballots,
         departures=departures,
+        is_naming_void=is_naming_void(tx, decision, departures),
         statements=statements,
         steps=steps,
         objecting=find_objecting_seats(terms, decision, statements, steps),

@@ -242,7 +242,7 @@ def _render_declare(data: Data, words: Words) -> Block:
 
 
 def appointment_over(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
-    """Tell someone when their appointment ends, and that their votes still count."""
+    """Tell someone when their appointment ends, and which of their votes still count."""
     title = words.say("told-left", day=_format_day(data, "since", words))
     lines = [
         words.say("colon", label=_get_body_name(data), said=_get_role(data, words)),

@@ -203,7 +203,7 @@ def _describe_votes(data: Data, words: Words) -> list[str]:
     """Tell a member what has happened to their lodged votes, now that a proxy has ended."""
     if text_of(data, "why") == WITHDRAWN:
         return [words.say("proxy-votes-withdrawn")]
-    return [words.say("proxy-votes-stay")] if data.get("has_votes") else []
+    return [words.say("proxy-votes-stay")] if data.get("has_votes") and text_of(data, "why") != "member-left" else []
 
 
 def _render_ask_another(data: Data, words: Words) -> list[Block]:
@@ -232,8 +232,8 @@ def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     outcome = words.say(f"mandate-{_get_kind(data)}-ended{side}", **_read_facts(data))
     notes = [words.say("mandate-votes-count")] if data.get("keeps_votes") or _get_kind(data) == "alternate" else []
     if (cause := text_of(data, "why")) in ("member-left", "holder-left"):
-        notes.insert(0, words.say(f"mandate-ended-{cause}", **_read_facts(data)))
-        notes += [words.say("mandate-proxy-stands")] if _get_kind(data) == "proxy" else []
+        stands = "mandate-proxy-stands" if _get_kind(data) == "proxy" else "mandate-deputy-stands"
+        notes = [words.say(f"mandate-ended-{cause}", **_read_facts(data)), words.say(stands)]
     if side == "-given" and data.get("is_still_away"):
         notes.append(words.say("mandate-still-away"))
     if text_of(data, "why") == "replaced":

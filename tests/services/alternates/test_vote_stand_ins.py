@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
 from bot.rules.facts.findings import Result
@@ -24,8 +26,10 @@ from bot.views.decisions.card import card
 from bot.views.emails import write_text
 from bot.views.votes.vote_details import render_details
 from storage.facts import Said
+from tests.support.services.bodies.late_departures import appoint_from, resign, settle
 from tests.support.services.deciding import adopt, seeking_agreement
 from tests.support.services.inbox import Inbox
+from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, Query, refused, terms_data
 from tests.support.services.write_up_world import audit
 
@@ -200,6 +204,44 @@ async def test_a_naming_ends_with_a_role_unless_it_was_used(world, tmp_path, lea
     await world.votes(decision, OTHERS if has_voted else ["gp", *OTHERS])
     assert await close(world, decision) is result
     assert await audit(world, tmp_path) == ""
+
+
+async def enter_leads_departure(world, named_on, voted_on):
+    """Name a stand-in, who votes, on these days of November. On the 27th, enter that the Lead left after the 25th."""
+    decision = await world.opened()
+    await world.votes(decision, OTHERS)
+    for day in (24, 25, 26):
+        if day == named_on:
+            accepted(await name(world, decision))
+        if day == voted_on:
+            await world.votes(decision, ["gp"])
+        world.now += timedelta(days=1)
+    await resign(world, "2026-11-25", "seat:lead")
+    return decision
+
+
+@pytest.mark.parametrize(
+    ("named_on", "voted_on", "counts"), [(25, 25, True), (26, 26, False), (26, 25, False), (25, 26, False)]
+)
+async def test_a_naming_counts_only_if_it_was_used_by_the_leads_last_day(world, tmp_path, named_on, voted_on, counts):
+    decision = await enter_leads_departure(world, named_on, voted_on)
+    result, *_ = await settle(world, decision, tmp_path, waits=not counts)
+    assert result is (Result.CARRIED if counts else Result.INQUORATE)
+
+
+async def test_undoing_the_leads_departure_restores_the_naming(world, tmp_path):
+    decision = await enter_leads_departure(world, 26, 26)
+    await appoint_from(world, LEAD, "2026-11-26", "seat:lead")
+    assert (await settle(world, decision, tmp_path, waits=False))[0] is Result.CARRIED
+
+
+async def test_the_next_lead_can_name_the_member_whom_a_former_lead_named(world, tmp_path):
+    decision = await enter_leads_departure(world, 26, 26)
+    await appoint_from(world, COLLEAGUE, "2026-11-26", "seat:lead")
+    assert (await world.brief(decision)).stand_in.person == ""
+    assert "no longer" in (await Inbox(world, "vote-stand-in").texts(GP))[0]
+    accepted(await name(world, decision, by=COLLEAGUE))
+    assert (await settle(world, decision, tmp_path, waits=False))[0] is Result.CARRIED
 
 
 async def test_a_stand_in_gains_no_other_power(world):

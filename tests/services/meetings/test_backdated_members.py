@@ -6,9 +6,11 @@ from datetime import timedelta
 
 import pytest
 
-from bot.rules.facts.record import Choice
+from bot.rules.facts.record import Choice, Ruling
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.services.console.starting import StartMeeting, start_meeting
+from bot.services.corrections.options import list_attendance
+from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.minutes.minutes import is_approval_unchecked
 from bot.services.people.at_meeting import list_notified_seats, load_meeting
@@ -16,13 +18,14 @@ from bot.services.read_models.attendance import AttendanceQuery, attendance
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from tests.support.services import meeting_world as m
 from tests.support.services.alternates import naming
-from tests.support.services.bodies.boards import ANN, BOB, CAT, DAN, EVE, MEMBERS, ask, make_board, sweep
+from tests.support.services.bodies.boards import ANN, BOB, CAT, DAN, EVE, MEMBERS, ask, list_told, make_board, sweep
 from tests.support.services.corrections.correcting import confirm
 from tests.support.services.deciding import adopt
 from tests.support.services.inbox import Inbox
+from tests.support.services.participation.routes import Business
 from tests.support.services.past_meeting_world import read_minutes
 from tests.support.services.secrecy.months import accepted
-from tests.support.services.world import ATTENDING, COLLEAGUE, FILL, PEOPLE, SEATS, SECRETARY, terms_data
+from tests.support.services.world import ATTENDING, COLLEAGUE, FILL, OTHER, PEOPLE, SEATS, SECRETARY, terms_data
 from tests.support.services.write_up_world import answer, audit, enter_motion, finish_meeting, get_result
 
 TRUSTEE = "role:trustee-1"
@@ -238,6 +241,90 @@ async def test_a_departure_applies_to_the_open_motion_of_a_meeting_under_way(wor
     assert (outcome.result, outcome.votes_for, outcome.needed, outcome.base) == ("lost", 8, 9, 11)
     await finish_meeting(world, meeting)
     assert PEOPLE["dental"] not in await read_register(world)
+    assert await audit(world, tmp_path) == ""
+
+
+async def list_offered(world, meeting):
+    lines = await world.look(lambda tx: list_attendance(tx, load_meeting(tx, meeting, lock=False)))
+    return {line.person for line in lines}
+
+
+async def leave_after_voting(world, *leavers):
+    """Carry a motion on which everyone votes in Slack. Then enter that some had left, which waits for their word."""
+    await adopt(world, terms_data(), seats=PEOPLE, fill=FILL, meetings=())
+    meeting = await m.gathered(world, SEATS)
+    motion = accepted(await m.put(world, meeting, decision_class="ordinary", amount="")).decision
+    await world.votes(motion, SEATS)
+    await m.close(world, motion)
+    for seat in leavers:
+        await sweep(world)
+        await resign(world, PEOPLE[seat], f"seat:{seat}", until="2026-12-01")
+    await sweep(world)
+    return meeting
+
+
+@pytest.mark.parametrize("is_closed_first", [True, False])
+@pytest.mark.parametrize("leavers", [("dental",), ("dental", "gp")])
+async def test_the_minutes_never_say_that_a_former_member_walked_out(world, tmp_path, leavers, is_closed_first):
+    meeting, people = await leave_after_voting(world, *leavers), {PEOPLE[seat] for seat in leavers}
+    if is_closed_first:
+        await finish_meeting(world, meeting)
+        assert "left at" not in await read_minutes(world, meeting)
+    assert people.isdisjoint(await list_offered(world, meeting))
+    assert people.isdisjoint(entry.person for entry in (await m.look(world, meeting)).presences)
+    for person in people:
+        accepted(await confirm(world, meeting, person))
+    if not is_closed_first:
+        await finish_meeting(world, meeting)
+    minutes = await read_minutes(world, meeting)
+    assert f"Person {PEOPLE['nursing']}" in minutes
+    assert not [person for person in people if f"Person {person} (" in minutes]
+    assert people.isdisjoint(await list_offered(world, meeting) | await read_register(world))
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_undoing_one_of_two_waiting_departures_brings_that_member_back(world):
+    meeting = await leave_after_voting(world, "dental", "gp")
+    accepted(await ask(world, PEOPLE["dental"], "seat:dental", since="2026-12-02", outgoing=""))
+    assert set(SEATS) - (await world.look(lambda tx: tx.present_seats(meeting))).keys() == {"gp"}
+
+
+@pytest.mark.parametrize("then", ["vacant", "succeeded", "undone"])
+@pytest.mark.parametrize("is_named", [True, False])
+async def test_a_deputy_who_voted_under_a_ruling_goes_with_the_member(world, tmp_path, then, is_named):
+    await adopt(world, terms_data(), seats=PEOPLE, fill=FILL, meetings=())
+    if is_named:
+        accepted(await naming.answer(world, await naming.name(world)))
+    meeting = await m.gathered(world, SEATS)
+    motion = accepted(await m.put(world, meeting, decision_class="ordinary", amount="")).decision
+    business = Business(world, motion, is_vote=True)
+    assert await business.rule(await business.declare(PEOPLE["dental"]), PEOPLE["lead"], Ruling.SEND_ALTERNATE)
+    await sweep(world)
+    accepted(await world.do(note_acting, NoteActing, SECRETARY, meeting=meeting, seat="dental", person=COLLEAGUE))
+    accepted(await world.vote(motion, COLLEAGUE))
+    await world.votes(motion, [seat for seat in SEATS if seat != "dental"])
+    await sweep(world)
+    if then == "succeeded":
+        accepted(await ask(world, OTHER, "seat:dental", since="2026-12-02", outgoing=""))
+    else:
+        await resign(world, PEOPLE["dental"], "seat:dental", until="2026-12-01")
+    assert await list_told(world, "ballot-void") == [COLLEAGUE]
+    assert not any(seat.recused or seat.awaits_alternate for seat in (await world.brief(motion)).seats)
+    if is_named:
+        (ended,) = await Inbox(world, "mandate-ended").texts(COLLEAGUE)
+        assert "Votes cast before they left still count" in ended
+        assert "already cast" not in ended
+    await sweep(world)
+    if then == "undone":
+        accepted(await ask(world, PEOPLE["dental"], "seat:dental", since="2026-12-02", outgoing=""))
+        await sweep(world)
+    voters = {ballot.cast_by for ballot in await world.look(lambda tx: tx.ballots(motion))}
+    assert (COLLEAGUE in voters) is (then == "undone")
+    accepted(await m.close(world, motion))
+    assert (await world.brief(motion)).outcome.votes_for == (12 if then == "undone" else 11)
+    await finish_meeting(world, meeting)
+    came = {stay.person for stay in (await m.look(world, meeting)).attendance.stays if stay.seat == "dental"}
+    assert came == ({PEOPLE["dental"], COLLEAGUE} if then == "undone" else set())
     assert await audit(world, tmp_path) == ""
 
 

@@ -11,13 +11,12 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.bodies.appointments import EndAppointment
-from bot.services.bodies.handovers import HandoverAsked, change_places
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from tests.services.votes.helpers.one_vote import acts
 from tests.services.votes.helpers.proxy_votes import give
-from tests.support.services.bodies.boards import agree, ask, list_told
+from tests.support.services.bodies.boards import ask, list_told
+from tests.support.services.bodies.late_departures import WAITING, appoint_from, enter, resign, settle
 from tests.support.services.inbox import Inbox
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import ATTENDING, COLLEAGUE, OTHER, PEOPLE, SEATS, SECRETARY, refused
@@ -25,7 +24,6 @@ from tests.support.services.write_up_world import answer, audit, get_result
 
 LEAD, GP, DENTIST = (PEOPLE[seat] for seat in ("lead", "gp", "dental"))
 OTHERS = [seat for seat in SEATS if seat != "dental"]
-WAITING = ("undetermined", "confirmation")
 
 
 async def open_vote(world, votes_for=8, **changes):
@@ -34,33 +32,6 @@ async def open_vote(world, votes_for=8, **changes):
     await world.votes(decision, OTHERS[:votes_for])
     world.now += timedelta(days=3)
     return decision
-
-
-async def enter(world, change):
-    world.now += timedelta(minutes=1)
-    if isinstance(result := accepted(await change), HandoverAsked):
-        await agree(world, result)
-    world.now += timedelta(minutes=1)
-
-
-async def resign(world, last_day="2026-11-20", place="seat:dental", by=SECRETARY):
-    facts = {"body": world.body, "place": place, "agreed": "Resigned", "until": last_day}
-    await enter(world, world.do(change_places, EndAppointment, by, **facts))
-
-
-async def appoint_from(world, person, since="2026-11-21", place="seat:dental"):
-    await enter(world, ask(world, person, place, since=since, outgoing=""))
-
-
-async def settle(world, decision, tmp_path, *, waits):
-    """Close the vote, confirm it if it should wait, and return its result, votes for, number needed and base."""
-    await world.close(decision)
-    assert (await get_result(world, decision) == WAITING) is waits
-    if waits:
-        accepted(await answer(world, (await world.brief(decision)).confirmers[0], decision))
-    assert await audit(world, tmp_path) == ""
-    outcome = (await world.brief(decision)).outcome
-    return outcome.result, outcome.votes_for, outcome.needed, outcome.base
 
 
 @pytest.mark.parametrize(("others", "result", "waits"), [(7, "lost", False), (8, "lost", True), (9, "carried", False)])
