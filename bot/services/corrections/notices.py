@@ -90,7 +90,16 @@ def tell_result(tx: Transaction, decision: Decision, stage: str, effect: Effect 
         people.update(list_outside(tx, decision.body))
     for person in sorted(people - lift_stop_notices(tx, decision, data)):
         notify(tx, RESULT, decision, person, about, data=data)
+    _close_earlier_notices(tx, decision)
     refresh(tx, decision)
+
+
+def _close_earlier_notices(tx: Transaction, decision: Decision) -> None:
+    """Keep a reader's earlier notices from giving a later correction's result as their own."""
+    told = tx.newly_told(decision.id, {RESULT})
+    for notice in tx.status_messages(decision.id, RESULT):
+        if notice.to in told and not notice.data.get("is_overtaken"):
+            tx.replace_message_data(notice.key, {**notice.data, "is_overtaken": True})
 
 
 def is_held_up(tx: Transaction, decision: Decision) -> bool:

@@ -4,15 +4,18 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.services.common.crowds import is_crowd
 from bot.services.common.looking import get_viewer_roles
-from bot.services.common.messages import notify
+from bot.services.common.messages import get_body, notify
 from bot.services.common.spending import is_spending
 from bot.services.common.write_ups import RECEIPT, SPENDING_NOTICE, SUMMARY, find_release_time
 from bot.services.people.confidence import can_read_decision
-from bot.services.people.seats import seated_under, signing_under
+from bot.services.people.in_body import those_presiding
+from bot.services.people.seats import signing_under
 from bot.services.record.decision_status import State
 from bot.services.record.outcomes import list_replacements
 from bot.services.record.proposers import list_proposers
+from bot.services.record.rules_input import load_facts
 from storage.message_keys import make_key, name_repeat
 
 if TYPE_CHECKING:
@@ -27,12 +30,14 @@ GIVING_RESULT = ANNOUNCING_CHANGE | {
     *("casting-request", "confirmation-request"),
 }
 """The kinds that show how a closed decision stands, and so say when spending can start."""
+ANNOUNCING_IN_CHANNEL = frozenset({"result", "withdrawn"})
+"""A new message of these kinds tells the channel of the change too."""
 
 
 def list_spenders(tx: Transaction, decision: Decision) -> set[str]:
     """Return who must hear of a change to a decision that has allowed spending. There is no one if it never has.
 
-    They are the people who act on it now, and everyone who was sent its result, even if they have since left.
+    They are the people who act on it now, and everyone who was given its result, even if they have since left.
     """
     announced = tx.announced_state(decision.id)
     if announced is None or announced.allows_spending is None:
@@ -40,6 +45,7 @@ def list_spenders(tx: Transaction, decision: Decision) -> set[str]:
     people = _list_responsible(tx, decision)
     if is_spending(tx, decision):
         people.update(tx.people(_list_result_recipients(tx, decision)))  # This leaves out channels.
+        people.update(_list_told_in_room(tx, decision))
     return people
 
 
@@ -49,9 +55,7 @@ def _list_responsible(tx: Transaction, decision: Decision) -> set[str]:
     people = set(signing_under(tx, decision.body, terms))
     if signature is not None and signature.signed:
         people.add(signature.person)
-    if chair := seated_under(tx, decision.body, terms).get(terms.chair or ""):
-        people.add(chair)
-    return people.union(list_spending_proposers(tx, decision))
+    return people.union(those_presiding(tx, get_body(tx, decision)), list_spending_proposers(tx, decision))
 
 
 def list_spending_proposers(tx: Transaction, decision: Decision) -> list[str]:
@@ -74,27 +78,50 @@ def _list_result_recipients(tx: Transaction, decision: Decision) -> set[str]:
     return {message.to for message in messages if not message.is_held}
 
 
+def _list_told_in_room(tx: Transaction, decision: Decision) -> set[str]:
+    """Return who was present for a motion, or had a vote cast for them. A very large body relies on the channel.
+
+    Not everyone present may know of a confidential motion, and those who may have their own copy of its result.
+    """
+    if decision.confidential is not None or (tabled := tx.tabled(decision.id)) is None:
+        return set()
+    seats = {ballot.seat for ballot in load_facts(tx, decision).ballots}
+    people = {elector.person for elector in tx.electorate(decision.id) if elector.person and elector.seat in seats}
+    people.update(tx.present_seats(tabled.meeting, until=decision.closed_at).values())
+    return set() if is_crowd(people) else people
+
+
+def _list_untold(tx: Transaction, decision: Decision) -> set[str]:
+    """Return the people, and the channel, that need a notice because no other new message gives them the change.
+
+    The channel is never told that a confidential decision allows spending.
+    """
+    readers = list_spenders(tx, decision)
+    if is_spending(tx, decision) and decision.confidential is None:
+        readers |= {get_body(tx, decision).channel} - tx.newly_told(decision.id, ANNOUNCING_IN_CHANNEL)
+    return readers - tx.newly_told(decision.id, ANNOUNCING_CHANGE)
+
+
 def tell_to_stop(tx: Transaction, decision: Decision, status: DecisionStatus) -> None:
     """Send the notice to stop. If a motion replaces the decision, it goes out when that motion is announced."""
-    people = list_spenders(tx, decision) - {decision.withdrawn_by or ""}
+    readers = _list_untold(tx, decision) - {decision.withdrawn_by or ""}
     successor = next((later for later in list_replacements(tx, decision) if later.ref == status.successor), None)
     not_before = None
-    if successor is not None and status.state is State.RESCINDED:  # Its result says so to the other members.
-        people -= tx.newly_told(successor.id, {"result-notice"}) - _list_responsible(tx, decision)
+    if successor is not None and status.state is State.RESCINDED:  # Its result says so to everyone else.
+        readers -= tx.newly_told(successor.id, {"result", "result-notice"}) - _list_responsible(tx, decision)
     elif successor is not None:  # Until then, its recorder can remove it as a slip.
         not_before = find_release_time(tx, successor)
     about = name_repeat(decision.id, tx.new_id())
-    for person in sorted(people - tx.newly_told(decision.id, ANNOUNCING_CHANGE)):
-        key = make_key(SPENDING_NOTICE, about, person)
-        tx.post(SPENDING_NOTICE, body=decision.body, to=person, key=key, decision=decision.id, not_before=not_before)
+    for reader in sorted(readers):
+        key = make_key(SPENDING_NOTICE, about, reader)
+        tx.post(SPENDING_NOTICE, body=decision.body, to=reader, key=key, decision=decision.id, not_before=not_before)
 
 
 def tell_to_resume(tx: Transaction, decision: Decision) -> None:
-    """Say that spending may resume, unless the notice to stop is still held and can be dropped instead."""
+    """Say that spending may resume, except to those whose notice to stop is still held and is dropped instead."""
     notices = (message for message in tx.lock_messages(decision=decision.id) if message.kind == SPENDING_NOTICE)
-    if held := [notice.key for notice in notices if notice.is_held]:
+    if held := {notice.key: notice.to for notice in notices if notice.is_held}:
         tx.discard_held_messages(held)
-        return
     about = name_repeat(decision.id, tx.new_id())
-    for person in sorted(list_spenders(tx, decision) - tx.newly_told(decision.id, ANNOUNCING_CHANGE)):
-        notify(tx, SPENDING_NOTICE, decision, person, about)
+    for reader in sorted(_list_untold(tx, decision).difference(held.values())):
+        notify(tx, SPENDING_NOTICE, decision, reader, about)

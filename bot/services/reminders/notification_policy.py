@@ -148,7 +148,7 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="Spending that could start must stop, for any reason, or may resume",
-        who="everyone who was sent the result, the proposer, the Chair and the signatories",
+        who="the channel, everyone who heard or was sent the result, the proposer, the Chair and the signatories",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("signed-disputed",),

@@ -2,6 +2,7 @@
 
 budgets-older = Mae cyllidebau a ddaeth i ben dros flwyddyn yn ôl yng nghofnod ariannol eu blwyddyn.
 signature-replaces = Mae hyn yn disodli { $ref }, ac yn rhoi’r gost gyfan, gan gynnwys unrhyw beth a dalwyd eisoes.
+result-replaces = Mae hyn yn disodli { $ref }.
 card-again-ended = Nid yw’r penderfyniad hwnnw mewn grym mwyach.
 minute-balances-at-close = Dyma’r balansau ar ddiwedd y cyfarfod.
 minute-balances-written-up = Dyma’r balansau ar { $day }, pan gafodd y cyfarfod ei gofnodi.

@@ -2,6 +2,7 @@
 
 budgets-older = Budgets that ended over a year ago are in the financial log for their year.
 signature-replaces = This replaces { $ref }, and gives the whole cost, including anything already paid.
+result-replaces = This replaces { $ref }.
 card-again-ended = That decision is no longer in force.
 minute-balances-at-close = These balances are as at the close of the meeting.
 minute-balances-written-up = These balances are as at { $day }, when the meeting was written up.

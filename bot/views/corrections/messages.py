@@ -18,6 +18,7 @@ from bot.views.corrections.wording import (
     name_person,
 )
 from bot.views.decisions import buttons
+from bot.views.decisions.details import name_replaced
 from bot.views.decisions.layout import Heading, compose, compose_about, get_cost
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.status import involves_spending, name_status
@@ -100,9 +101,11 @@ def render_result(brief: DecisionBrief, data: Data, words: Words) -> Message:
         stage = "unchanged"
     is_held = stage in {"held", "relied"} and (brief.hold is not None or brief.state == "open")
     details = actions("explain", buttons.how_decided(brief, words))
-    if stage == "held" and not is_held:
-        lead = Heading(words.say("corrected-released"))
-        return compose_about(brief, words, lead, words.say("corrected-released-why"), details)
+    was_pence = data.get("was_pence") if brief.confidential is None else None
+    cost_was = words.say("corrected-cost-was", cost=words.money(was_pence)) if isinstance(was_pence, int) else ""
+    if data.get("is_overtaken") or (stage == "held" and not is_held):
+        lead = Heading(words.say(f"corrected-{stage}" if stage in {"corrected", "relied"} else "corrected-released"))
+        return compose_about(brief, words, lead, cost_was, words.say("corrected-released-why"), details)
     lead = Heading(words.say(f"corrected-{stage}"), "🛑" if is_held and involves_spending(brief) else "")
     if stage == "refused":
         lines = [words.say("corrected-refused-why"), strong(words.say("hold-stop", money="yes"))]
@@ -115,15 +118,16 @@ def render_result(brief: DecisionBrief, data: Data, words: Words) -> Message:
         now = words.say("full-stop", sentence=name_status(brief.status, words))
         is_announced = brief.ratification is not None and not brief.is_ratification_unannounced
         ratified = words.say("corrected-ratified") if is_announced and outcome.result == "carried" else ""
-        lines = [strong(now), ratified, *NextSteps(brief, outcome, words).list_lines(for_signatory=True)]
+        steps = NextSteps(brief, outcome, words).list_lines(for_signatory=True)
+        lines = [strong(now), ratified, name_replaced(brief, words), *steps]
     if stage == "relied" and not is_held:
         lines.insert(0, words.say("corrected-relied-followed"))
     is_fallen = text_of(data, "was") == "carried" and (outcome is None or outcome.result != "carried")
     stop = words.say("hold-stop", money="yes")
     if is_fallen and data.get("is_spending") and not any(stop in line for line in lines):
         lines.append(strong(stop))
-    if isinstance(was_pence := data.get("was_pence"), int) and brief.confidential is None:
-        lines.append(words.say("corrected-cost-was", cost=words.money(was_pence)))
+    if was_pence != brief.amount_pence:
+        lines.append(cost_was)
     if data.get("is_reworded") and brief.confidential is None:
         lines.append(words.say("correct-wording-is", text=own_lines(brief.text, MAX_QUOTED)))
     return compose_about(brief, words, lead, *filter(None, lines), details, facts=[get_cost(brief, words)])

@@ -87,6 +87,15 @@ def in_place_of(brief: DecisionBrief, words: Words) -> str:
     return f"{line} {words.say('card-again-ended' if is_decided else 'card-again-halted')}" if earlier.halted else line
 
 
+def name_replaced(brief: DecisionBrief, words: Words) -> str:
+    """Say which decisions a carried one has replaced, so that its cost does not read as extra money."""
+    earlier, is_carried = brief.in_place_of, brief.outcome is not None and brief.outcome.result is Result.CARRIED
+    if earlier is None or not earlier.halted or not is_carried or brief.rescinds or brief.withheld:
+        return ""
+    key = "signature-replaces" if brief.amount_pence else "result-replaces"
+    return words.say(key, ref=words.listing([earlier.ref, *earlier.others]))
+
+
 def warn_of_replacing(brief: DecisionBrief, words: Words) -> str:
     """Tell a voter which decision this one would end, or return "" if it would end none."""
     earlier = brief.in_place_of

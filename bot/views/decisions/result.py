@@ -17,7 +17,7 @@ from bot.views.components.blocks import (
 from bot.views.decisions import buttons
 from bot.views.decisions.actors import name_actor, name_actors
 from bot.views.decisions.consensus import to_next_agenda, to_open_again
-from bot.views.decisions.details import kept
+from bot.views.decisions.details import kept, name_replaced
 from bot.views.decisions.entries import list_entry_buttons
 from bot.views.decisions.how_reached import describe_set_aside
 from bot.views.decisions.layout import Quote, compose_about, get_cost
@@ -71,6 +71,7 @@ def result(brief: DecisionBrief, words: Words) -> Message:
         words,
         headline,
         Quote(own_lines(brief.text, TEXT, words.say("cut-here-closed")) if has_no_card else ""),
+        name_replaced(brief, words),
         *list_notes(brief, outcome, words),
         why if is_lost else "",
         describe_downtime(brief, words),

@@ -53,10 +53,9 @@ async def test_neither_of_two_motions_stands_without_the_sixth_member(either):
     (post,) = await Inbox(world, "count-denied").texts(CHANNEL)
     assert f"This also affects {(await world.brief(second)).ref}." in post
     assert post.count("absent") == 1
-    assert sorted((notice["to"], notice["decision"]) for notice in await world.parcels("signed-disputed")) == [
-        (PEOPLE["lead"], second),
-        (SIGNATORY, second),
-    ]
+    assert sorted((notice["to"], notice["decision"]) for notice in await world.parcels("signed-disputed")) == sorted(
+        (reader, second) for reader in (CHANNEL, LEAD, *(PEOPLE[seat] for seat in FIVE), SIGNATORY)
+    )
     assert [denial.words for denial in (await world.brief(second)).dispute.denials] == [""], "It may be confidential."
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()
 
@@ -114,7 +113,7 @@ async def test_it_applies_to_a_ratification(world, ratified_first):
     assert (await world.brief(earlier)).outcome.waiting_for == {"ratification"}
     assert await is_stopped(world, earlier)
     told = sorted(notice["to"] for notice in await world.parcels("signed-disputed"))
-    assert told == sorted([*PEOPLE.values(), SECRETARY, SIGNATORY])
+    assert told == sorted([CHANNEL, *PEOPLE.values(), SECRETARY, SIGNATORY])
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()
 
 

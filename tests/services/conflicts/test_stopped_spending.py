@@ -23,10 +23,10 @@ from tests.support.services.deciding import with_casting_vote
 from tests.support.services.meeting_world import LEAD, SEVEN, gathered, put
 from tests.support.services.meetings.following import carried, prompted, ratifies, signs
 from tests.support.services.votes.recording import objects
-from tests.support.services.world import MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
+from tests.support.services.world import CHANNEL, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 
 EN = words("en")
-TOLD = sorted([*PEOPLE.values(), SECRETARY, SIGNATORY])
+TOLD = sorted([CHANNEL, *PEOPLE.values(), SECRETARY, SIGNATORY])
 """Everyone who is sent the result of a vote between meetings."""
 
 

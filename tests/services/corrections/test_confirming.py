@@ -15,6 +15,7 @@ from storage.facts.record_corrections import ChairChange, HowDecided, InterestCh
 from tests.support.services.corrections.correcting import (
     LEAD,
     TEN,
+    TOLD,
     confirm,
     correct,
     draft,
@@ -28,7 +29,7 @@ from tests.support.services.corrections.correcting import (
 )
 from tests.support.services.meeting_world import close, gathered, matters, put
 from tests.support.services.secrecy.months import accepted
-from tests.support.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, refused
+from tests.support.services.world import PEOPLE, SECRETARY, SIGNATORY, refused
 from tests.support.services.write_up_world import SPENDING, audit, finish_meeting, get_result
 
 MEDICINES = PEOPLE["medicines"]
@@ -99,7 +100,7 @@ async def test_the_earlier_record_stands_if_a_correction_is_refused_or_withdrawn
     refused(await drop(world, meeting, PEOPLE["dental"]), "not-asked-to-confirm")
     accepted(await drop(world, meeting, by))
     assert (await get_result(world, motion), await get_count(world, motion)) == (("carried",), ("carried", 9, 1))
-    assert await list_told(world, "result-corrected", stage="stands") == [CHANNEL, LEAD, SIGNATORY, SECRETARY]
+    assert await list_told(world, "result-corrected", stage="stands") == TOLD
     assert await list_told(world, "correction-settled", answer="refused") == ([SECRETARY] if by == LEAD else [])
     assert await audit(world, tmp_path) == ""
 

@@ -85,7 +85,9 @@ async def test_a_wrong_count_stops_spending_until_the_objection_is_withdrawn(wor
     for seat in SEATS:
         assert (await open_form(world, motion, PEOPLE[seat]))[1] == ["The count is wrong", ABSENT], seat
     assert (await says(world, motion, "gp", claim="count")).disputed
-    assert sorted(await list_told(world, "signed-disputed")) == [PEOPLE["lead"], SIGNATORY, SECRETARY]
+    assert sorted(await list_told(world, "signed-disputed")) == sorted(
+        [CHANNEL, *PEOPLE.values(), SIGNATORY, SECRETARY]
+    )
     assert "disputed the count." in await get_minute(world, meeting)
     (objection,) = (await read(world, meeting)).options.objections
     assert (objection.claim, objection.change, objection.is_decisive) == ("count", None, True)

@@ -40,6 +40,7 @@ from tests.support.services.bodies.budgets import enters
 from tests.support.services.corrections.correcting import (
     LEAD,
     TEN,
+    TOLD,
     confirm,
     correct,
     draft,
@@ -55,7 +56,7 @@ from tests.support.services.corrections.correcting import (
 from tests.support.services.decisions.spending import answer as record_spent
 from tests.support.services.meeting_world import called, gathered, matters
 from tests.support.services.secrecy.months import accepted
-from tests.support.services.world import CHANNEL, PEOPLE, SECRETARY, SIGNATORY, refused
+from tests.support.services.world import PEOPLE, SECRETARY, SIGNATORY, refused
 from tests.support.services.write_up_world import (
     answer,
     audit,
@@ -78,16 +79,11 @@ async def test_someone_ticked_by_mistake_no_longer_carries_spending(world, tmp_p
     assert await get_count(world, motion) == ("carried", 9, 1), "A preview changes nothing."
     assert (await save(world, meeting)).is_waiting
     assert await get_result(world, motion) == ("undetermined", "confirmation")
-    assert await list_told(world, "result-corrected", stage="held") == [CHANNEL, PEOPLE["lead"], SIGNATORY, SECRETARY]
+    assert await list_told(world, "result-corrected", stage="held") == TOLD
     accepted(await confirm(world, meeting))
     assert await get_count(world, motion) == ("lost", 8, 1)
     assert (await world.look(lambda tx: came(tx, meeting)))["medicines"] == "apologies"
-    assert await list_told(world, "result-corrected", stage="corrected") == [
-        CHANNEL,
-        PEOPLE["lead"],
-        SIGNATORY,
-        SECRETARY,
-    ]
+    assert await list_told(world, "result-corrected", stage="corrected") == TOLD
     assert await list_told(world, "record-corrected") == [PEOPLE["medicines"]]
     assert await audit(world, tmp_path) == ""
 

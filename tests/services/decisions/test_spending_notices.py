@@ -6,27 +6,32 @@ The cluster has 12 members, and spending needs 9 in favour and a signature.
 from __future__ import annotations
 
 from collections import Counter
+from datetime import datetime
 
 import pytest
 from sqlalchemy import delete
 
 from bot.jobs import store_outstanding_states
 from bot.services.bodies.appointments import EndAppointment, end_appointment
-from bot.services.corrections.notices import set_hold
+from bot.services.corrections.notices import set_hold, tell_result
+from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.decisions.objections import WithdrawObjection, withdraw_objection
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.proposals import Propose, propose
+from bot.services.decisions.spending_notices import _list_responsible
 from bot.views.messages import RENDER
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.record_corrections import Hold
+from tests.model.counting import PMG
 from tests.services.conflicts.helpers.disputes import closed
 from tests.services.decisions.helpers.rescinding import rescind
 from tests.support.services.bodies.budgets import enters
+from tests.support.services.corrections import correcting
 from tests.support.services.deciding import adopt
-from tests.support.services.decisions.spending import answer, carry, get_spent, refuse_ratification
+from tests.support.services.decisions.spending import answer, carry, carry_motion, get_spent, refuse_ratification
 from tests.support.services.inbox import Inbox
-from tests.support.services.meeting_world import LEAD
+from tests.support.services.meeting_world import LEAD, gathered
 from tests.support.services.meetings.following import signs
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.votes.recording import objects
@@ -34,6 +39,9 @@ from tests.support.services.votes.urgent import URGENT
 from tests.support.services.world import FILL, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query, terms_data
 from tests.support.services.write_up_world import SPENDING, enter_motion, finish_meeting, start_write_up
 from tests.support.services.write_up_world import answer as confirm
+from tests.support.views.reading import read
+from tests.write_ups.description import ZONE, Meeting, Motion
+from tests.write_ups.entering import enter_meeting
 
 GP = PEOPLE["gp"]
 EVERYONE = {*PEOPLE.values(), SECRETARY, SIGNATORY}
@@ -44,9 +52,17 @@ class Phones(Inbox):
 
     def __init__(self, world):
         super().__init__(world, *RENDER)
+        self.posted = set()
 
     async def count_new(self, start):
         return Counter(to for to, _ in await self.read_new(start))
+
+    async def read_channel(self):
+        """Return what has been posted in the channel since the last call, other than cards."""
+        await self.deliver()
+        idents = [ident for ident, (to, _) in self.sent.items() if to[0] == "C" and ident not in self.posted]
+        self.posted.update(idents)
+        return ["\n".join(read(self.sent[ident][1].blocks)) for ident in idents if self.parcels[ident].kind != "card"]
 
     async def list_allowing(self, decision):
         await self.deliver()
@@ -58,6 +74,7 @@ class Phones(Inbox):
 async def watch(world):
     phones = Phones(world)
     await phones.read_new()
+    await phones.read_channel()
     return phones
 
 
@@ -82,12 +99,14 @@ async def test_an_objection_stops_everyone_once_and_withdrawing_it_lets_them_res
     for _ in range(2):
         await objects(either, decision, "gp")
         assert await phones.count_new("Stop: result disputed") == Counter(EVERYONE)
+        assert sum("Stop: result disputed" in post for post in await phones.read_channel()) == 1
         assert await phones.list_allowing(decision) == []
         await objects(either, decision, SEATS[2])
         await withdraw(either, decision, SEATS[2])
         assert await phones.read_new(("Stop", "Spending")) == []
         await withdraw(either, decision)
         assert await phones.count_new("Spending can resume") == Counter(EVERYONE)
+        assert sum("Spending can resume" in post for post in await phones.read_channel()) == 1
 
 
 async def test_a_reason_that_sends_no_notice_of_its_own_still_stops_everyone(world):
@@ -111,6 +130,8 @@ async def test_a_rescission_stops_those_who_spend_and_its_result_tells_the_other
     stopped = Counter(to for to, text in new if text.startswith("Stop: decision rescinded"))
     assert stopped == Counter([GP, LEAD, SIGNATORY])
     assert {to for to, text in new if "cluster-2026-1 is rescinded" in text} >= EVERYONE - {SIGNATORY}
+    (post,) = await phones.read_channel()
+    assert "cluster-2026-1 is rescinded" in post
     assert await phones.list_allowing(decision) == []
 
 
@@ -120,8 +141,13 @@ async def test_a_replacement_stops_the_earlier_spending_for_as_long_as_it_is_not
     phones = await watch(world)
     second = await carry(world, 7000, after=first, if_asked="replaces")
     assert await phones.count_new("Stop: decision replaced") == Counter(EVERYONE)
+    result, stop = await phones.read_channel()
+    assert "This replaces cluster-2026-1, and gives the whole cost" in result
+    assert "Stop: decision replaced" in stop
     await signs(world, second, signed=False, reason="No quotes")
     assert await phones.count_new("Spending can resume") == Counter(EVERYONE)
+    assert sum("Spending can resume" in post for post in await phones.read_channel()) == 1
+    assert not any("This replaces" in text for text in await phones.texts(GP))
     await signs(world, second)
     assert await phones.count_new("Stop: decision replaced") == Counter(EVERYONE)
     assert await phones.list_allowing(first) == []
@@ -132,6 +158,7 @@ async def test_a_refusal_to_ratify_is_the_only_notice(world):
     await signs(world, decision)
     phones = await watch(world)
     await refuse_ratification(world, decision)
+    assert sum("Stop" in post for post in await phones.read_channel()) == 1
     assert await phones.count_new("Stop") == Counter(EVERYONE)
     assert await phones.list_allowing(decision) == []
 
@@ -142,6 +169,7 @@ async def test_a_withdrawn_chairs_action_stops_everyone_else_once(world):
     phones = await watch(world)
     accepted(await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=action, reason="Wrong supplier"))
     assert await phones.count_new("Stop") == Counter(EVERYONE - {LEAD})
+    assert sum("Stop" in post for post in await phones.read_channel()) == 1
     assert await phones.list_allowing(action) == []
 
 
@@ -170,6 +198,58 @@ async def test_a_motion_stops_those_who_had_its_receipt(world):
     assert {stopped[person] for person in PEOPLE.values()} == {1}
 
 
+async def test_a_motion_stops_the_members_who_heard_its_result_in_the_room(world):
+    await world.adopt(meetings=())
+    meeting = await gathered(world, SEATS[1:])
+    motion = await carry_motion(world, meeting, 6000, "That we fund the clinic.")
+    accepted(await signs(world, motion))
+    phones = await watch(world)
+    await run(world, lambda tx: set_hold(tx, motion, Hold.CORRECTION))
+    stopped = await phones.count_new("Stop")
+    assert {stopped[person] for person in PEOPLE.values()} == {1}
+    await run(world, lambda tx: set_hold(tx, motion, None))
+    assert await phones.count_new("Spending can resume") == stopped
+
+
+def test_an_alternate_chair_is_among_those_responsible_for_spending():
+    motion = Motion(subject="Rota", pounds=0, hands=dict.fromkeys(PMG.voters, "for"), arrivals=(), leavers=())
+    present = {"present": PMG.seats, "deputised": (), "proxies": (), "ratification": None}
+    starts = datetime(2027, 3, 11, 14, tzinfo=ZONE)
+    entry = enter_meeting(Meeting(committee=PMG, starts=starts, motions=(motion,), **present))
+    tx = entry.database.read()
+    (tabled,) = tx.tabled_at(entry.meeting)
+    assert _list_responsible(tx, tx.decision(tabled.decision)) == {PMG.chair}
+
+
+async def test_a_notice_of_a_correction_stays_true_when_the_correction_is_reversed(world):
+    meeting, motion = await correcting.hold_meeting(world)
+    phones, brief = await watch(world), await world.brief(motion)
+    wording = {"decision": motion, "title": brief.title, "text": brief.text, "decision_class": "financial"}
+    for pounds in (600, 6000):
+        accepted(await world.do(draft_wording, DraftWording, SECRETARY, **wording, amount=str(pounds)))
+        assert await correcting.correct(world, meeting)
+        await phones.deliver()
+        accepted(await correcting.confirm(world, meeting))
+        await phones.deliver()
+    first, second = (text for text in await phones.texts(SIGNATORY) if "Decision corrected" in text)
+    assert "The cost was recorded as £6,000 before.\nA later message gives the result." in first
+    assert first.count("£") == 1
+    assert "£6,000" in second
+    assert "The cost was recorded as £600 before." in second
+
+
+async def test_a_notice_that_a_result_stands_does_not_give_a_later_result(world):
+    meeting, motion = await correcting.hold_meeting(world)
+    phones = await watch(world)
+    await run(world, lambda tx: tell_result(tx, tx.decision(motion), "stands"))
+    assert "The result stands" in (await phones.texts(SIGNATORY))[-1]
+    await correcting.correct(world, meeting, correcting.voted(motion, dental="against"))
+    accepted(await correcting.confirm(world, meeting))
+    texts = await phones.texts(SIGNATORY)
+    assert "Not carried" in texts[-1]
+    assert not any("The result stands" in text for text in texts)
+
+
 @pytest.mark.parametrize("confidential", ["", "Staffing"])
 async def test_someone_who_has_left_is_told_to_stop_but_reads_nothing_confidential(world, confidential):
     decision = await carry(world, 6000, title="Pangolin settlement", confidential=confidential)
@@ -182,6 +262,7 @@ async def test_someone_who_has_left_is_told_to_stop_but_reads_nothing_confidenti
     stops = await phones.read_new("Stop")
     assert Counter(to for to, _ in stops) == Counter(EVERYONE)
     assert {"Pangolin" in text for _, text in stops} == {not confidential}
+    assert sum("Stop" in post for post in await phones.read_channel()) == (not confidential)
     notice = (await phones.messages(GP))[-1]
     assert ("Pangolin" in str(notice.blocks), "6,000" in str(notice.blocks)) == (not confidential,) * 2
 

@@ -11,12 +11,14 @@ from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange, HowDecided, ResultChange, SeatVote
 from tests.support.services.meeting_world import gathered
 from tests.support.services.secrecy.months import accepted
-from tests.support.services.world import PEOPLE, SEATS, SECRETARY, SIGNATORY
+from tests.support.services.world import CHANNEL, PEOPLE, SEATS, SECRETARY, SIGNATORY
 from tests.support.services.write_up_world import SPENDING, enter_motion, finish_meeting
 
 LEAD = PEOPLE["lead"]
 TEN = SEATS[1:10]
 """With the Lead, ten are present. The last of them is `medicines`."""
+TOLD = sorted([CHANNEL, LEAD, *(PEOPLE[seat] for seat in TEN), SIGNATORY, SECRETARY])
+"""Those who learn that the motion of `hold_meeting` allows spending."""
 
 
 async def hold_meeting(world, seats=TEN, against=("gp",), *, is_signed=True):
