@@ -23,4 +23,4 @@ async def test_the_page_gives_the_budget_that_spending_was_moved_to_after_the_re
     move = {"body": decision.body, "decision": decision.id, "budget": entered.budget, "reason": "It is a clinic."}
     await store.run(move_spending, MoveSpending(act=act_of(demo, SECRETARY), **move))
     phone = await sign_in_as(demo, "U0SIGNATORY", f"decision/{decision.id}")
-    assert "Clinics: £500 over budget after this." in phone.page.text
+    assert "Clinics: £500 over budget after this and all other spending so far." in phone.page.text

@@ -53,22 +53,22 @@ def paid_from(funding: FundingBrief | None, pence: int | None, words: Words) -> 
 
 
 def left_after(brief: DecisionBrief, words: Words) -> str:
-    """Give the budget's balance after a carried decision. Return "" if it is not in force or has no budget."""
+    """Give the budget's balance just after a carried decision. Return "" if it is not in force or has no budget."""
     funding, outcome = brief.funding, brief.outcome
     if funding is None or funding.after is None or outcome is None or outcome.result is not Result.CARRIED:
         return ""
     if brief.status.state in (State.DECLINED, *SUPERSEDED):
         return ""
     balance = words.say("result-budget", budget=own(funding.name, NAME), left=_format_balance(funding.after, words))
-    return qualify(balance, funding.coverage_after, words)
+    return qualify(words.say("balance-then", balance=balance), funding.coverage_after, words)
 
 
 def describe_balance(balance: Balance | None, words: Words) -> str:
-    """Say what a decision would leave in its budget, or how far the budget would be overspent."""
+    """Say what a decision would leave in its budget today, or how far the budget would be overspent."""
     if balance is None:
         return ""
     amount = words.in_currency(balance.currency).money(abs(balance.left))
-    key = "balance-overspent" if balance.left < 0 else "result-budget"
+    key = "balance-overspent" if balance.left < 0 else "balance-left"
     return qualify(words.say(key, budget=own(balance.name, NAME), left=amount, over=amount), balance.coverage, words)
 
 

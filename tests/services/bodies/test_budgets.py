@@ -30,7 +30,7 @@ async def test_a_sum_is_taken_from_the_only_budget_once_it_is_carried_signed_or_
     assert "Budget: Cluster money 2026/27, which had £20,000 left." in shown
     await either.close(decision)
     assert await left(either) == [(20_000, 12_500, 7_500)]
-    assert "Cluster money 2026/27: £7,500 left after this." in str(
+    assert "Cluster money 2026/27: £7,500 left after this. That was the balance at the time of the decision." in str(
         pages.explanation(await either.brief(decision), words())
     )
     await either.do(sign, Sign, SIGNATORY, decision=decision, signed=True)

@@ -11,6 +11,7 @@ from bot.services.record.overspending import OverspendingQuery, read_overspendin
 from bot.text import words
 from bot.views.corrections.overview import render_overview
 from bot.views.emails import write_text
+from bot.views.votes.decided import render_modal
 from tests.support.services.bodies.budgets import enters
 from tests.support.services.corrections.correcting import hold_meeting
 from tests.support.services.decisions.spending import carry, start
@@ -27,8 +28,8 @@ async def test_the_request_and_its_email_give_the_balance(world, cost, balance):
     await enters(world)
     decision = await carry(world, cost)
     (request,) = await Inbox(world, REQUEST).texts(SIGNATORY)
-    assert f"{BUDGET}: {balance} after this." in request
-    assert f"{BUDGET}: {balance} after this." in write_text(
+    assert f"{BUDGET}: {balance} after this and all other spending so far." in request
+    assert f"{BUDGET}: {balance} after this and all other spending so far." in write_text(
         REQUEST, await world.brief(decision, SIGNATORY), {}, words()
     )
 
@@ -52,11 +53,14 @@ async def test_confidential_spending_is_counted_only_where_the_signatory_alone_r
     secret = await carry(world, 17_350, confidential="It names staff.", **OTHER)
     decision, inbox = await carry(world, 5_000), Inbox(world, REQUEST)
     for request in await inbox.texts(SIGNATORY):
-        assert "£2,350 over budget after this. This includes confidential spending." in request
+        assert (
+            "£2,350 over budget after this and all other spending so far. This includes confidential spending."
+            in request
+        )
     for message in await inbox.messages(SIGNATORY):
         assert "2,350" not in str([message.text, *(block.get("text") for block in message.blocks)])
     email = write_text(REQUEST, await world.brief(decision, SIGNATORY), {}, words())
-    assert "£15,000 left after this. This leaves out any confidential spending." in email
+    assert "£15,000 left after this and all other spending so far. This leaves out any confidential spending." in email
     assert BUDGET not in write_text(REQUEST, await world.brief(secret, SIGNATORY), {}, words())
 
 
@@ -80,10 +84,23 @@ async def test_a_replacement_is_not_counted_on_top_of_what_it_would_replace(worl
 async def test_a_motions_request_has_its_balance_and_a_corrected_cost_is_previewed(world, cost, is_over):
     await enters(world)
     meeting, motion = await hold_meeting(world, is_signed=False)
-    assert "£14,000 left after this." in (await Inbox(world, REQUEST).texts(SIGNATORY))[0]
+    assert "£14,000 left after this and all other spending so far." in (await Inbox(world, REQUEST).texts(SIGNATORY))[0]
     form = {"decision": motion, "title": "Clinics", "text": "That we run clinics.", "decision_class": "financial"}
     await world.do(draft_wording, DraftWording, SECRETARY, **form, amount=cost)
     brief = await world.ask(read_correcting, CorrectingQuery, SECRETARY, meeting=meeting, reader=SECRETARY)
     preview = str(render_overview(brief, words()))
     assert f"£{cost}" in preview
-    assert (BUDGET in preview, "£1 over budget after this." in preview) == (is_over, is_over)
+    assert (BUDGET in preview, "£1 over budget after this and all other spending so far." in preview) == (
+        is_over,
+        is_over,
+    )
+
+
+async def test_the_request_and_the_explanation_each_say_which_balance_they_give(world):
+    await enters(world)
+    first = await carry(world, 4_000)
+    await carry(world, 3_300, **OTHER)
+    request = (await Inbox(world, REQUEST).texts(SIGNATORY))[0]
+    assert f"{BUDGET}: £12,700 left after this and all other spending so far." in request
+    explanation = str(render_modal(await world.brief(first, SIGNATORY), words()))
+    assert f"{BUDGET}: £16,000 left after this. That was the balance at the time of the decision." in explanation

@@ -41,7 +41,10 @@ async def test_members_are_warned_of_overspending_that_the_channel_cannot_know_o
 
     await finish(either, decision)
     notice = str(await tree(either, "notice", MEMBER, about=decision))
-    assert "£15,000 left after this. This leaves out any confidential spending." in notice
+    assert (
+        "£15,000 left after this. That was the balance at the time of the decision. This leaves out any confidential spending."
+        in notice
+    )
 
 
 async def test_a_confidential_decision_that_was_not_carried_leaves_nothing_out(world):

@@ -21,7 +21,12 @@ async def expect_warning(room, who, warning):
     def find():
         sent = (message for place in room.places(who) for message in room.slack.messages(place, f"U0{who}"))
         return next(
-            (message for message in sent if f"{warning} over budget after this." in str(message["blocks"])), None
+            (
+                message
+                for message in sent
+                if f"{warning} over budget after this and all other spending so far." in str(message["blocks"])
+            ),
+            None,
         )
 
     assert warning not in (await room.workspace.until(find, warning))["text"]
