@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 from bot.services.bodies.known_people import LanguageQuery, language_of
 from bot.services.bodies.languages import ChannelLanguageQuery, channel_language
 from bot.services.common.batch_reads import read_meeting
+from bot.services.common.interest_receipts import is_members_receipt
 from bot.services.common.write_ups import RECEIPT
 from bot.services.corrections.notices import ABOUT_CORRECTIONS
 from bot.services.people import proxy_vote_receipts
@@ -111,7 +112,8 @@ async def load_message_data(
         digest_brief = await store.read(digest, digest_query(act, parcel.data))
         return digest_brief, language or await store.read(language_of, LanguageQuery(act=act))
     about: About | None = None
-    if parcel.kind in REQUEST_KINDS:
+    if parcel.kind in REQUEST_KINDS or is_members_receipt(parcel):
+        owed = owed or is_members_receipt(parcel)  # A receipt takes only the ruling on its reader's own interest.
         request = RequestQuery(act=act, conflict=str(parcel.data.get("conflict", "")), owed=owed)
         about = await store.read(read_ruling_request, request)
     elif parcel.decision and parcel.kind in PROMPT_KINDS:

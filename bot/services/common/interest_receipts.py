@@ -8,11 +8,15 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from storage.facts import ItemConflict
+    from storage.facts import ItemConflict, OutboxMessage
     from storage.queries.outbox import HeldMessage
     from storage.transaction import Transaction
 
 TO_MEMBER, TO_RULER = "item-ruled", "item-ruling"
+
+
+def is_members_receipt(message: OutboxMessage) -> bool:
+    return message.kind == TO_MEMBER and "recorded_by" in message.data
 
 
 def list_held_receipts(tx: Transaction, meeting: str) -> list[HeldMessage]:

@@ -10,6 +10,7 @@ from bot.rules.facts.record import Ruling
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
+from bot.services.conflicts.lodged_effect import find_lodged_effect
 from bot.services.conflicts.ruling import check_can_rule
 from bot.services.conflicts.subjects import Subject, load_item, load_vote
 from bot.services.decisions.matter_interests import record_ruling
@@ -61,8 +62,9 @@ def ask_to_abstain(tx: Transaction, command: AskToAbstain) -> AskedToAbstain | R
     subject.store(entry, Presiding(person=tx.act.person))
     subject.log("abstention-asked", {"conflict": entry.id, "of_seat": seat, "reason": tx.text(reason)})
     subject.apply_ruling(entry, Ruling.SPEAK)
+    lodged = find_lodged_effect(tx, subject.record.matter, entry, Ruling.SPEAK)
     record_ruling(tx, subject.record, entry, Ruling.SPEAK)
-    subject.tell_abstention(entry)
+    subject.tell_abstention(entry, lodged=lodged)
     return AskedToAbstain(about=subject.record.id, seat=seat, person=entry.declared_by)
 
 

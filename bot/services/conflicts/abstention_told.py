@@ -15,11 +15,19 @@ if TYPE_CHECKING:
 
 
 def tell_abstention(
-    tx: Transaction, body: Body, terms: Terms, conflict: Conflict | ItemConflict, title: str, *, over: bool = False
+    tx: Transaction,
+    body: Body,
+    terms: Terms,
+    conflict: Conflict | ItemConflict,
+    title: str,
+    *,
+    over: bool,
+    lodged: str,
 ) -> None:
     """Send a request to abstain to the member and to the person who made it.
 
     `title` names the decision or item. With `over`, the messages are updated to say that the member may vote after all.
+    Only the member is told what became of a `lodged` vote.
     """
     data = {
         "conflict": conflict.id,
@@ -34,9 +42,8 @@ def tell_abstention(
     for person in dict.fromkeys((conflict.declared_by, conflict.raised_by)):
         if person is not None:
             is_requester = person == conflict.raised_by
-            notify_about_body(
-                tx, "abstention-asked", body, person, conflict.id, data={**data, "mine": is_requester}, anew=over
-            )
+            own = {"mine": is_requester, **({"lodged": lodged} if lodged and not is_requester else {})}
+            notify_about_body(tx, "abstention-asked", body, person, conflict.id, data=data | own, anew=over)
 
 
 def called_item(item: AgendaItem) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Any
 
 from bot.rules.facts.findings import Finding, Refusal
@@ -9,6 +10,7 @@ from bot.rules.facts.record import Ruling
 from bot.services.alternates.seat_returns import follow_rulings
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.roles import Role
+from bot.services.conflicts.lodged_effect import find_lodged_effect
 from bot.services.conflicts.standing_rulings import check_reason
 from bot.services.conflicts.subjects import Entry, Subject
 from bot.services.decisions.matter_interests import record_ruling
@@ -50,12 +52,13 @@ def record_and_tell(
     reason: str = "",
 ) -> None:
     """Apply a ruling to the whole matter, and tell the member. An item's reaches its open motion only in this way."""
+    effect = replace(effect, lodged=find_lodged_effect(tx, subject.record.matter, entry, ruling))
     if isinstance(entry, Conflict):
         subject.tell_member(entry, ruling, effect)
         record_ruling(tx, subject.record, entry, ruling, reason)
     else:
         restored = record_ruling(tx, subject.record, entry, ruling, reason, told=entry.declared_by)
-        subject.tell_member(entry, ruling, RulingEffect(restored=restored))
+        subject.tell_member(entry, ruling, replace(effect, restored=restored))
 
 
 def check_can_rule(tx: Transaction, subject: Subject[Any], entry: Conflict | ItemConflict) -> Finding | None:

@@ -84,7 +84,7 @@ class Subject(Protocol[Entry]):
     def tell_member(self, entry: Entry, ruling: Ruling | None, effect: RulingEffect = NO_EFFECT, /) -> None:
         """Tell the member of a ruling or, with None, that their interest is not withdrawn."""
 
-    def tell_abstention(self, entry: Entry, *, over: bool = False) -> None: ...
+    def tell_abstention(self, entry: Entry, *, over: bool = False, lodged: str = "") -> None: ...
 
     def log(self, event: str, data: Mapping[str, object]) -> None: ...
 
@@ -148,10 +148,12 @@ class VoteSubject:
         key, answer = _describe_answer(self.tx, entry, ruling)
         data = {"conflict": entry.id, "seat": entry.seat, "voided": list(effect.voided), "ballot": effect.own}
         data |= {"restored": list(effect.restored)} if effect.restored else {}
+        data |= {"lodged": effect.lodged} if effect.lodged else {}
         notify(self.tx, "conflict-ruled", self.record, entry.declared_by, key, data=data | answer)
 
-    def tell_abstention(self, entry: Conflict, *, over: bool = False) -> None:
-        tell_abstention(self.tx, get_body(self.tx, self.record), self.terms, entry, called(self.record), over=over)
+    def tell_abstention(self, entry: Conflict, *, over: bool = False, lodged: str = "") -> None:
+        body = get_body(self.tx, self.record)
+        tell_abstention(self.tx, body, self.terms, entry, called(self.record), over=over, lodged=lodged)
 
     def log(self, event: str, data: Mapping[str, object]) -> None:
         self.tx.log(self.record.body, f"slack:conflict:{event}", data, decision=self.record.id)
@@ -219,6 +221,7 @@ class ItemSubject:
         data = describe_interest(self.meeting, self.record, entry) | answer | {"title": called_item(self.record)}
         data |= {"parts": len(parts)} if (parts := list_part_entries(self.tx, entry)) else {}
         data |= {"restored": list(effect.restored)} if effect.restored else {}
+        data |= {"lodged": effect.lodged} if effect.lodged else {}
         notify_about_body(self.tx, "item-ruled", self.meeting.body, entry.declared_by, key, data=data)
 
     def tell_recorded(self, entry: ItemConflict, not_before: datetime | None = None) -> None:
@@ -230,8 +233,9 @@ class ItemSubject:
         key = make_key("item-ruled", name_repeat(entry.id, self.tx.new_id()), entry.declared_by)
         self.tx.post("item-ruled", body=entry.body, to=entry.declared_by, key=key, data=data, not_before=not_before)
 
-    def tell_abstention(self, entry: ItemConflict, *, over: bool = False) -> None:
-        tell_abstention(self.tx, self.meeting.body, self.terms, entry, called_item(self.record), over=over)
+    def tell_abstention(self, entry: ItemConflict, *, over: bool = False, lodged: str = "") -> None:
+        title = called_item(self.record)
+        tell_abstention(self.tx, self.meeting.body, self.terms, entry, title, over=over, lodged=lodged)
 
     def log(self, event: str, data: Mapping[str, object]) -> None:
         self.tx.log(self.record.body, f"slack:item-conflict:{event}", {**data, "item": self.record.id})

@@ -55,6 +55,8 @@ class RulingEffect:
     """The one among them that the member cast."""
     restored: tuple[str, ...] = ()
     """What counts again for the member who is told of the ruling, as values of `Counting`."""
+    lodged: str = ""
+    """What it did to the member's votes on agenda items that are still to be taken, as `find_lodged_effect` says."""
 
 
 NO_EFFECT = RulingEffect()

@@ -106,6 +106,13 @@ interest-recorded = Mae { $who } wedi cofnodi eich bod wedi datgan buddiant.
         [none] Ni chofnodwyd dyfarniad gydag ef.
        *[withdraw] Cofnodwyd eich bod yn gadael yr ystafell ar gyfer yr eitem hon.
     }
+    .changed = { $ruling ->
+        [take-part] Y dyfarniad bellach yw y cewch bleidleisio ar yr eitem hon.
+        [speak] Y dyfarniad bellach yw y cewch siarad ar yr eitem hon ond nid pleidleisio.
+        [send-alternate] Y dyfarniad bellach yw na chewch bleidleisio, ond caiff { $alternate } sydd heb y buddiant hwn.
+        [none] Nid oes dyfarniad arno bellach.
+       *[withdraw] Y dyfarniad bellach yw bod rhaid i chi ymneilltuo o’r eitem hon.
+    }
     .wrong = Os yw hyn yn anghywir a’r eitem ar ben, gofynnwch am gywiriad i’r cofnodion drafft.
 interest-account = Cofnododd { $who } { $ruling ->
     [in-error] na wnaeth { $name } ddatgan y buddiant hwn

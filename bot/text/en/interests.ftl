@@ -100,6 +100,13 @@ interest-recorded = { $who } recorded that you declared an interest.
         [none] No ruling was recorded with it.
        *[withdraw] You are recorded as leaving the room for this item.
     }
+    .changed = { $ruling ->
+        [take-part] The ruling is now that you can vote on this item.
+        [speak] The ruling is now that you can speak on this item but not vote.
+        [send-alternate] The ruling is now that you cannot vote, but { A($alternate) } without this interest can.
+        [none] There is now no ruling on it.
+       *[withdraw] The ruling is now that you must withdraw from this item.
+    }
     .wrong = If this is wrong and the item is over, request a correction to the draft minutes.
 interest-account = { CAP($who) } recorded that { $name } { $ruling ->
     [in-error] did not declare this interest

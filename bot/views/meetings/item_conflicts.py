@@ -14,8 +14,9 @@ from bot.views.components.blocks import Message, actions, button, message, quote
 from bot.views.components.message_data import text_of
 from bot.views.components.rulers import name_directors
 from bot.views.decisions.in_error import describe_withdrawal, render_ask_button
-from bot.views.votes.ended import list_restored
+from bot.views.votes.ended import list_vote_effects
 from bot.views.votes.ruling_request import Request, render_request
+from storage.facts import InError
 
 Data = Mapping[str, object]
 NATURE, TITLE = 500, 100
@@ -79,10 +80,10 @@ def _describe_parts(data: Data, words: Words) -> list[str]:
     return [words.say("ruling-on-parts.differ" if data.get("parts_differ") else "ruling-on-parts", count=data["parts"])]
 
 
-def ruled(_brief: object, data: Data, words: Words) -> Message | None:
+def ruled(about: object, data: Data, words: Words) -> Message | None:
     """Tell the member the ruling on their interest, or the answer to their request to withdraw it."""
     if text_of(data, "recorded_by"):
-        return _render_receipt(data, words)
+        return _render_receipt(data, about.data if isinstance(about, ItemRequest) else data, words)
     ruling, who = text_of(data, "ruling"), _name_person(data, "by", words)
     if withdrawal := text_of(data, "withdrawal"):
         outcome, effect = describe_withdrawal(withdrawal, who, words)
@@ -95,26 +96,32 @@ def ruled(_brief: object, data: Data, words: Words) -> Message | None:
     else:
         return None
     title, footer = own(text_of(data, "title"), TITLE), _name_meeting(data, words)
-    restored = list_restored(data, words)
-    blocks = [section(strong(outcome), title, effect, *restored, *([] if withdrawal else _describe_parts(data, words)))]
+    votes = list_vote_effects(data, words)
+    blocks = [section(strong(outcome), title, effect, *votes, *([] if withdrawal else _describe_parts(data, words)))]
     if data.get("can_withdraw"):
         blocks.append(actions("in-error", render_ask_button(text_of(data, "conflict"), words)))
-    return message([outcome, title, footer, effect, *restored], blocks, footer=footer)
+    return message([outcome, title, footer, effect, *votes], blocks, footer=footer)
 
 
-def _render_receipt(data: Data, words: Words) -> Message:
-    """Tell a member what was recorded in their name. They may have to withdraw, so it has nothing confidential."""
-    lead, ruling = _describe_recording(data, "interest-recorded", words), text_of(data, "ruling")
+def _render_receipt(data: Data, current: Data, words: Words) -> Message:
+    """Tell a member what was recorded in their name. They may have to withdraw, so it has nothing confidential.
+
+    The receipt can be held while the interest is ruled on or withdrawn, so what follows from it is always `current`.
+    """
+    lead, ruling = _describe_recording(data, "interest-recorded", words), text_of(current, "ruling")
     title, footer = own(text_of(data, "title"), TITLE), _name_meeting(data, words)
     is_left_out = data.get("confidential") or text_of(data, "nature") == NOT_DESCRIBED
     nature = [] if is_left_out else [rich(quote(own_lines(text_of(data, "nature"), NATURE)))]
-    happened = words.say("interest-recorded.happened", ruling=ruling or "none")
-    in_error = actions("in-error", render_ask_button(text_of(data, "conflict"), words))
-    return message(
-        [lead, title, footer],
-        [section(strong(lead), title), *nature, section(happened, words.say("interest-recorded.wrong")), in_error],
-        footer=footer,
-    )
+    if current.get("in_error") == InError.AGREED:
+        standing = section(*describe_withdrawal(InError.AGREED, "", words))
+    else:
+        key = "interest-recorded.happened" if ruling == text_of(data, "ruling") else "interest-recorded.changed"
+        happened = words.say(key, ruling=ruling or "none", **_get_titles(data))
+        standing = section(happened, words.say("interest-recorded.wrong"))
+    blocks = [section(strong(lead), title), *nature, standing]
+    if not current.get("in_error"):
+        blocks.append(actions("in-error", render_ask_button(text_of(data, "conflict"), words)))
+    return message([lead, title, footer], blocks, footer=footer)
 
 
 def _describe_recording(data: Data, key: str, words: Words) -> str:

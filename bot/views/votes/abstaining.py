@@ -11,6 +11,7 @@ from bot.views.components.fields import carrier
 from bot.views.components.form import Field, question
 from bot.views.components.message_data import Data, text_of
 from bot.views.decisions.layout import Quote, compose
+from bot.views.votes.ended import list_vote_effects
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -48,7 +49,13 @@ def asked(_brief: object, data: Data, words: Words) -> Message | None:
     if data.get("over") is True:
         return compose(words.say("abstain-over-noted" if is_chair else "abstain-over", **facts), title)
     if not is_chair:
-        return compose(words.say("abstain-asked", **facts), title, reason, words.say("ruled-speak"))
+        return compose(
+            words.say("abstain-asked", **facts),
+            title,
+            reason,
+            words.say("ruled-speak"),
+            *list_vote_effects(data, words),
+        )
     action = "item.rule.take-part" if data.get("on_item") is True else "conflict.rule.take-part"
     withdraw = button(action, words.say("button-abstain-no-more"), conflict)
     return compose(words.say("abstain-noted", **facts), title, reason, actions("abstain", withdraw))

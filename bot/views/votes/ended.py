@@ -52,6 +52,12 @@ def list_restored(data: Data, words: Words) -> list[str]:
     return [words.say(f"restored-{what}") for what in restored] if isinstance(restored, list | tuple) else []
 
 
+def list_vote_effects(data: Data, words: Words) -> list[str]:
+    """Say what a ruling restored, and what it did to a lodged vote. Neither gives the member's choice."""
+    lodged = text_of(data, "lodged")
+    return [*list_restored(data, words), *([words.say(f"ruled-lodged-{lodged}")] if lodged else [])]
+
+
 def alternate_ended(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell a deputy that they no longer act for the member, or the member that no one is covering for them."""
     offer = next((offer for offer in brief.nominations if offer.id == text_of(data, "nomination")), None)

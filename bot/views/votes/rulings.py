@@ -16,7 +16,7 @@ from bot.views.decisions.layout import Part, compose_about
 from bot.views.decisions.status import get_headline
 from bot.views.decisions.titles import by_names, presiding
 from bot.views.decisions.wording import running, until, what_follows
-from bot.views.votes.ended import list_restored
+from bot.views.votes.ended import list_vote_effects
 from bot.views.votes.recorded_interests import render_receipt
 from storage.facts import InError
 
@@ -84,7 +84,7 @@ def conflict_ruled(brief: DecisionBrief, data: Data, words: Words) -> Message:
     ]
     if text_of(data, "ballot"):
         parts.append(words.say("ruled-void"))
-    parts += list_restored(data, words)
+    parts += list_vote_effects(data, words)
     if ruling == "send-alternate" and _has_restored_seat(data):
         parts.append(actions("in-error", *in_error) if in_error else "")
     elif ruling == "send-alternate":
@@ -100,7 +100,7 @@ def conflict_ruled(brief: DecisionBrief, data: Data, words: Words) -> Message:
 def _render_withdrawal(brief: DecisionBrief, data: Data, words: Words) -> Message:
     answer = text_of(data, "withdrawal")
     lead, detail = describe_withdrawal(answer, by_names(brief, [text_of(data, "by")], words), words)
-    parts: list[Part] = [detail, *list_restored(data, words)]
+    parts: list[Part] = [detail, *list_vote_effects(data, words)]
     if answer == InError.AGREED and _is_barred_by_another(brief, text_of(data, "conflict")):
         parts.append(words.say("ruled-still-barred"))
     elif answer == InError.AGREED and running(brief) and not brief.is_being_recorded:
