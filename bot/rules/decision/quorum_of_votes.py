@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections import ChainMap
+from collections import ChainMap, defaultdict
+from collections.abc import Hashable, Sequence
 from dataclasses import replace
+from itertools import chain
 from typing import Literal, cast
 
 from bot.rules.decision.quorum import QUORUM_VOTES, InForce, Quorum, resolve_rules
@@ -48,6 +50,28 @@ def find_votes_needed(findings: tuple[Finding, ...]) -> Finding | None:
     """Return the finding on the largest number of votes for or against that a quorum needs, if it counts them."""
     votes = (finding for finding in findings if finding.code == QUORUM_VOTES)
     return max(votes, key=lambda finding: int(str(finding.facts["needed"])), default=None)
+
+
+def bound_votes(ways: Sequence[Sequence[Finding]]) -> list[list[Finding]]:
+    """Given the findings for each way in which a count could have been cast, make those on this quorum agree.
+
+    If the number counted varies, it becomes "at-least" the fewest for a quorum that is met, or else "at-most" the most.
+    """
+    numbers: defaultdict[Hashable, set[int]] = defaultdict(set)
+
+    def get_rule(finding: Finding) -> Hashable:
+        return finding.clause, finding.met, finding.facts["needed"]
+
+    def bound(finding: Finding) -> Finding:
+        if finding.code != QUORUM_VOTES or len(found := numbers[get_rule(finding)]) == 1:
+            return finding
+        number, counted = (min(found), "at-least") if finding.met else (max(found), "at-most")
+        return replace(finding, facts={**finding.facts, "present": number, "counted": counted})
+
+    for finding in chain.from_iterable(ways):
+        if finding.code == QUORUM_VOTES:
+            numbers[get_rule(finding)].add(int(str(finding.facts["present"])))
+    return [[bound(finding) for finding in findings] for findings in ways]
 
 
 def _with_voting(sets: Sets, voting: frozenset[str]) -> Sets:

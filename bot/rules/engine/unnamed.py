@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.entitled import assign_votes, list_entitled
 from bot.rules.decision.franchise import build_roll
 from bot.rules.decision.naming import hide_blockers
+from bot.rules.decision.quorum_of_votes import bound_votes
 from bot.rules.engine.alike import list_vote_comparisons, make_rule_key, make_voter_key
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import Choice
@@ -86,6 +87,7 @@ def _merge_outcomes(outcomes: Sequence[Outcome], entitled: Collection[str], *, h
     """Keep what is true of every assignment. Attendance can depend on a free proxy, so the lowest is given."""
     lowest = min(outcomes, key=lambda outcome: outcome.present or 0)
     shown = [_hide_voters(outcome, entitled, has_everyone_voted=has_everyone_voted) for outcome in outcomes]
+    shown = bound_votes(shown)
     has_one_threshold = len({(outcome.needed, outcome.base) for outcome in outcomes}) == 1
     return replace(
         lowest,

@@ -1136,6 +1136,8 @@ finding-quorum-votes = { $counted ->
     [possible] Caiff { $present } o’r rhai sy’n bresennol bleidleisio. Mae angen i { $needed } bleidleisio o blaid neu yn erbyn i gael cworwm
     [consensus] Cymerodd { $present } ran heb ymatal. Rhaid i { $needed } wneud hynny i gael cworwm
     [hidden] Mae { $present } wedi ymateb hyd yma. Mae angen i { $needed } bleidleisio o blaid neu yn erbyn i gael cworwm, ac ni ddangosir eto faint sy’n ymatal
+    [at-most] Ni phleidleisiodd mwy na { $present } o blaid neu yn erbyn gan gyfrif tuag at y cworwm. Mae angen { $needed }
+    [at-least] Pleidleisiodd o leiaf { $present } o blaid neu yn erbyn gan gyfrif tuag at y cworwm. Mae angen { $needed }
    *[cast] { $present ->
         [0] Ni phleidleisiodd neb
        *[other] Pleidleisiodd { $present }

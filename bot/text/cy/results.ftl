@@ -51,6 +51,7 @@ figures-turnout = { $count } aelod { $how ->
     [responded] wedi ymateb
    *[voted] wedi pleidleisio
  }
+figures-at-most = Dim mwy na { $count } wedi pleidleisio o blaid neu yn erbyn
 figures-consensus = Cytunwyd drwy gonsensws, { $count } yn bresennol
 figures-agreed = { $agree } yn cytuno{ $concerns ->
     [0] { "" }

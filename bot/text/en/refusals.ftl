@@ -1251,6 +1251,8 @@ finding-quorum-votes = { $counted ->
     [possible] { $present } of those present can vote. A quorum needs { $needed } to vote for or against
     [consensus] { $present } took part without abstaining. { $needed } must do so for a quorum
     [hidden] { $present } responded so far. A quorum needs { $needed } to vote for or against, and abstentions are not shown yet
+    [at-most] At most { $present } voted for or against and counted towards the quorum, which needs { $needed }
+    [at-least] At least { $present } voted for or against and counted towards the quorum, which needs { $needed }
    *[cast] { $present ->
         [0] No one
        *[other] { $present }

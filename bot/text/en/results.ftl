@@ -55,6 +55,7 @@ figures-turnout = { $count ->
     [responded] responded
    *[voted] voted
  }
+figures-at-most = At most { $count } voted for or against
 figures-consensus = Agreed by consensus, { $count } present
 figures-agreed = { $agree } agreed{ $concerns ->
     [0] { "" }

@@ -32,6 +32,8 @@ def describe_figures(brief: DecisionBrief, outcome: Outcome, words: Words, *, ne
     if outcome.result is Result.INQUORATE:
         if (cast := find_too_few_votes(outcome)) is not None:
             turnout = words.say("figures-turnout", count=cast.facts["present"], how="for-or-against")
+            if cast.facts["counted"] == "at-most":
+                turnout = words.say("figures-at-most", count=cast.facts["present"])
             return words.say("figures-needed", figures=turnout, needed=cast.facts["needed"])
         how = "present" if brief.room is not None else "responded" if brief.consenting else "voted"
         turnout = words.say("figures-turnout", count=outcome.present, how=how)
@@ -56,7 +58,7 @@ def describe_figures(brief: DecisionBrief, outcome: Outcome, words: Words, *, ne
 def find_too_few_votes(outcome: Outcome) -> Finding | None:
     """Return the finding that too few voted for or against, under a quorum that counts only them."""
     votes = find_votes_needed(outcome.findings)
-    return votes if votes is not None and not votes.met and votes.facts["counted"] == "cast" else None
+    return votes if votes is not None and not votes.met and votes.facts["counted"] in ("cast", "at-most") else None
 
 
 def describe_agreement(outcome: Outcome, words: Words) -> str:

@@ -116,6 +116,24 @@ def test_a_count_without_names_leaves_out_its_abstentions(against, result):
     assert judge(("room",) * 5, unnamed=count).result == result
 
 
+@pytest.mark.parametrize(
+    ("deputies", "votes_for", "result", "facts"),
+    [
+        (0, 3, "inquorate", (3, "cast")),
+        (1, 3, "inquorate", (3, "at-most")),
+        (1, 5, "carried", (4, "at-least")),
+        (1, 6, "carried", (5, "at-least")),
+        (1, 7, "carried", (6, "cast")),
+    ],
+)
+def test_a_count_without_names_says_what_is_certain_about_the_quorum(deputies, votes_for, result, facts):
+    count = UnnamedCount(votes_for=votes_for, votes_against=0, abstentions=7 - votes_for)
+    outcome = judge(("room",) * (7 - deputies) + ("deputy",) * deputies, ABSENT_DEPUTIES, unnamed=count)
+    votes = find_votes_needed(outcome.findings)
+    assert (outcome.result, votes.met) == (result, result == "carried")
+    assert votes.facts == {"present": facts[0], "counted": facts[1], "needed": 4}
+
+
 def test_a_count_needs_names_if_the_quorum_depends_on_whether_a_deputy_abstained():
     terms, count = make_terms(5, **ABSENT_DEPUTIES), UnnamedCount(votes_for=4, votes_against=0, abstentions=1)
     given = replace(record(rich(("room", "room", "room", "room", "deputy"))), unnamed=count)

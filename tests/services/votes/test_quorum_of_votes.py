@@ -21,7 +21,7 @@ from tests.services.meetings.helpers.ratification_interests import records
 from tests.services.meetings.helpers.ratification_roll import convene
 from tests.support.rules.editing.editing import change
 from tests.support.services.meeting_world import gathered, matters, put
-from tests.support.services.meetings.roll import assert_verifies
+from tests.support.services.meetings.roll import assert_verifies, seat_deputy
 from tests.support.services.meetings.unnamed_counts import count, put_motion
 from tests.support.services.past_meeting_world import read_minutes
 from tests.support.services.running.own_terms import at
@@ -33,7 +33,7 @@ ORDINARY = {"decision_class": "ordinary", "amount": "", "title": "Newsletter", "
 THREE_OF_FOUR = "3 voted for or against and counted towards the quorum, which needs 4"
 
 
-async def adopt(world, *, shown="after-the-close", has_consensus=True):
+async def adopt(world, *, shown="after-the-close", has_consensus=True, do_deputies_count=True):
     """Adopt a cluster whose quorum and majority were changed on their forms."""
     written = Written(data=terms_data(), fill=FILL)
     written = change(
@@ -42,6 +42,7 @@ async def adopt(world, *, shown="after-the-close", has_consensus=True):
     written = change(written, "majority", share="majority", base="voting")
     terms = deepcopy(written.data)
     terms["ballots"]["shown"] = shown
+    terms["alternates"]["counts_as_present"] = do_deputies_count
     if not has_consensus:
         remove_consensus(terms)
     world.body = accepted(await world.adopt(key="other", channel="C0OTHER", terms=terms, fill=written.fill)).body
@@ -104,6 +105,20 @@ async def test_the_minutes_give_a_quorate_meeting_and_say_why_a_count_was_not(wo
     minutes = await read_minutes(world, meeting)
     assert "The meeting was quorate (5 present, 4 required)" in minutes
     assert (THREE_OF_FOUR in minutes) is (result == "inquorate")
+    await assert_verifies(world)
+
+
+async def test_a_count_gives_its_reason_although_it_does_not_show_whose_votes_make_the_quorum(world):
+    await adopt(world, do_deputies_count=False)
+    meeting = await gathered(world, SEATS[1:5])
+    await seat_deputy(world, meeting, SEATS[5])
+    motion = await put_motion(world, meeting)
+    assert accepted(await count(world, motion, 3, 0, 3)).result == "inquorate"
+    _, explanation = await read_screens(world, motion)
+    assert "At most 3 voted for or against (4 needed)" in explanation
+    assert "Quorum: not met" in explanation
+    await finish_meeting(world, meeting)
+    assert f"At most {THREE_OF_FOUR}" in await read_minutes(world, meeting)
     await assert_verifies(world)
 
 
