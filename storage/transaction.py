@@ -222,6 +222,12 @@ class Transaction(
         """Send at once the messages with these keys that an earlier transaction posted with `not_before`."""
         outbox.release(self._link, self.team, self.now(), keys)
 
+    def hold_about(self, decision: str, kind: str, until: datetime) -> None:
+        """Delay the messages of one kind that this transaction has posted about a decision."""
+        for message, _ in self._messages:
+            if (message["decision"], message["kind"]) == (decision, kind):
+                message["ready_at"] = until
+
     def release_about(self, decision: str, kinds: Collection[str]) -> None:
         """Send at once a decision's held messages of these kinds, including any that this transaction posted."""
         for message, _ in self._messages:

@@ -227,7 +227,7 @@ OTHERS = {
         keep_draft save_drafts save_notes amend_notes answer_correction send_minutes copy_minutes witness_record
         add_action finish_action take_back_duty mark_matter close_matter send_up ask_file remind_now remind_owners nudge
         use_own_minutes keep_own_minutes remove_public_copy
-        notify_unseen_refusal change_action remove_action reopen_action tick_actions
+        confirm_late_interest notify_unseen_refusal change_action remove_action reopen_action tick_actions
     """,
     "Taking a paper off a vote, which keeps every ballot": """
         remove_vote_paper

@@ -18,7 +18,13 @@ from bot.handlers.meetings.correcting import respond_to_draft
 from bot.handlers.votes.declaring import render_declaration
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.declaration_options import DeclarationQuery
-from bot.services.conflicts.recording import InterestRecorded, RecordInterest, record_interest
+from bot.services.conflicts.recording import (
+    ConfirmLateInterest,
+    InterestRecorded,
+    RecordInterest,
+    confirm_late_interest,
+    record_interest,
+)
 from bot.services.console.commands import AskToDeclare, ask_to_declare
 from bot.services.corrections.drafts import CorrectionsSaved, Drafted
 from bot.services.corrections.interest_changes import ChangeRecordedInterest, change_recorded_interest
@@ -55,9 +61,10 @@ async def submit_interest(desk: HandlerContext, tap: Interaction) -> Answer:
 async def _submit_when(desk: HandlerContext, tap: Interaction) -> Answer:
     """Count the item again if the member stood back before its decision."""
     when, _, about = tap.entered(WHEN).partition(" ")
-    if when != BEFORE:
-        return await respond_to_meeting_form(desk, tap, None, "console-interest-done.late")
     item, _, member = about.partition(" ")
+    if when != BEFORE:
+        await desk.run(confirm_late_interest, ConfirmLateInterest(act=tap.act, item=item, person=member))
+        return await respond_to_meeting_form(desk, tap, None, "console-interest-done.late")
     reason = (await desk.words(tap)).say("console-when-before.reason")
     command = BackdateInterest(act=tap.act, item=item, person=member, reason=reason)
     result = await desk.run(backdate_interest_and_store, command)

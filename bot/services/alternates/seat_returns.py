@@ -6,18 +6,22 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling
-from bot.services.alternates.at_meetings import check_deputy, may_act_here, named_since
+from bot.services.alternates.at_meetings import check_deputy, may_act_here, named_since, put_out, take_seat
 from bot.services.common.cover import list_item_cover
+from bot.services.common.messages import refresh_card
 from bot.services.matters.headings import find_scope
 from bot.services.matters.shared_interests import (
     list_item_interests,
 )
-from bot.services.people.at_meeting import list_notified_seats, load_meeting, open_at, store_presence
+from bot.services.people.at_meeting import list_notified_seats, load_meeting, open_at, refresh_panel, store_presence
 from bot.services.people.attendance import AttendanceList, load_attendance_list
-from bot.services.people.recusals import as_conflict, find_replaced_members, list_declared_at, recusals
+from bot.services.people.recusals import as_conflict, find_replaced_members, list_declared_at, recusals, recusals_on
+from bot.services.record.displaced_votes import void_displaced_votes
 from bot.services.record.outcomes import ended
 from bot.services.record.roll import list_mandates
 from bot.services.record.rules_input import load_facts
+from bot.services.record.second_votes import would_displace_vote
+from bot.services.record.set_aside_votes import RECUSED, restore_members_vote
 from bot.services.record.ties import find_casting_voter, needs_casting_vote
 from storage.facts import Mandate, MandateKind, PresenceState, SittingState
 
@@ -27,7 +31,7 @@ if TYPE_CHECKING:
 
     from bot.services.matters.interests import MatterInterest
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import AgendaItem
+    from storage.facts import AgendaItem, Decision
     from storage.transaction import Transaction
 
 
@@ -36,7 +40,42 @@ def follow_rulings(tx: Transaction, body: str) -> None:
     current = tx.sitting_now(body)
     if current and (meeting := load_meeting(tx, current, lock=False)) is not None:
         item = tx.item(meeting.sitting.item)
-        return_seats(tx, meeting, meeting.sitting.item, (item.motion_covers or "").split() if item else ())
+        covers = (item.motion_covers or "").split() if item else ()
+        if not (votes := open_at(tx, current)):
+            return_seats(tx, meeting, meeting.sitting.item, covers)
+        elif item is not None and meeting.terms.alternates is not None:
+            _follow_during_votes(tx, meeting, votes, list_item_interests(tx, item, covers))
+
+
+def _follow_during_votes(
+    tx: Transaction, meeting: MeetingFacts, votes: Collection[Decision], interests: Collection[MatterInterest]
+) -> None:
+    """Pass a seat as a ruling on the open motions requires. A deputy who has used it keeps it until they close."""
+    before, ruled = meeting.there, [recusals_on(tx, vote.id) for vote in votes]
+    for seat, member in map_displaced_members(tx, meeting).items():
+        is_kept = seat not in before or any(seat in row.seats for row in ruled) or _has_casting_vote(tx, meeting, seat)
+        if not is_kept and not any(_has_used_seat(tx, vote, seat, member, before[seat]) for vote in votes):
+            put_out(tx, meeting, seat, before[seat], RECUSED)
+            unseat_deputy(tx, meeting, seat, tx.now())
+            store_presence(tx, meeting, seat, member, PresenceState.PRESENT, now=tx.now())
+            for vote in votes:
+                restore_members_vote(tx, vote, seat)
+    meeting = replace(meeting, there=tx.present_seats(meeting.meeting.id))
+    if all(row.for_alternates for row in ruled):
+        meeting = _seat_deputies(tx, meeting, meeting.sitting.item, interests)
+    if meeting.there != before:
+        refresh_panel(tx, meeting)
+        for vote in votes:
+            void_displaced_votes(tx, vote)
+            refresh_card(tx, vote)
+
+
+def _has_used_seat(tx: Transaction, vote: Decision, seat: str, member: str, deputy: str) -> bool:
+    """Return whether a deputy has voted in a seat, even if that is set aside, or a vote depends on their having it."""
+    facts = load_facts(tx, vote)
+    has_voted = any((row.seat, row.cast_by) == (seat, deputy) for row in tx.ballots(vote.id, live_only=False))
+    has_voted |= any((row.seat, row.person) == (seat, deputy) for row in tx.statements(vote.id, standing_only=False))
+    return has_voted or facts.count_voters.get(seat) == deputy or would_displace_vote(facts, seat, member)
 
 
 def return_vacated_seats(tx: Transaction, meeting: MeetingFacts) -> MeetingFacts:
@@ -150,9 +189,12 @@ def _seat_deputies(
 ) -> MeetingFacts:
     present, at_item = set(load_attendance_list(tx, meeting.meeting.id).present.values()), meeting.at_item(item)
     for seat, deputy in choose_deputies(tx, at_item, interests, present).items():
-        if may_act_here(tx, at_item, seat, deputy) is None:
+        votes = open_at(tx, meeting.meeting.id)
+        would_displace = any(would_displace_vote(load_facts(tx, vote), seat, deputy) for vote in votes)
+        if not would_displace and may_act_here(tx, at_item, seat, deputy) is None:
             named_since(tx, at_item, seat, deputy, tx.now())
             store_presence(tx, at_item, seat, deputy, PresenceState.ACTING, now=tx.now())
+            take_seat(tx, at_item, seat, deputy, tx.now())
             at_item = replace(at_item, there={**at_item.there, seat: deputy})
     return replace(meeting, there=at_item.there)
 

@@ -18,12 +18,13 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.common.write_ups import MAX_HOLD, has_card, list_held_batches
 from bot.services.conflicts.declaring import read_entry, store_for_ruling
 from bot.services.conflicts.subjects import ItemSubject, load_item
+from bot.services.decisions.late_interests import hold_warnings, release_warnings
 from bot.services.decisions.matter_interests import record_ruling
 from bot.services.matters.headings import list_governed_motions
 from bot.services.matters.interests import MatterInterest, find_entry, find_interest, get_interest_id, has_interest
 from bot.services.matters.ruling_sources import find_recorder
 from bot.services.matters.shared_interests import list_ruled_matters
-from bot.services.people.at_meeting import unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.bars import find_bar, is_lifting, list_lifters
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.item_rulings import find_heading_entry, list_part_entries
@@ -51,6 +52,15 @@ class RecordInterest:
     kind: str
     nature: str
     ruling: Ruling | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ConfirmLateInterest:
+    """`person` stood back only after the item's decision."""
+
+    act: Act
+    item: str
+    person: str
 
 
 @service_result
@@ -102,9 +112,19 @@ def record_interest(tx: Transaction, command: RecordInterest) -> InterestRecorde
     discard_receipts(tx, entry)
     queue_interest_receipts(tx, subject, replace(entry, ruling=ruling, ruled_by=ruler), can_wait=can_wait)
     is_late = ruling.recuses and any(motion.outcome for motion in list_governed_motions(tx, subject.record))
+    if is_late:
+        hold_warnings(tx, subject.record)
     return InterestRecorded(
         conflict=entry.id, seat=entry.seat, ruling=ruling, was_declared=earlier is not None, is_after_decision=is_late
     )
+
+
+def confirm_late_interest(tx: Transaction, command: ConfirmLateInterest) -> None:
+    """Send the warnings that were waiting to hear when the member stood back. Closing the meeting sends them too."""
+    item = tx.item(command.item)
+    meeting = load_meeting(tx, item.meeting) if item else None
+    if item is not None and meeting is not None and unfit_at(tx, "item", meeting, tx.act.person) is None:
+        release_warnings(tx, item, command.person)
 
 
 def _map_lifted(tx: Transaction, subject: ItemSubject, entry: ItemConflict, ruling: Ruling) -> dict[str, Ruling]:

@@ -37,8 +37,6 @@ def rule(
     if entry.raised_by is not None and not ruling.recuses:
         subject.tell_abstention(entry, over=True)
     record_and_tell(tx, subject, entry, ruling, effect, reason=reason)
-    if Ruling.SEND_ALTERNATE in (ruling, entry.ruling):
-        follow_rulings(tx, subject.record.body)
     return effect
 
 
@@ -59,6 +57,8 @@ def record_and_tell(
     else:
         restored = record_ruling(tx, subject.record, entry, ruling, reason, told=entry.declared_by)
         subject.tell_member(entry, ruling, replace(effect, restored=restored))
+    if Ruling.SEND_ALTERNATE in (ruling, entry.ruling):
+        follow_rulings(tx, subject.record.body)
 
 
 def check_can_rule(tx: Transaction, subject: Subject[Any], entry: Conflict | ItemConflict) -> Finding | None:

@@ -13,6 +13,7 @@ from bot.services.conflicts.recording import queue_interest_receipts
 from bot.services.conflicts.subjects import load_item
 from bot.services.corrections.interests import list_declared
 from bot.services.corrections.timeline import list_entries
+from bot.services.decisions.late_interests import discard_warnings
 from bot.services.decisions.matter_interests import apply_interests
 from bot.services.matters.interests import get_interest_id, has_interest
 from bot.services.matters.interests import list_entries as list_copies
@@ -104,6 +105,7 @@ def _follow_interest(tx: Transaction, change: InterestChange, *, is_slip: bool) 
     subject = load_item(tx, change.item)
     if subject is None:
         raise LookupError(change.item)
+    discard_warnings(tx, subject.record, change.person)
     for entry in subject.list_entries():
         if entry.declared_by != change.person:
             continue

@@ -11,6 +11,7 @@ from bot.services.common.write_ups import HELD_WITHOUT_CARD, find_held_batch, qu
 from bot.services.corrections.ratification_slips import follow_answer_slip
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.closing import find_result_recipients
+from bot.services.decisions.late_interests import warn_of_later_bars
 from bot.services.decisions.matter_interests import apply_interests
 from bot.services.decisions.presence_counted import tell_counted
 from bot.services.decisions.reopening import redraw_earlier
@@ -82,5 +83,6 @@ def _queue_again(tx: Transaction, motion: Decision, outcome: Outcome) -> None:
     redraw_earlier(tx, motion)
     for person in sorted(find_result_recipients(tx, facts, outcome)):
         notify(tx, "result-notice", motion, person, motion.id)
+    warn_of_later_bars(tx, motion.matter)
     ask_signatories(tx, facts)
     ask_presider(tx, motion, tx.terms_on(motion), outcome)

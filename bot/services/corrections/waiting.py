@@ -16,6 +16,7 @@ from bot.services.corrections.own_entries import follow_entries
 from bot.services.corrections.slip_effects import follow_slip
 from bot.services.corrections.slip_holds import leaves_wrong_hold
 from bot.services.corrections.slips import is_slip
+from bot.services.decisions.late_interests import discard_warnings, warn_of_later_bars
 from bot.services.minutes.minutes import update_draft
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.record.ratification_log import is_vote_secret
@@ -131,11 +132,13 @@ def enter_corrections(
     earlier = list_waiting(tx, held.id)
     for correction in earlier:
         if get_subject(correction.change) in subjects:
-            end_correction(tx, correction, CorrectionState.WITHDRAWN)
+            _store_end(tx, correction, CorrectionState.WITHDRAWN)
     for draft in drafts:
         tx.delete_draft_correction(draft.id)  # It is stored again, so that the table has the order of saving.
         tx.add_record_correction(replace(draft, state=CorrectionState.WAITING, preview=None, at=tx.now()))
         log_entered(tx, draft)
+        if isinstance(draft.change, InterestChange) and (item := tx.item(draft.change.item)):
+            discard_warnings(tx, item, draft.change.person)
     waiting = list_waiting(tx, held.id)
     own = waiting[-len(drafts) :]
     if len(own) < len(waiting) and _stands_alone(tx, meeting, own, waiting):
@@ -364,6 +367,13 @@ def drop_correction(
 
 
 def end_correction(tx: Transaction, correction: RecordCorrection, state: CorrectionState) -> None:
+    """End a correction that nothing replaces. A result may then still rest on a member who is ruled out."""
+    _store_end(tx, correction, state)
+    if isinstance(correction.change, InterestChange) and (item := tx.item(correction.change.item)):
+        warn_of_later_bars(tx, item.matter)
+
+
+def _store_end(tx: Transaction, correction: RecordCorrection, state: CorrectionState) -> None:
     settled = {"settled_by": tx.act.person, "settled_at": tx.now()}
     tx.update_record_correction(correction.id, state=state, preview=None, **settled)
     action = "declined" if state is CorrectionState.REFUSED else "withdrawn"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.decision.entitled import set_aside_lost_votes
@@ -10,7 +11,9 @@ from bot.rules.engine.decide import judge_votes
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel, Ruling
 from bot.services.common.messages import notify
+from bot.services.common.write_ups import find_release_time
 from bot.services.decisions.proposals import may_open_some
+from bot.services.matters.headings import list_governed_motions
 from bot.services.matters.interests import get_interest_id, has_interest
 from bot.services.matters.shared_interests import list_current_interests, list_heading_matters, list_part_matters
 from bot.services.people.on_decision import SECRETARIAT, actors
@@ -22,10 +25,12 @@ from storage.facts import DecisionState
 
 if TYPE_CHECKING:
     from bot.services.record.facts import DecisionFacts
-    from storage.facts import Decision
+    from storage.facts import AgendaItem, Decision, Meeting
+    from storage.queries.outbox import StatusMessage
     from storage.transaction import Transaction
 
 KIND = "interest-after-decision"
+TIME_TO_ANSWER = timedelta(minutes=15)
 
 
 def warn_of_decisive_votes(tx: Transaction, matter: str, member: str) -> None:
@@ -46,6 +51,41 @@ def warn_of_later_bars(tx: Transaction, matter: str) -> None:
             for interest in list_current_interests(tx, decision):
                 if interest.recuses and interest.id not in known:
                     _warn_if_decisive(tx, decision, interest.declared_by, interest.ruling)
+
+
+def hold_warnings(tx: Transaction, item: AgendaItem) -> None:
+    """Delay the warnings just given about an item, while its recorder is asked when the member stood back.
+
+    Without an answer, they go out with the result itself, or soon if that has been announced.
+    """
+    soon = tx.now() + TIME_TO_ANSWER
+    for motion in list_governed_motions(tx, item):
+        tx.hold_about(motion.id, KIND, max(soon, find_release_time(tx, motion) or soon))
+
+
+def release_warnings(tx: Transaction, item: AgendaItem, member: str) -> None:
+    tx.release_messages([warning.key for warning in _list_warnings(tx, item, member)])
+
+
+def discard_warnings(tx: Transaction, item: AgendaItem, member: str) -> None:
+    """Drop the held warnings about a member, because a correction now says what they did."""
+    if warnings := _list_warnings(tx, item, member):
+        tx.discard_held_messages([warning.key for warning in warnings])
+
+
+def release_warnings_at_close(tx: Transaction, meeting: Meeting) -> None:
+    """Send any warnings that are still held. The meeting itself can no longer vote again."""
+    for tabled in tx.tabled_at(meeting.id):
+        for warning in tx.status_messages(tabled.decision, KIND):
+            if warning.data.get("offer") == "meeting":
+                offer = _choose_offer(tx, meeting.body, warning.to)
+                tx.replace_message_data(warning.key, {**warning.data, "offer": offer})
+            tx.release_messages([warning.key])
+
+
+def _list_warnings(tx: Transaction, item: AgendaItem, member: str) -> list[StatusMessage]:
+    warnings = (row for motion in list_governed_motions(tx, item) for row in tx.status_messages(motion.id, KIND))
+    return [warning for warning in warnings if warning.data.get("member") == member]
 
 
 def _list_standing(tx: Transaction, matter: str) -> list[Decision]:

@@ -28,6 +28,7 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
 from bot.services.common.write_ups import release_batches, reuse_summary
 from bot.services.decisions.casting_vote import review_ties
+from bot.services.decisions.late_interests import release_warnings_at_close
 from bot.services.decisions.signature import bring_vetoes_forward
 from bot.services.decisions.unused_proxy_votes import tell_unused
 from bot.services.matters.headings import list_parts
@@ -337,6 +338,7 @@ def close_meeting(tx: Transaction, command: CloseMeeting) -> MeetingClosed | Ref
     tell_unused(tx, meeting.meeting)
     release_batches(tx, meeting.meeting.id)
     release_receipts(tx, meeting.meeting.id)
+    release_warnings_at_close(tx, meeting.meeting)
     tell_named(tx, meeting)
     announce_carried_rulings(tx, meeting.meeting.id)
     review_ties(tx, meeting.meeting.id)

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
+from bot.services.matters.headings import add_related
 from bot.services.meetings.quorum import quorum_at
 from bot.services.minutes.action_numbers import find_confidential, number_actions, numbered
 from bot.services.minutes.arising import list_reported
@@ -22,7 +23,7 @@ from bot.services.record.presence_denials import find_latest_denials
 from bot.services.record.roll import list_mandates, take_roll
 from storage.facts import ItemState, MandateKind, PresenceState
 from storage.facts.around_meetings import Denies
-from storage.facts.record_corrections import CorrectionState
+from storage.facts.record_corrections import CorrectionState, InterestChange
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
@@ -81,6 +82,8 @@ class Minuted:
     """The seats of the members whom the Chair nominated to chair, or is recorded as having nominated."""
     what_happened: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
     """By matter, member and ruling, the item under which it was entered as what happened, and not given as a ruling."""
+    interests_to_confirm: frozenset[tuple[str, str]] = frozenset()
+    """Each item and member whose interest in it is the subject of a waiting correction."""
 
     @property
     def people(self) -> set[str]:
@@ -107,6 +110,7 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         attended,
         chair=chair,
         what_happened=_map_what_happened(tx, house.meeting),
+        interests_to_confirm=_find_interests_to_confirm(tx, house.meeting),
         item_chairs=item_chairs,
         was_always_quorate=_is_quorate_without(tx, house, moved),
         action_numbers=number_actions(tx, house.body.id, house.terms.time_zone),
@@ -120,6 +124,12 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         next_venue=sitting.place if following and (sitting := tx.sitting(following.id)) else "",
         replaces_draft=house.sitting.reopened_at is not None and _was_sent_before_reopening(tx, house.meeting),
     )
+
+
+def _find_interests_to_confirm(tx: Transaction, meeting: Meeting) -> frozenset[tuple[str, str]]:
+    waiting = tx.record_corrections(meeting.id, CorrectionState.WAITING)
+    changes = (row.change for row in waiting if isinstance(row.change, InterestChange))
+    return frozenset((item, row.person) for row in changes for item in add_related(tx.items(meeting.id), [row.item]))
 
 
 def _map_what_happened(tx: Transaction, meeting: Meeting) -> dict[tuple[str, str, str], str]:

@@ -166,6 +166,7 @@ minute-interest-recalled = Roedd { $who } wedi datgan buddiant{ $ruling ->
 } (gweler { $item }).
 minute-interest-after-vote = Datganodd { $who } fuddiant ar ôl y penderfyniad, heb bleidleisio arno.
     .voted = Cymerodd { $who } ran yn y penderfyniad, a datgan buddiant wedyn. Ni adawyd yr aelod allan o’r cyfrif.
+minute-interest-to-confirm = Datganodd { $who } fuddiant. Mae cywiriad ynghylch hyn yn aros i gael ei gadarnhau.
 minute-interests-scope = { $scope ->
     [part-one] Mae’r rhestr hon ar gyfer Rhan I gyfan, pryd bynnag y datganwyd pob buddiant.
    *[all] Mae’r rhestr hon ar gyfer y cyfarfod cyfan, pryd bynnag y datganwyd pob buddiant.

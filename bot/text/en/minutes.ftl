@@ -174,6 +174,7 @@ minute-interest-recalled = { CAP($who) } { $ruling ->
 } (see { $item }).
 minute-interest-after-vote = { CAP($who) } declared an interest after the decision, having not voted on it.
     .voted = { CAP($who) } took part in the decision, and declared an interest afterwards. They were not left out of the count.
+minute-interest-to-confirm = { CAP($who) } declared an interest. A correction about this is waiting to be confirmed.
 minute-interests-scope = { $scope ->
     [part-one] This list covers the whole of Part I, whenever each interest was declared.
    *[all] This list covers the whole meeting, whenever each interest was declared.

@@ -123,7 +123,7 @@ def render_when(meeting: str, item: str, member: str, words: Words) -> Block:
     """Ask whether a member stood back before a decision that was entered ahead of their interest."""
     choices = [
         (f"{BEFORE} {item} {member}", words.say("console-when-before"), words.say("console-when-before.hint")),
-        ("after", words.say("console-when-after"), words.say("console-when-after.hint")),
+        (f"after {item} {member}", words.say("console-when-after"), words.say("console-when-after.hint")),
     ]
     field = Field(name=WHEN, label=words.say("console-when"))
     blocks = [section(words.say("console-when-intro")), form.picked(field, choices)]

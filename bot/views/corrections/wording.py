@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Choice, Ruling
 from bot.rules.parsing.motion_titles import get_full_title
+from bot.services.matters.headings import add_related
 from bot.services.people.stays import ARRIVED
 from bot.text.marks import own, own_lines, person, strong
 from bot.text.naming import body_words, holder_of
@@ -174,9 +175,10 @@ def _list_item_times(brief: MeetingBrief, items: Sequence[str]) -> list[datetime
     return [moment.at for moment in list_moments(brief) if moment.number in numbers]
 
 
-def _name_occupant(brief: MeetingBrief, seat: str, stays: Iterable[Stay], words: Words, item: str = "") -> str:
+def _name_occupant(brief: MeetingBrief, seat: str, stays: Sequence[Stay], words: Words, item: str = "") -> str:
     """Name who was in a seat for those stays, after any pending corrections: its member, a deputy, or each in turn."""
     present = {(stay.seat, stay.person): True for stay in stays} | map_pending_attendance(brief, item)
+    present |= _map_pending_rulings(brief, seat, {stay.person for stay in stays}, item)
     member, own_words = holder_of(brief.terms, seat, words), body_words(brief.terms)
     names = [
         member
@@ -186,6 +188,22 @@ def _name_occupant(brief: MeetingBrief, seat: str, stays: Iterable[Stay], words:
         if is_present and place == seat
     ]
     return words.listing(names or [member], of_choices=True)
+
+
+def _map_pending_rulings(brief: MeetingBrief, seat: str, seated: set[str], item: str) -> dict[tuple[str, str], bool]:
+    """Return whether each person has a seat on an item, if a pending ruling passes it to or from a deputy."""
+    correcting, member = get_correcting(brief), brief.holders.get(seat)
+    sets = correcting.waiting, correcting.drafts
+    changes = (row.change for pending in sets for row in pending.corrections)
+    rulings = {row.item: row.ruling for row in changes if isinstance(row, InterestChange) and row.person == member}
+    gaining = {who for pending in sets for place, who in pending.preview.put_back if place == seat}
+    if not (item and rulings and gaining):
+        return {}
+    items, occupants = [entry.item for entry in brief.items], seated
+    for ruled, ruling in rulings.items():
+        if item in add_related(items, [ruled]):
+            occupants = {who for who in gaining if (who != member) is (ruling is Ruling.SEND_ALTERNATE)} or seated
+    return {(seat, who): who in occupants for who in sorted(seated | gaining)} if occupants else {}
 
 
 def _describe_item(brief: MeetingBrief, change: ItemChange | OrderChange, words: Words) -> str:

@@ -82,9 +82,14 @@ def _add_cover(name: str, seat: str, brief: MeetingBrief, words: Words) -> str:
 
 
 def _name_once(brief: MeetingBrief, entry: Presence, words: Words, *, seats: bool) -> str:
-    """Name a deputy who also has a role of their own under that role. Their entry as a deputy gives ""."""
+    """Name a deputy who also has a role of their own under that role. Their other entry gives "".
+
+    A deputy with no role is named only as a deputy, although they are also in attendance.
+    """
     name = _name_attendee(brief, entry, words, seats=seats)
     places = [other for other in brief.presences if other.person == entry.person and other.seat]
+    if entry.state == "attending" and not entry.seat and any(other.state == "acting" for other in places):
+        return ""
     own_places = [other for other in places if other.state in ("present", "attending")]
     if entry.state == "acting" and own_places:
         return ""

@@ -164,6 +164,8 @@ def _is_after_the_vote(entries: Sequence[Entry], item: ItemBrief) -> bool:
 
 
 def _describe_late(entry: Entry, item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    if (item.item.id, entry.declared_by) in brief.minuted.interests_to_confirm:
+        return words.say("minute-interest-to-confirm", who=name_person(entry.declared_by, brief, words))
     took_part = any(entry.declared_by in put.took_part for put in item.put if put.outcome is not None)
     key = "minute-interest-after-vote.voted" if took_part else "minute-interest-after-vote"
     return words.say(key, who=name_person(entry.declared_by, brief, words))

@@ -10,19 +10,35 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.conflicts.recording import RecordInterest, record_interest
+from bot.services.common.write_ups import MAX_HOLD
+from bot.services.conflicts.recording import ConfirmLateInterest, RecordInterest, confirm_late_interest, record_interest
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.drafts import Drafted, DraftVotes, draft_votes
 from bot.services.corrections.late_entries import BackdateInterest, backdate_interest
+from bot.services.corrections.waiting import DropCorrection, drop_correction
+from bot.services.decisions.late_interests import KIND as WARNING
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.running import TakeItem, take_item
+from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.ballots import CastBallot, cast_ballot
+from bot.text import words
+from bot.views.corrections.wording import describe_change
+from bot.views.meetings.who_is_there import presence
 from storage.facts import PresenceState
-from storage.facts.record_corrections import AttendanceChange, ChairChange, InterestChange, SeatVote
+from storage.facts.record_corrections import (
+    AttendanceChange,
+    ChairChange,
+    HowDecided,
+    InterestChange,
+    ResultChange,
+    SeatVote,
+    VotesChange,
+)
 from tests.support.services.alternates.naming import answer, name
+from tests.support.services.conflicts.item_conflicts import rule
 from tests.support.services.corrections.correcting import LEAD, confirm, draft, get_count, read, save
-from tests.support.services.meeting_world import HELD, put
+from tests.support.services.meeting_world import HELD, look, put
 from tests.support.services.meetings.proxy_world import (
     DENTIST,
     OTHERS,
@@ -37,6 +53,7 @@ from tests.support.services.meetings.proxy_world import (
 )
 from tests.support.services.meetings.roll import rule_out, seat_deputy
 from tests.support.services.participation.deputies import register
+from tests.support.services.past_meeting_world import read_minutes
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY
 from tests.support.services.write_up_world import LATER, audit, finish_meeting, record_hands
@@ -294,3 +311,144 @@ async def test_a_correction_passes_no_seat_during_a_vote(world):
     assert list_errors(corrected) == {"ruling": "vote-still-open"}
     await record_hands(world, motion)
     assert await list_voters(world, motion) == WITH_DEPUTY
+
+
+async def open_vote(world):
+    await register(world)
+    meeting, item, _ = await plan(world)
+    world.now = HELD
+    present = (*NINE, f"dental:{COLLEAGUE}")
+    accepted(await world.do(start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=present))
+    await take(world, item)
+    motion = accepted(await put(world, meeting, SECRETARY, item, **SPENDING)).decision
+    wait(world)
+    return meeting, item, motion
+
+
+async def vote(world, motion, person):
+    accepted(await world.do(cast_ballot, CastBallot, person, decision=motion, choice=Choice.FOR))
+    wait(world)
+
+
+@pytest.mark.parametrize("route", ["ruled", "ruled-after-voting", "recorded"])
+async def test_a_ruling_during_the_vote_seats_the_deputy_who_is_listed_once(world, tmp_path, route):
+    meeting, item, motion = await open_vote(world)
+    if route == "ruled-after-voting":
+        await vote(world, motion, DENTIST)
+    await (record(world, item) if route == "recorded" else rule_out(world, item, DENTIST, INSTEAD))
+    brief = await look(world, meeting)
+    lines = [line for line in presence(brief, words()) if COLLEAGUE in line or brief.names[COLLEAGUE] in line]
+    assert [line.partition(":")[0] for line in lines] == ["Present as deputy"]
+    await vote(world, motion, COLLEAGUE)
+    await record_hands(world, motion)
+    assert await list_voters(world, motion) == WITH_DEPUTY
+    assert await get_count(world, motion) == ("carried", 9, 0)
+    assert await audit(world, tmp_path) == ""
+
+
+@pytest.mark.parametrize("voter", [None, DENTIST, COLLEAGUE])
+async def test_reversing_that_ruling_gives_the_seat_back_unless_the_deputy_has_voted(world, tmp_path, voter):
+    _, item, motion = await open_vote(world)
+    if voter == DENTIST:
+        await vote(world, motion, DENTIST)
+    declared = await rule_out(world, item, DENTIST, INSTEAD)
+    wait(world)
+    if voter == COLLEAGUE:
+        await vote(world, motion, COLLEAGUE)
+    accepted(await rule(world, declared, Ruling.TAKE_PART, declared.asked))
+    assert await list_voters(world, motion) == {voter} - {None}
+    wait(world)
+    await record_hands(world, motion)
+    assert await list_voters(world, motion) == (WITH_DEPUTY if voter == COLLEAGUE else MEMBERS)
+    assert await get_count(world, motion) == ("carried", 9, 0)
+    assert await audit(world, tmp_path) == ""
+
+
+async def record_late(world, delay=timedelta()):
+    await register(world)
+    meeting, item, _ = await plan(world)
+    await start(world, meeting, item)
+    motion = await count_hands(world, meeting, item)
+    world.now += delay
+    assert accepted(await record(world, item)).is_after_decision
+    return meeting, item, motion
+
+
+async def list_warnings(world, motion):
+    """Return what the Chair is offered in each warning that is not held back."""
+    rows = await world.look(lambda tx: tx.lock_messages(decision=motion))
+    return [row.data["offer"] for row in rows if (row.kind, row.to, row.is_held) == (WARNING, LEAD, False)]
+
+
+@pytest.mark.parametrize("is_answered", [True, False])
+async def test_the_chair_is_warned_once_the_interest_is_left_as_after_the_decision(world, is_answered):
+    meeting, item, motion = await record_late(world)
+    assert await list_warnings(world, motion) == []
+    if is_answered:
+        await world.do(confirm_late_interest, ConfirmLateInterest, SECRETARY, item=item, person=DENTIST)
+    else:
+        await finish_meeting(world, meeting)
+    assert await list_warnings(world, motion) == ["meeting" if is_answered else "vote"]
+
+
+async def test_an_interest_that_is_backdated_as_a_slip_warns_no_one(world):
+    meeting, item, motion = await record_late(world)
+    result = await world.do(backdate_interest, BackdateInterest, SECRETARY, item=item, person=DENTIST)
+    await complete(world, meeting, accepted(result))
+    await finish_meeting(world, meeting)
+    assert await list_warnings(world, motion) == []
+    assert "afterwards" not in await read_minutes(world, meeting)
+
+
+async def test_putting_another_slip_right_does_not_lose_the_warning(world):
+    await register(world)
+    meeting, item, _ = await plan(world)
+    await start(world, meeting, item, (*NINE, OTHERS[7]))
+    motion = await count_hands(world, meeting, item)
+
+    async def change_vote(choice):
+        votes = (SeatVote(decision=motion, seat=OTHERS[7], choice=choice),)
+        result = await draft(world, meeting, ResultChange(decision=motion, how=HowDecided.COUNTED, votes=votes))
+        assert accepted(result).is_saved
+
+    await change_vote(Choice.AGAINST)
+    accepted(await record(world, item, Ruling.WITHDRAW))
+    await change_vote(Choice.ABSTAIN)
+    await finish_meeting(world, meeting)
+    assert len(await list_warnings(world, motion)) == 1
+
+
+@pytest.mark.parametrize("is_refused", [False, True])
+async def test_nothing_says_afterwards_of_a_member_who_is_said_to_have_left_before(world, is_refused):
+    meeting, item, motion = await record_late(world, MAX_HOLD)
+    accepted(await world.do(backdate_interest, BackdateInterest, SECRETARY, item=item, person=DENTIST))
+    votes = (SeatVote(decision=motion, seat="dental", choice=Choice.AGAINST),)
+    result = accepted(await world.do(draft_votes, DraftVotes, SECRETARY, meeting=meeting, votes=votes))
+    assert not result.is_saved
+    accepted(await save(world, meeting))
+    await finish_meeting(world, meeting)
+    waiting = (await read(world, meeting)).waiting.corrections
+    if is_refused:
+        accepted(await world.do(drop_correction, DropCorrection, LEAD, correction=waiting[0].id))
+    minutes = await read_minutes(world, meeting)
+    assert bool(await list_warnings(world, motion)) is is_refused
+    assert ("declared an interest afterwards" in minutes) is is_refused
+    assert ("A correction about this is waiting" in minutes) is not is_refused
+
+
+@pytest.mark.parametrize("is_instead", [True, False])
+async def test_a_corrected_vote_is_named_for_whoever_the_corrected_ruling_seats(world, is_instead):
+    await register(world)
+    meeting, item, other = await plan(world)
+    await start(world, meeting, item)
+    if not is_instead:
+        accepted(await record(world, item))
+    motion = await count_hands(world, meeting, item)
+    unrelated = await count_other(world, meeting, other)
+    await finish_meeting(world, meeting)
+    accepted(await draft(world, meeting, interest(item, INSTEAD if is_instead else Ruling.TAKE_PART)))
+    brief = await world.ask(read_correcting, CorrectingQuery, SECRETARY, meeting=meeting, reader=SECRETARY)
+    for decision, is_deputy in ((motion, is_instead), (unrelated, False)):
+        votes = VotesChange(votes=(SeatVote(decision=decision, seat="dental", choice=Choice.AGAINST),))
+        _, said = describe_change(brief, votes, words())
+        assert (" or " in said, "deputy for" in said) == (False, is_deputy)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
+from bot.services.common.write_ups import MAX_HOLD
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.console.reading import read_console
 from bot.services.console.starting import StartMeeting, start_meeting
@@ -71,11 +72,21 @@ async def test_an_interest_that_changes_no_result_is_counted_at_once(world, tmp_
     await correct(world, meeting, InterestChange(item=item, person=MEMBER, ruling=Ruling.SPEAK))
 
 
-@pytest.mark.parametrize("is_closed", [False, True])
-async def test_an_interest_that_changes_a_result_waits_for_the_chair(world, tmp_path, is_closed):
+async def test_an_interest_that_changes_a_result_which_no_one_was_sent_is_a_slip(world, tmp_path):
     meeting, item, _ = await plan(world)
     await start(world, meeting, 9, late=LATER)
     motion = await count_hands(world, meeting, item)
+    assert not accepted(await stand_back(world, item)).is_waiting
+    assert await get_count(world, motion) == ("lost", 8, 0)
+    assert not await audit(world, tmp_path)
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+async def test_an_interest_that_changes_an_announced_result_waits_for_the_chair(world, tmp_path, is_closed):
+    meeting, item, _ = await plan(world)
+    await start(world, meeting, 9, late=LATER)
+    motion = await count_hands(world, meeting, item)
+    world.now += MAX_HOLD
     assert accepted(await stand_back(world, item)).is_waiting
     if is_closed:
         await finish_meeting(world, meeting)
