@@ -11,10 +11,9 @@ from pathlib import Path
 from typing import Annotated, Any, Literal
 from urllib.parse import urlsplit
 
-from pydantic import AfterValidator, BeforeValidator, Field, SecretStr, TypeAdapter, ValidationError
+from pydantic import AfterValidator, Field, SecretStr, TypeAdapter, ValidationError
 from pydantic_settings import BaseSettings, InitSettingsSource, PydanticBaseSettingsSource, SettingsConfigDict
 
-from bot.compatibility import DEFAULT_COMPATIBILITY, Compatibility, parse_compatibility
 from bot.environment import SettingsError, read_environment
 from bot.rules.parsing.addresses import to_sendable
 
@@ -185,8 +184,6 @@ class Settings(BaseSettings):
     quorate_metrics_port: Annotated[int | None, Field(ge=0, le=LAST_PORT)] = None
     """The port for `/metrics`, separate from the port that Slack reaches. Metrics are not served by default."""
     quorate_metrics_host: Host = "127.0.0.1"
-    quorate_compat: Annotated[Compatibility, BeforeValidator(parse_compatibility)] = DEFAULT_COMPATIBILITY
-    """Here so that a wrong value is reported at start-up. Code that follows it calls `read_compatibility`."""
 
     @classmethod
     def settings_customise_sources(

@@ -6,7 +6,6 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
-from bot.compatibility import Compatibility, read_compatibility
 from bot.interview import optional_rules
 from bot.interview.earlier import DEFAULTS, UNASKED, Fields, translate
 from bot.interview.roles import Role, parse_roles
@@ -35,7 +34,6 @@ _CHOICES: Mapping[str, tuple[str, ...]] = {
 }
 """The named answers to each flag. The start of an answer's label is accepted for it too."""
 _EXAMPLES = {"quorum": ("4", "40%", "4 including the Chair"), "between": ("7",), "notice": ("7", "5 working days")}
-_DEFAULT_MONEY = {Compatibility.V0_1: "two-thirds", Compatibility.V0_2: SAME}
 _NOTICE = "notice_period"
 """The interview's `notice` field goes by this name in a file, because the flag `notice` counts clear days."""
 _FIELDS = (*(question.field for questions in TOPICS.values() for question in questions), optional_rules.FIELD)
@@ -154,7 +152,7 @@ def _explain_chair(answer: str, titles: list[str], words: Words) -> str:
 def list_defaults(members: str, known: Mapping[str, str], words: Words) -> dict[str, str]:
     """Return the answers that apply without a document, leaving out any that would mix with a known rule."""
     defaults = {"name": words.say("asked-name.usual"), "members": members, **UNASKED}
-    for name, answer in {**DEFAULTS, "money": _DEFAULT_MONEY[read_compatibility()]}.items():
+    for name, answer in DEFAULTS.items():
         defaults |= translate(name, answer, tuple(parse_roles(members))) or {}
     if known.get("money_from"):
         defaults.setdefault("money_share", SAME)

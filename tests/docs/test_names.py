@@ -139,6 +139,7 @@ def test_every_setting_that_is_named_is_one_that_is_read():
     named = [one for page in PAGES for one in found(r"\b((?:SLACK|QUORATE|DATABASE)_[A-Z_]+)\b", page, text_of(page))]
     assert named
     known = {*SETTINGS, "QUORATE_PROOFS", "QUORATE_LIVES", "QUORATE_BENCH_AGAINST"}  # the last three are for tests
+    named = [one for one in named if (one.page.name, one.said) != ("CHANGELOG.md", "QUORATE_COMPAT")]  # its removal
     no([one for one in named if one.said.removesuffix("_FILE") not in known], "bot/settings.py reads no such setting:")
 
 

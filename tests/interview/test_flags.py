@@ -1,4 +1,4 @@
-"""`quorate new-terms` uses every flag or says that it did not, and follows `QUORATE_COMPAT` for spending."""
+"""`quorate new-terms` uses every flag or says that it did not."""
 
 import io
 from pathlib import Path
@@ -18,7 +18,6 @@ LARGE, OTHER = "Spending of £500 or more", "Other spending"
 @pytest.fixture(autouse=True)
 def unattended(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    monkeypatch.delenv("QUORATE_COMPAT", raising=False)
     monkeypatch.setattr("sys.stdin", io.StringIO())
 
 
@@ -31,20 +30,19 @@ def read_spending():
 
 
 @pytest.mark.parametrize(
-    ("release", "flags", "expected"),
+    ("flags", "expected"),
     [
-        ("", "", {}),
-        ("", "--money-from 500", {LARGE: MAJORITY, OTHER: MAJORITY}),
-        ("", "--money-from 500 --vote three-quarters-members", {LARGE: MOST_MEMBERS, OTHER: MOST_MEMBERS}),
-        ("0.1", "", {"Spending": TWO_THIRDS}),
-        ("0.1", "--money-from 500", {LARGE: TWO_THIRDS, OTHER: MAJORITY}),
-        ("0.1", "--money same", {}),
-        ("0.1", "--money same --money-from 500", {LARGE: MAJORITY, OTHER: MAJORITY}),
-        ("0.1", "--money three-quarters-members", {"Spending": MOST_MEMBERS}),
+        ("", {}),
+        ("--money-from 500", {LARGE: MAJORITY, OTHER: MAJORITY}),
+        ("--money-from 500 --vote three-quarters-members", {LARGE: MOST_MEMBERS, OTHER: MOST_MEMBERS}),
+        ("--money two-thirds", {"Spending": TWO_THIRDS}),
+        ("--money two-thirds --money-from 500", {LARGE: TWO_THIRDS, OTHER: MAJORITY}),
+        ("--money same", {}),
+        ("--money same --money-from 500", {LARGE: MAJORITY, OTHER: MAJORITY}),
+        ("--money three-quarters-members", {"Spending": MOST_MEMBERS}),
     ],
 )
-def test_the_majority_for_spending(monkeypatch, capsys, release, flags, expected):
-    monkeypatch.setenv("QUORATE_COMPAT", release)
+def test_the_majority_for_spending(capsys, flags, expected):
     assert main(["new-terms", "own.yaml", *flags.split()]) == 0
     assert read_spending() == expected
     out, err = capsys.readouterr()

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.compatibility import Compatibility
 from bot.exports import for_export
 from bot.papers import Book, Column, Sheet
 from bot.papers.sheets import Note
@@ -139,7 +138,7 @@ def list_wordings(lines: Iterable[DecisionLine], asked: Asked, words: Words) -> 
         for line in lines
         if isinstance(line.decision.title, MotionTitle)
     ]
-    if not rows or for_export(words).release is Compatibility.V0_1:
+    if not rows:
         return []
     table = sheet("wordings", _WORDING_COLUMNS, rows, asked, words, said=words.say("wordings-said"))
     return [replace(table, is_in_csv=False)]

@@ -125,6 +125,6 @@ def file_name(brief: DocumentBrief, words: Words, ending: str, *, is_original: b
     elif isinstance(brief.about, MeetingBrief) and brief.about.part_two:
         label += f"-{words.say('download-name-part-one')}"
     elif isinstance(brief.about, FinancialLog | Registers) and brief.about.is_confidential:
-        label += f"-{words.say('download-name-confidential-tables')}"
+        label += f"-{words.say('download-name-confidential')}"
     plain = unicodedata.normalize("NFKD", f"{brief.body.key}-{brief.day}-{label}").encode("ascii", "ignore").decode()
     return f"{re.sub(r'[^a-z0-9]+', '-', plain.lower()).strip('-')}.{ending}"

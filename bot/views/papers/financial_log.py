@@ -6,7 +6,6 @@ from dataclasses import replace
 from itertools import accumulate
 from typing import TYPE_CHECKING
 
-from bot.compatibility import Compatibility
 from bot.exports import for_export
 from bot.papers import Chart
 from bot.papers.sheets import Note
@@ -44,8 +43,6 @@ _ENDINGS = {codes.NOT_RATIFIED: "ended-not-ratified", codes.NOT_CARRIED: "ended-
 def financial_log(log: FinancialLog, words: Words) -> Book:
     """Build the financial log for a year as a workbook."""
     words = for_export(words)
-    if words.release is Compatibility.V0_1:
-        log = replace(log, earlier=(), moves=())  # It had no sheet for them.
     first, last = log.asked.year
     title = words.say("log-title", first=str(first.year), last=f"{last:%y}")
     sheets = (
@@ -89,7 +86,7 @@ def _build_log_sheet(log: FinancialLog, words: Words) -> Sheet:
             "set_aside_codes": (codes.list_set_aside(entry.line) for entry in log.lines),
         },
     )  # fmt: skip
-    if log.lines and for_export(words).release is not Compatibility.V0_1:
+    if log.lines:
         table = replace(table, guide=words.say("log-guide"))
     if not log.has_earlier:
         return replace(table, said=intro) if log.withheld else table  # An empty sheet must not claim there was none.
@@ -185,8 +182,6 @@ def _describe_status(entry: LogLine, words: Words) -> str:
     line, decision, spending = entry.line, entry.line.decision, entry.spending
     key = _ENDINGS.get(codes.classify_log_status(entry))
     text = words.say(key) if key else status(line, words)
-    if for_export(words).release is Compatibility.V0_1 and not (entry.refused or entry.replaced):
-        return text  # 0.1 listed this decision, with its status alone.
     if decision.amount_pence and entry.pence != decision.amount_pence:
         text = words.say(_choose_cost_key(entry), status=text, amount=words.money(decision.amount_pence))
     return add_status(text, replace(spending, declined=False), words) if spending and spending.needs_amount else text

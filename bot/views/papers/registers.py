@@ -6,7 +6,6 @@ from dataclasses import replace
 from itertools import chain
 from typing import TYPE_CHECKING
 
-from bot.compatibility import Compatibility
 from bot.exports import for_export
 from bot.papers import Column
 from bot.rules.facts.record import Channel
@@ -41,8 +40,6 @@ from bot.views.papers.representation import list_represented
 from storage.facts import DecisionState, InError
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
     from bot.papers import Book, Sheet
     from bot.papers.sheets import Kind, Value
     from bot.services.interests.register import DeclaredOn
@@ -95,7 +92,7 @@ def registers(found: Registers, words: Words) -> Book:
     )
     sheets = [build(found, words) for part, build in builders if part is not None]
     name = sheets[0].name if len(sheets) == 1 else words.say("registers-title")
-    if found.attendance and found.attendance[0].by_meeting and words.release is not Compatibility.V0_1:
+    if found.attendance and found.attendance[0].by_meeting:
         after = next(place for place, table in enumerate(sheets, 1) if table.key == "attendance")
         sheets.insert(after, _render_attendance_grid(found.attendance, found, words))
     sheets += _list_organisations(found, words)
@@ -235,8 +232,6 @@ def interests(found: Registers, words: Words) -> Sheet:
     It distinguishes "nothing to declare" from "no declaration yet", which is the case that needs following up.
     """
     words, lines = for_export(words), found.interests or ()
-    if words.release is Compatibility.V0_1:
-        lines = _gather_rulings(lines)
     rows = (_make_interest_row(line, found, words) for line in lines)
     shown = _INTEREST_COLUMNS_FOR[found.asked.readers]
     columns = [(name, width, kind) for name, width, kind in INTERESTS if name in shown]
@@ -250,19 +245,6 @@ def interests(found: Registers, words: Words) -> Sheet:
         said=words.say(f"interests-said-{found.asked.readers}", day=words.plain_day(found.asked.last)),
         codes={key: map(classify, lines) for column, key, classify in coded if column in shown},
     )  # fmt: skip
-
-
-def _gather_rulings(lines: Iterable[InterestLine]) -> tuple[InterestLine, ...]:
-    """Put all of a person's rulings on their first line, as 0.1 did. It had no line for an interest in a matter."""
-    gathered: list[InterestLine] = []
-    first_places: dict[str, int] = {}
-    for line in lines:
-        place = first_places.setdefault(line.person, len(gathered))
-        if line.rulings and place < len(gathered):
-            gathered[place] = replace(gathered[place], rulings=(*gathered[place].rulings, *line.rulings))
-        else:
-            gathered.append(replace(line, on_matter=None))
-    return tuple(gathered)
 
 
 def _make_interest_row(line: InterestLine, data: Registers, words: Words) -> dict[str, Value]:
@@ -371,7 +353,7 @@ def _render_attendance_grid(lines: tuple[PartLine, ...], data: Registers, words:
 def _list_organisations(data: Registers, words: Words) -> list[Sheet]:
     """Return a sheet of whom each member represents, if organisations vote. CSV keeps its released files."""
     terms = data.asked.terms
-    if not data.attendance or terms.ballots.unit != "organisation" or for_export(words).release is Compatibility.V0_1:
+    if not data.attendance or terms.ballots.unit != "organisation":
         return []
     rows = (
         (

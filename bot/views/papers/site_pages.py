@@ -6,7 +6,6 @@ from collections import Counter
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.compatibility import DEFAULT_COMPATIBILITY
 from bot.exports import for_export
 from bot.papers import Book, Para, Run
 from bot.services.common.visibility import Readers
@@ -48,9 +47,8 @@ def list_documents(site: Site, act: Act) -> dict[str, DocumentQuery]:
 
 def render_document(site: Site, name: str, brief: DocumentBrief, words: Words) -> Paper:
     """Return a document as a page, headed by its subject. It has no small print, so it changes only with its text."""
-    # People read the site, so its tables don't follow QUORATE_COMPAT.
     words = words.in_currency(site.asked.terms.currency)
-    tree = drawn(brief, for_export(words, DEFAULT_COMPATIBILITY) if name in BOOKS else words)
+    tree = drawn(brief, for_export(words) if name in BOOKS else words)
     if isinstance(tree, Book):
         return lists.of_book(site, tree, name, words)
     parts = tuple(part for part in tree.parts if not (isinstance(part, Para) and part.look == "quiet"))

@@ -1,7 +1,4 @@
-"""Runs `quorate` commands in process, and describes what a program would read from each.
-
-This also runs against the code of released versions, so it may use only what they all have.
-"""
+"""Runs `quorate` commands in process, and describes what a program would read from each."""
 
 from __future__ import annotations
 
@@ -13,11 +10,14 @@ import shutil
 import zipfile
 from contextlib import chdir, contextmanager, redirect_stderr, redirect_stdout
 from datetime import UTC, datetime
-from importlib import import_module
 from pathlib import Path
 from unittest.mock import patch
 
 import openpyxl
+
+import bot
+from bot.cli.command import main
+from storage.database.sqlite import SqliteEngine
 
 HERE = Path(__file__).parent
 DATABASES = HERE.parents[1] / "storage" / "released"
@@ -46,8 +46,6 @@ WITH_DATABASE = (
     "whatif cluster-2026-1 --ballots gp=against",
     "replay --terms cluster --fill quorum=4 --body cluster",
     "replay --terms cluster --fill quorum=12 --body cluster",
-)
-SINCE_0_1 = (
     "backup backup.db",
     "backup cases.yaml",
     "restore missing.db",
@@ -55,7 +53,6 @@ SINCE_0_1 = (
     "letterhead missing.docx --body cluster",
     "erase anything --reason Asked --body nobody",
 )
-"""Commands on the database that 066c955 lacks."""
 DOCUMENTS = (
     *("agenda", "pack", "minutes", "note", "notice", "report", "evidence", "log", "registers"),
     *("decisions", "interests", "attendance", "acting", "to-ratify", "terms"),
@@ -85,26 +82,14 @@ FOR_NAMES = (
 )
 
 
-def import_first(*names):
-    """Import the first of these modules that the release has."""
-    for name in names[:-1]:
-        try:
-            return import_module(name)
-        except ModuleNotFoundError:
-            continue
-    return import_module(names[-1])
-
-
 @contextmanager
 def fixed_clock():
-    engine = import_first("storage.database.sqlite", "storage.sqlite").SqliteEngine
-    with patch.object(engine, "clock", lambda _engine, _link: NOW):
+    with patch.object(SqliteEngine, "clock", lambda _engine, _link: NOW):
         yield
 
 
 def run(line, *more):
     """Return the exit status and standard output of a command."""
-    main = import_first("bot.cli.command", "bot.cli").main
     out = io.StringIO()
     with redirect_stdout(out), redirect_stderr(io.StringIO()), fixed_clock():
         try:
@@ -114,23 +99,23 @@ def run(line, *more):
     return status, out.getvalue()
 
 
-def open_database(folder, revision="0062"):
+def open_database(folder):
     """Return the URL of a copy of a stored database, upgraded by the code that is running."""
     path = folder / "quorate.db"
-    path.write_bytes(gzip.decompress((DATABASES / revision / "sqlite.db.gz").read_bytes()))
+    path.write_bytes(gzip.decompress((DATABASES / "0062" / "sqlite.db.gz").read_bytes()))
     url = f"sqlite:///{path}"
     assert run("migrate", "--database", url)[0] == 0
     return url
 
 
-def record_commands(folder, database, *, is_first_release=False):
+def record_commands(folder, database):
     """Return the exit status of each command, with its output if that is JSON."""
     shutil.copy(HERE / "cases.yaml", folder)
     samples = {}
     with chdir(folder):
-        for line in (*WITHOUT_DATABASE, *WITH_DATABASE, *(() if is_first_release else SINCE_0_1)):
+        for line in (*WITHOUT_DATABASE, *WITH_DATABASE):
             status, out = run(line, *(() if line in WITHOUT_DATABASE else ("--database", database)))
-            shipped = f"{Path(import_module('bot').__file__).parents[1]}/"
+            shipped = f"{Path(bot.__file__).parents[1]}/"
             samples[line] = [f"exit {status}", *(out.replace(shipped, "").splitlines() if "--json" in line else ())]
     return samples
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-HERE = Path(__file__).parent
+RELEASE = Path(__file__).parent / "0.7.0"
 
 
 def write_samples(path, samples):
@@ -12,6 +12,6 @@ def write_samples(path, samples):
     path.write_text("\n\n".join(sections) + "\n", encoding="utf-8")
 
 
-def read_samples(release, name):
-    sections = (HERE / release / f"{name}.txt").read_text("utf-8").removeprefix("## ").rstrip("\n").split("\n\n## ")
+def read_samples(name):
+    sections = (RELEASE / f"{name}.txt").read_text("utf-8").removeprefix("## ").rstrip("\n").split("\n\n## ")
     return {heading: lines for heading, *lines in (section.split("\n") for section in sections)}

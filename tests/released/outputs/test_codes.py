@@ -1,4 +1,4 @@
-"""JSON's codes are the same in every language and under either setting, and the manual lists exactly those."""
+"""JSON's codes are the same in every language, and the manual lists exactly those."""
 
 from __future__ import annotations
 
@@ -102,9 +102,8 @@ def read_sheets(brief, language="en"):
     return json.loads(written(drawn(brief, words(language)), "json"))["sheets"]
 
 
-@pytest.mark.parametrize(("setting", "language"), [("0.2", "en"), ("0.2", "cy"), ("0.1", "en")])
-def test_each_case_has_its_codes(briefs, monkeypatch, setting, language):
-    monkeypatch.setenv("QUORATE_COMPAT", setting)
+@pytest.mark.parametrize("language", ["en", "cy"])
+def test_each_case_has_its_codes(briefs, language):
     actual = defaultdict(dict)
     for table, _, case, brief in list_cases(briefs):
         if expected := EXPECTED.get(table, {}).get(case):

@@ -1,4 +1,4 @@
-"""Exit statuses and `--json` output are those of every release."""
+"""Exit statuses and `--json` output are those of the last release."""
 
 from __future__ import annotations
 
@@ -24,24 +24,11 @@ def read_objects(lines):
     return [{key: type(value) if key in FOR_PEOPLE else value for key, value in item.items()} for item in objects]
 
 
-@pytest.mark.parametrize("release", ["066c955", "0.1", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"])
-def test_exit_statuses_are_unchanged(today, release):
-    released = read_samples(release, "commands")
+def test_exit_statuses_are_unchanged(today):
+    released = read_samples("commands")
     assert {line: today[line][0] for line in released} == {line: lines[0] for line, lines in released.items()}
 
 
-@pytest.mark.parametrize("release", ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"])
-def test_json_is_that_of_the_releases_since_0_2_0(today, release):
-    for line, lines in read_samples(release, "commands").items():
+def test_json_is_unchanged(today):
+    for line, lines in read_samples("commands").items():
         assert read_objects(today[line]) == read_objects(lines), line
-
-
-@pytest.mark.parametrize("release", ["066c955", "0.1"])
-def test_json_has_the_keys_and_verdicts_of_earlier_releases(today, release):
-    """Which warnings `lint` gives has changed since, with its checks and the shipped terms."""
-    for line, lines in read_samples(release, "commands").items():
-        old, new = read_objects(lines), read_objects(today[line])
-        if line.startswith("check"):
-            assert new == old
-        else:
-            assert {(*item, item["grade"]) for item in new} == {(*item, item["grade"]) for item in old}, line

@@ -1,4 +1,4 @@
-"""`QUORATE_COMPAT` reaches downloads in Slack, by a private link and on the web page, and each can be imported."""
+"""Downloads in Slack, by a private link and on the web page have the released headings, and can be imported."""
 
 from __future__ import annotations
 
@@ -15,16 +15,16 @@ from bot.text import words
 from bot.views.papers.documents import drawn
 from bot.writers import written
 from tests.released.outputs.commands import HEADING_ROW
+from tests.released.outputs.samples import read_samples
 from tests.support.outside.phone import Phone
 from tests.support.stories.workspace import open_prepared_workspace
 
 MEMBER, CHANNEL = "U0PHARMACY", "C0CLUSTER"
-HEADINGS_OF_0_1 = ["Budget", "From", "Begins", "Ends", "Amount", "Decided", "Left"]
+HEADINGS = [line.split(" | ")[1] for line in read_samples("vocabulary")["log: budgets"] if not line.startswith("(")]
 
 
 @pytest.fixture
-async def workspace(tmp_path, monkeypatch):
-    monkeypatch.setenv("QUORATE_COMPAT", "0.1")
+async def workspace(tmp_path):
     async with open_prepared_workspace(tmp_path, with_email=True) as opened:
         yield opened
 
@@ -43,35 +43,33 @@ async def ask_for_log(slack):
     await slack.submit(MEMBER, {})
 
 
-async def test_a_file_in_slack_and_a_private_link_follow_the_setting(workspace):
+async def test_a_file_in_slack_and_a_private_link_have_the_released_headings(workspace):
     slack = workspace.slack
     await ask_for_log(slack)
     message = await workspace.until(lambda: next((m for m in slack.dms(MEMBER) if m.get("files")), None), "a file")
-    assert read_headings(await fetch(message["files"][0]["url_private"])) == HEADINGS_OF_0_1
+    assert read_headings(await fetch(message["files"][0]["url_private"])) == HEADINGS
 
     slack.weather.add(method="files.getUploadURLExternal", kind="error", code="missing_scope")
     await ask_for_log(slack)
     message = await workspace.told(MEMBER, "private link")
-    assert read_headings(await fetch(re.search(r"http://[^']+", str(message["blocks"]))[0])) == HEADINGS_OF_0_1
+    assert read_headings(await fetch(re.search(r"http://[^']+", str(message["blocks"]))[0])) == HEADINGS
 
 
-async def test_a_download_on_the_web_page_follows_the_setting(workspace):
+async def test_a_download_on_the_web_page_has_the_released_headings(workspace):
     phone = Phone(workspace)
     await phone.sign_in()
     await phone.press("Agenda")
     await phone.press("Download")
     await phone.press("Continue", {"Document": "Financial log"})
-    assert read_headings((await phone.press("Download")).body) == HEADINGS_OF_0_1
+    assert read_headings((await phone.press("Download")).body) == HEADINGS
 
 
-@pytest.fixture(params=[(setting, language) for setting in ("0.2", "0.1") for language in ("en", "cy")], ids="-".join)
-def import_back(request, briefs, monkeypatch):
+@pytest.fixture(params=["en", "cy"])
+def import_back(request, briefs):
     """Return a function that writes a workbook and reads its records, which must need no help."""
-    setting, language = request.param
-    monkeypatch.setenv("QUORATE_COMPAT", setting)
 
     def read(kind):
-        result = lines_in(read_workbook(written(drawn(briefs[kind], words(language)), "workbook")))
+        result = lines_in(read_workbook(written(drawn(briefs[kind], words(request.param)), "workbook")))
         assert (result.known, result.lacking, result.faults, result.review.questions) == (True, {}, (), [])
         return [line.cells for line in result.lines]
 

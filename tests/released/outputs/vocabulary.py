@@ -1,13 +1,12 @@
 """Makes a release's own views write every value that each column can take, and every heading and file name.
 
-A stored database reaches few of them, so each case changes one real line of a register. A case that needs a field which
-the release lacks is left out. This also runs against the code of released versions.
+A stored database reaches few of them, so each case changes one real line of a register.
 """
 
 from __future__ import annotations
 
 import asyncio
-from dataclasses import fields, replace
+from dataclasses import replace
 from datetime import date
 from itertools import combinations
 from types import SimpleNamespace
@@ -15,12 +14,16 @@ from types import SimpleNamespace
 from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.rules.terms.interests import KINDS
+from bot.services.people.came import Came
+from bot.services.read_models import documents
+from bot.services.record.disputes import Dispute
+from bot.services.record.spending import SpendingStatus
 from bot.text import words
 from bot.views.papers.documents import drawn, file_name
 from storage.facts import Act, DecisionState, MandateKind, MinutesState, OfferState
 from storage.store import open_store
 
-from .commands import DOCUMENTS, NOW, fixed_clock, import_first
+from .commands import DOCUMENTS, NOW, fixed_clock
 
 RELEASED_WAITS = tuple(wait for wait in Waiting if wait.value != "confirmation")
 """What a decision of 0.1 or 0.2 could wait for."""
@@ -33,7 +36,6 @@ PARTS = ("decisions", "interests", "attendance", "acting", "to_ratify", "terms")
 
 def read_briefs(database):
     """Return the data of each of the cluster's documents."""
-    documents = import_first("bot.services.read_models.documents", "bot.services.briefs.documents")
     act = Act(team="T1", person="", via="terminal")
 
     async def read():
@@ -52,11 +54,6 @@ def read_briefs(database):
 
     with fixed_clock():
         return asyncio.run(read())
-
-
-def vary(record, **changes):
-    """Return a changed copy, or None if this release lacks one of the fields."""
-    return replace(record, **changes) if changes.keys() <= {field.name for field in fields(record)} else None
 
 
 def record_vocabulary(briefs):
@@ -115,11 +112,9 @@ def list_cases(briefs):
         *_vary_decisions(registers), *_vary_interests(registers), *_vary_attendance(briefs["attendance"].about),
         *_vary_acting(registers), *((part.replace("_", "-"), "about", "empty", {part: ()}) for part in PARTS),
     ):  # fmt: skip
-        if (None,) not in changes.values():
-            yield table, columns, case, replace(briefs["registers"], about=replace(nothing, **changes))
+        yield table, columns, case, replace(briefs["registers"], about=replace(nothing, **changes))
     for table, columns, case, changes in (*_vary_log(log, _make_line(registers)), *_vary_totals(log)):
-        if (None,) not in changes.values() and (about := vary(log, **changes)):
-            yield table, columns, case, replace(briefs["log"], about=about)
+        yield table, columns, case, replace(briefs["log"], about=replace(log, **changes))
 
 
 def _make_line(registers):
@@ -140,7 +135,7 @@ def _end(line, **changes):
 
 
 def _list_standings(line):
-    dispute = import_first("bot.services.record.disputes").Dispute(seats=("gp",), stands=False)
+    dispute = Dispute(seats=("gp",), stands=False)
     declined = SimpleNamespace(signed=False, person="U", at=NOW)
     unfinished = replace(line, outcome=None)
     yield "open", _decide(unfinished, state=DecisionState.OPEN)
@@ -153,8 +148,7 @@ def _list_standings(line):
         yield result.value, _end(line, result=result)
         yield f"{result} and disputed", replace(_end(line, result=result), dispute=dispute)
     yield "to be confirmed", _end(line, waiting_for=frozenset(Waiting).difference(RELEASED_WAITS))
-    if hasattr(line, "conditions"):
-        yield "to be approved", replace(line, conditions=replace(line.conditions, needs_approval=True))
+    yield "to be approved", replace(line, conditions=replace(line.conditions, needs_approval=True))
     for waits in (*combinations(RELEASED_WAITS, 1), *combinations(RELEASED_WAITS, 2), RELEASED_WAITS):
         waiting = _end(line, waiting_for=frozenset(waits))
         yield f"waits for {', '.join(waits)}", waiting
@@ -168,8 +162,7 @@ def _list_methods(line):
         yield f"{channel}, agreed", replace(_decide(line, channel=channel), agreed=True)
     urgent = _decide(line, channel=Channel.URGENT)
     yield "urgent, with a reason", _decide(urgent, reason="The offer ends.")
-    if hasattr(line.terms, "is_urgent_delegated"):
-        yield "urgent, delegated", replace(urgent, terms=_Changed(line.terms, is_urgent_delegated=True))
+    yield "urgent, delegated", replace(urgent, terms=_Changed(line.terms, is_urgent_delegated=True))
     cast = Finding(code="casting-vote", clause="1", met=True, facts={})
     yield "casting vote", _end(line, findings=(cast,))
 
@@ -217,8 +210,8 @@ def _vary_interests(registers):
         "nothing": replace(line, nothing=True),
         "not declared": replace(line, declared=False),
         "only rulings": line,
-        "withheld": vary(line, unpublished="withheld"),
-        "pending": vary(line, unpublished="pending"),
+        "withheld": replace(line, unpublished="withheld"),
+        "pending": replace(line, unpublished="pending"),
     }
     for case, varied in lines.items():
         yield "interests", "kind", case, {"interests": (varied,)}
@@ -234,7 +227,7 @@ def _vary_interests(registers):
     for case, ruled in matters.items():
         yield "interests", "rulings", case, {"interests": (replace(line, rulings=(ruled,)),)}
     for case, ruled in (("a matter", matter), ("asked", _Changed(matter, made=_Changed(made, raised_by="V")))):
-        varied = vary(line, rulings=(ruled,), on_matter=ruled) or replace(line, rulings=(ruled,))
+        varied = replace(line, rulings=(ruled,), on_matter=ruled)
         yield "interests", "kind interest rulings", case, {"interests": (varied,)}
     for readers in type(registers.asked.readers):
         changes = {"interests": (line,), "asked": replace(registers.asked, readers=readers)}
@@ -243,10 +236,10 @@ def _vary_interests(registers):
 
 def _vary_attendance(registers):
     line = registers.attendance[0]
-    for came in import_first("bot.services.people.came").Came:
-        varied = vary(line, by_meeting=((DAY, came),))
+    for came in Came:
+        varied = replace(line, by_meeting=((DAY, came),))
         yield "attendance-grid", "meeting_1", came.value, {"attendance": (varied,)}
-    yield "attendance-grid", "seat", "left", {"attendance": (vary(line, by_meeting=((DAY, None),), has_left=True),)}
+    yield "attendance-grid", "seat", "left", {"attendance": (replace(line, by_meeting=((DAY, None),), has_left=True),)}
 
 
 def _vary_acting(registers):
@@ -267,31 +260,33 @@ def _vary_acting(registers):
 
 def _vary_log(log, line):
     entry = type(log.lines[0])(line=line)
-    entry = vary(entry, pence=50_000) or entry
+    entry = replace(entry, pence=50_000)
     for case, varied in _list_standings(line):
         if varied.outcome and varied.outcome.result is Result.CARRIED and len(varied.outcome.waiting_for) < 2:
             yield "log", "status", case, {"lines": (replace(entry, line=varied),)}
     for case, varied in _list_methods(line):
         yield "log", "carried_by", case, {"lines": (replace(entry, line=varied),)}
     unnamed = replace(entry, line=_decide(line, amount_pence=None))
-    yield "log", "status", "no amount", {"lines": (vary(unnamed, pence=0) or unnamed,)}
+    yield "log", "status", "no amount", {"lines": (replace(unnamed, pence=0),)}
     yield "log", "status", "reversed", {"lines": (replace(entry, line=_end(line, result=Result.LOST)),)}
     yield "log", "budget", "none", {"lines": (entry,)}
     signed = replace(line, signature=SimpleNamespace(signed=True, person="?", at=NOW))
     yield "log", "signed_by", "unknown", {"lines": (replace(entry, line=signed),)}
-    if vary(entry, spending=None):
-        spending = import_first("bot.services.record.spending").SpendingStatus
-        asked = vary(spending(refused=True), asked_at=NOW) or spending(refused=True)
-        for case, changes in {
-            "refused": {"refused": True, "spending": asked},
-            "refused, part spent": {"refused": True, "pence": 100, "spending": spending(refused=True, committed=100)},
-            "replaced, part spent": {"replaced": True, "pence": 100, "line": replace(line, again="cluster-2026-2")},
-            "replacement": {"spending": spending(replaced_ref="cluster-2026-2", committed=100)},
-        }.items():
-            yield "log", "status", case, {"lines": (replace(entry, **changes),)}
-        dispute = dict(_list_standings(line))["carried and disputed"]
-        yield "budgets", "about", "disputed", {"lines": (replace(entry, line=dispute, budget="Fund"),)}
-        yield "budgets", "about", "unbudgeted", {"lines": (entry,)}
+    asked = replace(SpendingStatus(refused=True), asked_at=NOW)
+    for case, changes in {
+        "refused": {"refused": True, "spending": asked},
+        "refused, part spent": {
+            "refused": True,
+            "pence": 100,
+            "spending": SpendingStatus(refused=True, committed=100),
+        },
+        "replaced, part spent": {"replaced": True, "pence": 100, "line": replace(line, again="cluster-2026-2")},
+        "replacement": {"spending": SpendingStatus(replaced_ref="cluster-2026-2", committed=100)},
+    }.items():
+        yield "log", "status", case, {"lines": (replace(entry, **changes),)}
+    dispute = dict(_list_standings(line))["carried and disputed"]
+    yield "budgets", "about", "disputed", {"lines": (replace(entry, line=dispute, budget="Fund"),)}
+    yield "budgets", "about", "unbudgeted", {"lines": (entry,)}
 
 
 def _vary_totals(log):
@@ -305,7 +300,7 @@ def _vary_totals(log):
     budget = log.budgets[0]
     imported = _Changed(budget, budget=_Changed(budget.budget, earlier=True), left=-100)
     yield "budgets", "budget", "imported", {"budgets": (imported,)}
-    for coverage in type(budget.coverage) if hasattr(budget, "coverage") else ():
+    for coverage in type(budget.coverage):
         yield "budgets", "about", coverage.value, {"budgets": (_Changed(budget, coverage=coverage),)}
     meeting = type(log.meetings[0])(day=DAY, added="")
     for case, changes in {
@@ -317,7 +312,7 @@ def _vary_totals(log):
         "withheld": {"withheld": 1},
         "disputed": {"decisions": 1, "disputed": 100},
     }.items():
-        yield "meetings", "note", case, {"meetings": (vary(meeting, **changes),)}
+        yield "meetings", "note", case, {"meetings": (replace(meeting, **changes),)}
     yield "meetings", "confirmed_by", "unknown", {"meetings": (replace(meeting, by="?"),)}
 
 
@@ -342,5 +337,4 @@ def _list_files(briefs):
     divided = replace(approved, items=tuple(_Changed(item, confidential="Staffing") for item in approved.items))
     for kind in ("agenda", "pack", "minutes", "note"):
         yield f"{kind}, Part I", replace(briefs[kind], day=minutes.day, about=divided)
-    if both := vary(minutes, about=divided, part_two=True):
-        yield "minutes, Parts I and II", both
+    yield "minutes, Parts I and II", replace(minutes, about=divided, part_two=True)

@@ -138,9 +138,7 @@ async def test_a_replaced_decision_stays_in_the_log_and_in_its_meetings_return(e
     assert SECOND in december["note"]
 
 
-@pytest.mark.parametrize("setting", ["0.2", "0.1"])
-async def test_every_format_has_the_confirmed_figure_and_the_change(world, monkeypatch, setting):
-    monkeypatch.setenv("QUORATE_COMPAT", setting)
+async def test_every_format_has_the_confirmed_figure_and_the_change(world):
     _, first, budgets = await hold_meeting(world)
     await carry(world, amount="7000", after=first, budget=budgets[0])
     log = await read_log(world, 2026)

@@ -4,7 +4,6 @@
 
 download-name-both-parts = parts-1-and-2-confidential
 download-name-confidential = confidential
-download-name-confidential-tables = { download-name-confidential }
 download-name-part-one = part-1
 file-acting = deputies-and-proxies
 file-agenda = agenda

@@ -4,7 +4,6 @@
 
 download-name-both-parts = rhannau-1-a-2-cyfrinachol
 download-name-confidential = cyfrinachol
-download-name-confidential-tables = { download-name-confidential }
 download-name-part-one = rhan-1
 file-acting = dirprwyon-a-phrocsiau
 file-agenda = agenda-cymraeg
