@@ -86,6 +86,8 @@ def end_for_later(
     data = {"mandate": mandate.id, "of_seat": mandate.seat, "why": why}
     tx.log(body.id, f"slack:{mandate.kind.value}:ended", data)
     recipients = {mandate.person, mandate.given_by, tx.act.person} - {""}
+    if why == "replaced":  # The new holder ended it by accepting, and needs no news of that.
+        recipients = {mandate.person, mandate.given_by} - {""}
     if why == NOT_NEEDED:  # The member's own messages are updated, or say who covers instead.
         recipients = {mandate.person}
     if why == RENEWED and not leaves_gap:  # The same person still holds it.

@@ -313,7 +313,7 @@ minute-count-corrected = { $count ->
 }
 minute-result-stands = This did not affect the result.
 minute-represented-by-proxy = { CAP($member) } was represented by proxy, held by { $holder }.
-    .unheld = { CAP($member) } was represented by proxy.
+    .unheld = { CAP($member) } had lodged a proxy vote.
 minute-presenter = The agenda named { $who } as presenter.
 minute-to-approve-amended = to approve the minutes of the meeting on { $day }, as amended, as a true record.
 minute-correction-unanswered = Not answered before the minutes were approved.

@@ -328,3 +328,10 @@ async def test_the_away_form_lists_her_votes_whichever_cover_is_chosen(world, co
     assert "count, whichever cover you choose" in shown
     assert ": Against" in shown
     assert ("Withdraw proxy and votes" in shown) is not is_period
+
+
+async def test_a_new_holder_is_not_told_that_another_member_holds_the_proxy(world):
+    meeting, _, _ = await plan(world)
+    await books_leave(world, meeting, "gp")
+    await books_leave(world, meeting, "pharmacy")
+    assert sorted(message["to"] for message in await world.parcels("mandate-ended")) == sorted([DENTIST, GP])
