@@ -72,10 +72,6 @@ class Connection:
                 log.warning("people not listed", team=team, trouble=code)
                 asyncio.get_running_loop().call_later(RELIST_SECONDS, self._teams_to_sync.put_nowait, team)
 
-    # Names from earlier releases.
-    introduce = load_workspaces
-    get_to_know_everybody = sync_people
-
 
 async def _fetch_people_or_end(desk: HandlerContext, team: str) -> None:
     """List a workspace's people. End its installation if it turns out to have removed the app unnoticed."""

@@ -164,7 +164,3 @@ class Installations:
     async def consume(self, state: str, now: datetime) -> bool:
         """Use up an OAuth state. False if it is unknown, expired or already used."""
         return bool(await self._write(lambda link: link.change(_CONSUME, by_state=state, now=now), repeatable=False))
-
-    # Names from earlier releases.
-    keep = save
-    renewed = save_tokens

@@ -25,7 +25,7 @@ from storage.linked_accounts import LinkedAccounts
 from storage.migrations import migrate, read_revisions, schema_is_current
 from storage.queries import everywhere, inbox, next_check, outbox
 from storage.queries.channels import PRACTICES_OVER
-from storage.queries.claiming import backlog, claim, find_message, list_retried_emails, next_message_at
+from storage.queries.claiming import backlog, claim, list_retried_emails, next_message_at
 from storage.queries.decisions import DECISIONS
 from storage.queries.deliveries import is_timed_delivery, record_delivery
 from storage.queries.feeds import feed_of
@@ -400,16 +400,3 @@ class Store:
     def _require_running(self) -> None:
         if not self._running:
             raise NotStoredError("the store is not running")
-
-    # Names from earlier releases.
-    bury = dead_letter
-    settle = mark_sent
-    to_look_at = bodies_to_check
-    next_look = next_check_at
-    next_parcel = next_message_at
-    wait_for_post = wait_for_messages
-
-    async def allow_retry(self, parcel: OutboxMessage) -> bool:
-        """Return whether no other sender has claimed the message since. Every message is retried without this."""
-        stored = await self._read(partial(find_message, team=parcel.team, key=parcel.key))
-        return stored is not None and stored.taken == parcel.taken

@@ -330,13 +330,3 @@ class Transaction(
             changes.decisions.update(decision.id for decision in self.unsettled(body))
             changes.meetings.update(meeting.id for meeting in self.meetings_at_hand(body))
         return redraws.mark_all(self._link, self.team, changes)
-
-    # Names from earlier releases.
-    def answer_in_place(self, key: str, decision: str, place: tuple[str, str]) -> None:
-        """Make the message posted under `key` replace the request that the user has just answered.
-
-        `place` is that request's `(channel, ts)`. If no request about the decision was sent to the user there, the
-        message is posted normally.
-        """
-        if place[1] and outbox.detach_request(self._link, self.team, decision, self.act.person, place[1]):
-            self._replacements[key] = place

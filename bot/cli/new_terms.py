@@ -10,7 +10,6 @@ from typing import Any, TextIO
 from bot.cases.run import check
 from bot.cli.lint import run_lint
 from bot.cli.new_terms_answers import (
-    FLAGS,
     format_answers,
     list_defaults,
     list_unused,
@@ -35,12 +34,7 @@ from bot.terms.reading import calendar_problem, terms_of
 from bot.terms.strict_yaml import ReadingError, read_yaml
 from bot.text import Words, words
 
-__all__ = ["ASKED", "COULD_NOT", "PLACE", "WRITTEN", "Ask", "new_terms"]
-
 WRITTEN, COULD_NOT = 0, 2
-ASKED = FLAGS
-"""The questions that can be answered by a command-line flag."""
-PLACE = tuple(rule_data.PLACE)
 _MAX_WIDTH = 120
 
 
@@ -94,7 +88,7 @@ def _prepare_run(
 ) -> Run:
     members = typed.get("members", "").strip() or wording.say("asked-members.usual")
     known = to_fields(typed, members, wording)
-    interview = Interview(answers={name: known[name] for name in PLACE if name in known})
+    interview = Interview(answers={name: known[name] for name in rule_data.PLACE if name in known})
     if "holidays" in known and (problem := calendar_problem(known["holidays"])) is not None:
         raise ReadingError("answers", [(0, problem)])
     if len(documents) > MAX_DOCUMENTS:

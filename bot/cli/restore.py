@@ -40,7 +40,6 @@ from storage.store import open_store
 if TYPE_CHECKING:
     from bot.services.restore.comparison import Step
 
-__all__ = ["InUseError", "Logs", "finish_postgres_restore", "restore"]
 
 Logs = dict[tuple[str, str], int]
 """The length of each body's log, by workspace and body."""

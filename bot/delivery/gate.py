@@ -50,10 +50,6 @@ class Hold:
         """The time left in the workspace's pause, or 0 if there is none."""
         return max(0.0, self._all_until - asyncio.get_running_loop().time())
 
-    # Names from earlier releases.
-    asked = record_rate_limit
-    all = pause
-
 
 @dataclass(slots=True)
 class Gate:
@@ -88,6 +84,3 @@ class Gate:
         except AbsentError:
             return ABSENT_SECONDS, ABSENT
         return None
-
-    # Names from earlier releases.
-    shut = check_pause

@@ -106,9 +106,6 @@ class Mail:
         command = LetterRefused(act=act, why=failure.why, said=failure.said, is_waiting=is_waiting, **data)
         await self.store.run(letter_refused, command)
 
-    # Names from earlier releases.
-    carry = deliver
-
 
 def _build_email(
     parcel: OutboxMessage, brief: LetterBrief, files: tuple[MadeFile, ...], sender: str, at: datetime

@@ -202,18 +202,3 @@ class RateLimiter:
         )
         self._refilled_at = now
         return int(self._tokens)
-
-    # Names from earlier releases.
-    def reserve_update(self, ident: str, team: str, *, first: bool) -> float:
-        priority = Priority.URGENT if first else Priority.OTHER
-        return self.edits[team].reserve(ident, priority, asyncio.get_running_loop().time())
-
-    def cancel_update(self, ident: str) -> None:
-        for limit in self.edits.values():
-            limit.cancel(ident)
-
-    room = capacity
-    took = spend_tokens
-    refill = wait_for_token
-    rest = wake_after
-    redraw_in = reserve_update

@@ -12,7 +12,7 @@ import structlog
 from slack_sdk.errors import SlackApiError
 
 from bot.clock import Clock
-from bot.delivery.gate import Gate, Hold
+from bot.delivery.gate import Gate
 from bot.delivery.sending import SearchRateLimitedError
 from bot.delivery.slack_answers import Meaning, code_of, failed_before_sending, meaning_of, seconds_to_wait, status_of
 from bot.services.bodies.channels import LATE, NOT_DRAWN, Undelivered, undelivered
@@ -131,17 +131,6 @@ class RetryPolicy:
         jitter = 1 + random.random() / 4  # noqa: S311  jitter, not cryptography
         until = now + timedelta(seconds=seconds * jitter)
         await self.store.postpone(parcel, until, why, now + timedelta(seconds=rest) if rest else None, unsent=unsent)
-
-    # Names from earlier releases.
-    taken = record_success
-    refused = handle_error_response
-    no_answer = handle_no_response
-    faulty = handle_render_error
-    uncertain = _handle_uncertain
-
-    @property
-    def hold(self) -> Hold:
-        return self.gate.hold("")
 
 
 def _now() -> float:

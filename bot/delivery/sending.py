@@ -96,9 +96,6 @@ class Lease:
         finally:
             task.cancel()
 
-    # Names from earlier releases.
-    hold = ensure_held
-
 
 @dataclass(slots=True)
 class Sender:
@@ -256,9 +253,6 @@ class Sender:
             response = await self.client.conversations_open(users=to)
             self._dm_channels[key] = str(response["channel"]["id"])
         return self._dm_channels[key]
-
-    # Names from earlier releases.
-    among = search_history
 
 
 def hash_message(message: Message) -> str:

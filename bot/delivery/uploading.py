@@ -295,9 +295,6 @@ class Uploads:
         parcel = replace(attempt.parcel, tried_at=None) if attempt.before else attempt.parcel
         return await self.sender.send(parcel, message, {}, attempt.lease)
 
-    # Names from earlier releases.
-    carry = deliver
-
 
 async def send_file_data(client: AsyncWebClient, upload_url: str, data: bytes) -> None:
     """Send a file's bytes to Slack's upload host. Raise TimeoutError if it takes nothing for `SILENCE_SECONDS`."""

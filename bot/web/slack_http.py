@@ -106,9 +106,6 @@ class SlackRoutes:
         except UnicodeDecodeError:
             return False
 
-    # Names from earlier releases.
-    enter = handle
-
 
 async def _read_body(content: StreamReader) -> bytes:
     """Read the whole body, or one byte more than the limit. Raise TimeoutError if it does not arrive in time."""

@@ -63,10 +63,6 @@ class WritePipeline:
             self._queued.clear()
             return self._connection.execute(sql, values)
 
-    # Names from earlier releases.
-    def later(self, sql: str, values: Any) -> None:
-        self._queued.append((sql, values))
-
 
 class DeferredWriteConnection(DbConnection):
     """One write transaction. Writes passed to `at_the_end` are deferred until `finish`."""

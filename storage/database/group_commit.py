@@ -44,10 +44,6 @@ class QueryCache:
             results.clear()
         return results
 
-    # Names from earlier releases.
-    hold = check_version
-    of = for_table
-
 
 class GroupCommitConnection(DbConnection):
     """One transaction shared by several service calls, while this connection holds SQLite's write lock.

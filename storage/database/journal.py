@@ -95,6 +95,3 @@ class WalCheckpointer:
             pooled.invalidate()
         finally:
             pooled.close()
-
-    # Names from earlier releases.
-    rest = restart_idle_timer

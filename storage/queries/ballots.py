@@ -136,6 +136,3 @@ class BallotQueries(DecisionQueries):
     def _end_ballot(self, ballot: CastBallotFact, why: str) -> None:
         self._link.change(_END_BALLOT, by_team=self.team, by_decision=ballot.decision, by_id=ballot.id, ended=why)
         self._live[ballot.decision, ballot.seat] = None
-
-    # Names from earlier releases.
-    ballots_met = live_ballots_for

@@ -364,6 +364,3 @@ class DecisionQueries(PeopleQueries):
             return self._terms_of[decision]
         owner = self.body(body) if body else None
         return owner.terms if owner else ""
-
-    # Names from earlier releases.
-    said_in_decisions = decision_texts

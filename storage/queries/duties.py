@@ -102,7 +102,3 @@ class DutyQueries(TransactionScope):
 
     def update_sub_group(self, group: str, **changes: Any) -> None:
         GROUPS.update(self._link, self.team, group, changes)
-
-    # Names from earlier releases.
-    def actions_due(self, body: str) -> tuple[ActionPoint, ...]:
-        return tuple(action for action in self.actions_open(body) if action.due)

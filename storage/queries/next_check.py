@@ -103,10 +103,3 @@ class NextCheckQueries(AuditLogQueries):
         """After a failed check, plan a retry for `look_at` without marking its work as done."""
         key = {"by_team": self.team, "by_origin": self.origin(body)}
         self._link.change(_POSTPONE_CHECK, **key, seen_size=size, look_at=look_at)
-
-    # Names from earlier releases.
-    last_look = last_check
-    looked = record_check
-    look_later = postpone_check
-    keep_for = cache_for
-    kept_for = cached_for

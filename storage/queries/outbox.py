@@ -215,14 +215,6 @@ _RELEASE = Prepared(
     .values(ready_at=_now)
 )
 _DISCARD = Prepared(delete(TABLE).where(TABLE.c.team == bindparam("by_team"), among(TABLE.c.key, "by_keys"), _is_held))
-_is_at_rest = or_(TABLE.c.state == literal_column("'sent'"), and_(TABLE.c.redraw > _ZERO, TABLE.c.tried_at.is_(None)))
-"""No sender is working on the message. One that was would attach it again, and later overwrite what replaced it."""
-_DETACH_REQUEST = Prepared(
-    update(TABLE)
-    .where(*_requests_about_decision, TABLE.c.to == bindparam("by_to"), TABLE.c.sent_ts == bindparam("by_ts"))
-    .where(_is_at_rest)
-    .values(sent_channel="", sent_ts="", state="sent")
-)
 _of_key = (*_sent_or_waiting, TABLE.c.key == bindparam("by_key"))
 _REDRAW_ONE = Prepared(update(TABLE).where(*_of_key).values(REDRAW_VALUES))
 _FIND_LOCATION = Prepared(select(TABLE.c.sent_channel, TABLE.c.sent_ts).where(*_of_key, _was_sent))
@@ -317,14 +309,6 @@ def release(link: DbConnection, team: str, now: datetime, keys: Collection[str])
 
 def discard_held(link: DbConnection, team: str, now: datetime, keys: Collection[str]) -> None:
     link.change(_DISCARD, by_team=team, by_keys=listed(keys), now=now)
-
-
-def detach_request(link: DbConnection, team: str, decision: str, to: str, ts: str) -> bool:
-    """Detach the Slack message at `ts` from its outbox row, so that another row can overwrite it.
-
-    Returns False unless it is a request to this person about this decision.
-    """
-    return link.change(_DETACH_REQUEST, by_team=team, by_decision=decision, by_to=to, by_ts=ts) == 1
 
 
 def detach_message(link: DbConnection, team: str, key: str) -> tuple[str, str] | None:

@@ -123,7 +123,7 @@ async def test_a_reminder_is_claimed_again_when_its_lease_expires(posting):
     assert await claim(posting) == []
     (second,) = await claim(posting, later=1000)
     assert second.tried_at is not None
-    assert [await posting.allow_retry(message) for message in (first, second)] == [False, True]
+    assert second.taken != first.taken
 
 
 async def test_a_reminder_that_stands_is_drawn_anew_though_whoever_did_so_was_ended(posting):

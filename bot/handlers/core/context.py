@@ -309,12 +309,6 @@ class HandlerContext:
         self._get_form(tap).hash = response["view"].get("hash") if response and response.get("view") else None
         return True
 
-    # Names from earlier releases.
-    in_time = call_with_deadline
-    afterwards = run_in_background
-    quiet = wait_for_background_tasks
-    whisper = send_ephemeral
-
 
 async def _finishes_in_time(task: asyncio.Task[Any], most: float | None = None) -> bool:
     left = _deadline.get() - asyncio.get_running_loop().time()

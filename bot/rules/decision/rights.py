@@ -78,12 +78,6 @@ class Facts:
         """Return whether a ballot was cast at or after the close."""
         return self.closes_at is not None and ballot.cast_at is not None and ballot.cast_at >= self.closes_at
 
-    # Names from earlier releases.
-    barred = is_barred
-    in_right = has_standing
-    only_attends = is_attending_only
-    late = is_late
-
 
 def is_recognised(terms: Terms, alternate: Alternate) -> bool:
     """Return whether the terms allow alternates, and any notice they require was given for this one."""

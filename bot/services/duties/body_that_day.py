@@ -10,7 +10,6 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.duties import ladder_of
 from bot.rules.days.local_times import day_of, ends
-from bot.services.common.to_rule import ToRule
 from bot.services.duties.duty import NO_DAY, Duty
 from bot.services.duties.owners import BodyPeople
 from bot.services.duties.reading_ahead import meetings_that_matter
@@ -28,9 +27,8 @@ if TYPE_CHECKING:
 
     from bot.rules.calendar.duties import Due
     from bot.rules.schema.duty_slots import DutyForm
-    from bot.rules.terms.parts import Terms
     from bot.services.duties.duty import DutyFields
-    from storage.facts import Body, Conflict, Decision, Meeting
+    from storage.facts import Body, Decision, Meeting
     from storage.transaction import Transaction
 
 DUTY_DONE = "duty-done"
@@ -177,22 +175,6 @@ class BodyThatDay(BodyPeople):
             fields["asks"] = form.asks
         fields.update(more)
         return self.owed(due.name, about, due.on, owners, act, **fields)
-
-    # Names from earlier releases.
-    def to_rule(self, owed: Duty, conflict: Conflict, terms: Terms) -> Duty:
-        """Add the conflict, and who declared it, to a duty to rule on it."""
-        decision, person = self.tx.decision(conflict.decision), self.tx.person(conflict.declared_by)
-        if decision is None:
-            raise LookupError(conflict.decision)
-        ruling = ToRule(
-            conflict=conflict,
-            name=person.name if person else "",
-            seat=terms.seat(conflict.seat).shown_title,
-            channel=decision.channel,
-            terms=terms,
-            final=decision.closed_at is not None,
-        )
-        return replace(owed, to_rule=ruling)
 
 
 @lru_cache(maxsize=2048)

@@ -124,15 +124,6 @@ class Duty:
         """Return whether the person is one of the duty's owners or helpers."""
         return person in self.owners or person in self.helpers
 
-    # Names from earlier releases.
-    @property
-    def declared_by(self) -> str:
-        return self.to_rule.name if self.to_rule else ""
-
-    @property
-    def seat(self) -> str:
-        return self.to_rule.seat if self.to_rule else ""
-
 
 class DutyFields(TypedDict, total=False):
     """The fields of `Duty` that a source of duties can set by keyword. See `BodyThatDay.owed`."""

@@ -360,19 +360,6 @@ class DecisionFacts:
         )
         return replace(self, proxies=(*(proxy for proxy in self.proxies if proxy.grantor not in votes), *changed))
 
-    # Names from earlier releases.
-    @property
-    def seconds(self) -> frozenset[str]:
-        return self.acted_in_second_seat
-
-    @property
-    def unsure(self) -> frozenset[str]:
-        return self.presence_unsure
-
-    @property
-    def came(self) -> tuple[Denial, ...]:
-        return self.denials
-
 
 def find_barred_seats(facts: DecisionFacts, rulings: Recusals) -> frozenset[str]:
     """Return the seats that these rulings bar. One on a former member needs another on the successor to do so."""

@@ -53,7 +53,7 @@ def split_task(duty: Duty, words: Words, names: Mapping[str, str] | None = None)
     words = words.in_currency(duty.currency)
     held_on = duty.held_at.astimezone(ZoneInfo(duty.zone)).date() if duty.held_at else None
     task, subject = name_task(duty.name, duty.title, held_on, duty.words, words)
-    if declarer := duty.declared_by or (names or {}).get(duty.declarer):
+    if declarer := (duty.to_rule and duty.to_rule.name) or (names or {}).get(duty.declarer):
         task = words.say("duty-rule-on-conflict-of", who=own(declarer, MAX_NAME_LENGTH))
     if COVER_ENDS in duty.words:
         period = (duty.words[COVER_BEGINS], duty.words[COVER_ENDS])

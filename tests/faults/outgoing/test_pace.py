@@ -38,19 +38,18 @@ async def test_a_busy_card_is_drawn_less_than_fifty_times_a_minute(database_url,
         assert all(later - earlier >= 60 / 50 for earlier, later in pairwise(office.times(CHANNEL, since)))
 
 
-def test_many_messages_drawn_anew_wait_for_their_turn_once_and_receipts_for_none(monkeypatch):
+def test_many_messages_drawn_anew_wait_for_their_turn_once_and_receipts_for_none():
     clock = SimpleNamespace(now=1000.0)
-    monkeypatch.setattr(rate_limit.asyncio, "get_running_loop", lambda: SimpleNamespace(time=lambda: clock.now))
-    one = rate_limit.RateLimiter(SimpleNamespace(acts=0, under_way=0), lambda: False)
-    waits = {f"m{n}": one.reserve_update(f"m{n}", "T1", first=False) for n in range(200)}
-    assert one.reserve_update("receipt", "T1", first=True) == 0
+    limit = rate_limit.EditLimit()
+    waits = {f"m{n}": limit.reserve(f"m{n}", rate_limit.Priority.OTHER, clock.now) for n in range(200)}
+    assert limit.reserve("receipt", rate_limit.Priority.URGENT, clock.now) == 0
     drawn = sorted(clock.now + wait for wait in waits.values())
     assert all(drawn[at + 50] - drawn[at] >= 60 for at in range(len(drawn) - 50))
     assert drawn[-1] == clock.now + 8 * 60  # 200 edits at 24 a minute.
     started = clock.now
     for name, wait in waits.items():
         clock.now = started + wait
-        assert not wait or one.reserve_update(name, "T1", first=False) == 0
+        assert not wait or limit.reserve(name, rate_limit.Priority.OTHER, clock.now) == 0
 
 
 @pytest.mark.parametrize(
