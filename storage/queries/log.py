@@ -34,6 +34,7 @@ _PASSES_HOLD = (
     ":calendar-address:stopped",
     ":disclosure:withheld",
     ":agenda:item-confidential",
+    ":decision:made-confidential",
     ":address:changed",
     ":restore:done",
     ":restore:protection-kept",

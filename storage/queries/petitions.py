@@ -19,6 +19,7 @@ _SELECT_OPEN_PETITIONS = Prepared(
     .where(_pt.body == bindparam("body"), text("answered_at IS NULL"))
     .order_by(_pt.asked_at, _pt.id)
 )  # fmt: skip
+_SELECT_PETITIONS = Prepared(PETITIONS.select().where(_pt.body == bindparam("body")).order_by(_pt.asked_at, _pt.id))
 _SELECT_BACKINGS = Prepared(BACKINGS.select().where(_bk.petition == bindparam("petition")).order_by(_bk.at, _bk.id))
 
 
@@ -30,6 +31,9 @@ class PetitionQueries(TransactionScope):
 
     def petition(self, petition: str) -> Petition | None:
         return self._find(PETITIONS, petition)
+
+    def petitions(self, body: str) -> tuple[Petition, ...]:
+        return self._all(PETITIONS, _SELECT_PETITIONS, body=body)
 
     def petitions_open(self, body: str) -> tuple[Petition, ...]:
         """Return a body's unanswered petitions, oldest first."""

@@ -35,7 +35,7 @@ async def move_to_rescind(desk: HandlerContext, tap: Interaction) -> Answer:
     elif decision.next_meeting is None:
         await desk.open_modal(tap, pages.page(words, "refusal", [words.say("rescind-no-meeting")]))
     else:
-        render = partial(add_item, entered=to_rescind(decision, words))
+        render = partial(add_item, entered=to_rescind(decision, words), rescinds=decision.id)
         await open_meeting_modal(desk, replace(tap, value=decision.next_meeting.id), render, "agenda-item")
     return None
 

@@ -33,6 +33,7 @@ from bot.views.components import pages
 from bot.views.console.screen import CALLBACK
 from bot.views.meetings import edit_agenda as views
 from bot.views.meetings.agenda_lines import add_last_agenda
+from bot.views.meetings.confidences import describe_marking
 from bot.views.votes.refused import knowing
 
 if TYPE_CHECKING:
@@ -114,7 +115,9 @@ def _make_form_opener(render: Callable[[MeetingBrief, ItemBrief, Words], Block])
     return handle
 
 
-async def _respond(desk: HandlerContext, tap: Interaction, result: object, key: str, meeting: str = "") -> Answer:
+async def _respond(
+    desk: HandlerContext, tap: Interaction, result: object, key: str, meeting: str = "", **facts: str
+) -> Answer:
     """Answer a form. If it was saved, it closes and the screen beneath shows the change."""
     if not meeting and (meeting_item := await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))):
         meeting = meeting_item[0].meeting.id
@@ -122,12 +125,12 @@ async def _respond(desk: HandlerContext, tap: Interaction, result: object, key: 
     if parent and not isinstance(result, Refusal | FieldErrors):
         words = await desk.words(tap)
         view = await render_agenda_page(
-            desk, tap, await read_meeting_brief(desk, tap, meeting), words.say(key), tap.value
+            desk, tap, await read_meeting_brief(desk, tap, meeting), words.say(key, **facts), tap.value
         )
         with suppress(SlackApiError, TimeoutError):
             await desk.call_with_deadline(desk.client.views_update(view_id=str(parent), view=view))
             return None
-    return await respond_to_meeting_form(desk, tap, result, key, meeting)
+    return await respond_to_meeting_form(desk, tap, result, key, meeting, **facts)
 
 
 async def turn_page(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -225,7 +228,8 @@ async def change_part(desk: HandlerContext, tap: Interaction) -> Answer:
     if error is not None:
         return await _respond(desk, tap, FieldErrors(errors={"reason": error}), "agenda-item-saved")
     result = await desk.run(keep_confidential, KeepConfidential(act=tap.act, item=tap.value, reason=reason))
-    return await _respond(desk, tap, result, "confidential-done" if to_part_two else "confidential-ended")
+    key, facts = describe_marking(result, await desk.words(tap))
+    return await _respond(desk, tap, result, key, **facts)
 
 
 async def ask_to_remove(desk: HandlerContext, tap: Interaction) -> Answer:

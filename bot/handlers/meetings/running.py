@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.handlers.core.answers import ask_about_matters, read_matter_answers
 from bot.handlers.core.check_step import check_first
 from bot.handlers.core.closing_form import submit_closing
@@ -29,6 +31,7 @@ from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.read_models.meeting import meeting_of_decision, meeting_of_item
 from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
+from bot.services.record.matter_links import RESCINDS
 from bot.views.components import pages
 from bot.views.components.blocks import Block
 from bot.views.components.check_step import Check
@@ -41,6 +44,8 @@ from storage.facts import ItemState
 
 async def item(desk: HandlerContext, tap: Interaction) -> Answer:
     """Add an item to a meeting's agenda, from the submitted form."""
+    meeting, _, rescinds = tap.value.partition(" ")
+    tap = replace(tap, value=meeting)
     command = AddItem(
         act=tap.act,
         meeting=tap.value,
@@ -48,7 +53,7 @@ async def item(desk: HandlerContext, tap: Interaction) -> Answer:
         words=tap.entered("words"),
         papers=tap.entered("papers"),
         confidential=tap.entered("confidential"),
-        same_matter=read_matter_answers(tap),
+        same_matter=read_matter_answers(tap) | ({RESCINDS: rescinds} if rescinds else {}),
         can_ask=True,
     )
     result = await desk.run(add_item, command)
@@ -61,8 +66,8 @@ async def mark(desk: HandlerContext, tap: Interaction) -> Answer:
     """Mark an agenda item as confidential, or as no longer confidential."""
     command = KeepConfidential(act=tap.act, item=tap.entered("item"), reason=tap.entered("reason"), is_marking=True)
     result = await desk.run(keep_confidential, command)
-    key = "confidential-done" if getattr(result, "confidential", False) else "confidential-ended"
-    return await respond_to_meeting_form(desk, tap, result, key)
+    key, facts = confidences.describe_marking(result, await desk.words(tap))
+    return await respond_to_meeting_form(desk, tap, result, key, **facts)
 
 
 async def _describe_opening_up(desk: HandlerContext, tap: Interaction) -> Check | None:

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import date
 from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
 from bot.services.agenda.agreement import note_edit
-from bot.services.agenda.confidential_parts import find_confidential_heading, list_following_parts, mark_everywhere
+from bot.services.agenda.confidential_parts import find_confidential_heading, mark_everywhere
+from bot.services.agenda.later_business import list_following_parts, trace_business
 from bot.services.agenda.sub_items import store_headings
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.permissions import check_role, not_met
@@ -49,6 +52,9 @@ class Kept:
     meeting: str
     title: str
     confidential: bool
+    later_refs: tuple[str, ...] = ()
+    later_meetings: tuple[date, ...] = ()
+    """The later votes between meetings, and the days of the meetings with later items, that were hidden with it."""
 
 
 def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refusal | FieldErrors:
@@ -76,8 +82,21 @@ def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refu
     if not reason and (code := _find_bar_to_opening(tx, item)):
         return refuse_at(tx, "confidence", not_met(meeting.terms, code, "meeting"), meeting)
 
+    kept = Kept(item=item.id, meeting=meeting.meeting.id, title=item.title, confidential=bool(reason))
+    if reason:
+        kept = _add_later_business(tx, kept, item)
     set_confidentiality(tx, meeting, item, reason)
-    return Kept(item=item.id, meeting=meeting.meeting.id, title=item.title, confidential=bool(reason))
+    return kept
+
+
+def _add_later_business(tx: Transaction, kept: Kept, item: AgendaItem) -> Kept:
+    """Name what marking an item is about to hide besides. It gives no titles, as the user may be barred from those."""
+    later = trace_business(tx, [item]).select_open()
+    own = {item.id, *(part.id for part in list_following_parts(tx, item))}
+    meetings = filter(None, (tx.meeting(other.meeting) for other in later.items.values() if other.id not in own))
+    days = {meeting.held_at.astimezone(ZoneInfo(meeting.zone)).date() for meeting in meetings}
+    refs = tuple(decision.ref for decision in later.decisions.values() if tx.tabled(decision.id) is None)
+    return replace(kept, later_refs=refs, later_meetings=tuple(sorted(days)))
 
 
 def _find_bar_to_opening(tx: Transaction, item: AgendaItem) -> str:

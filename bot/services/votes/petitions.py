@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.support import enough_ask, seconders
@@ -11,6 +12,7 @@ from bot.services.common.messages import list_members, notify_about_body
 from bot.services.common.outside_copies import copy_outside
 from bot.services.people.confidence import can_read_decision
 from bot.services.people.moves import find_first_seats, find_seat, list_moves, undo_moves
+from storage.facts import DecisionState
 from storage.facts.petitions import Backing, Petition, Wanted
 from storage.message_keys import make_key
 
@@ -160,3 +162,14 @@ def show(tx: Transaction, body: Body, petition: Petition, **more: object) -> Non
     key, decision = make_key("petition", petition.id), petition.decision
     tx.post("petition", body=body.id, to=body.channel, key=key, decision=decision, data=data, share=True)
     copy_outside(tx, "petition", body.id, petition.id, data, decision=decision, share=True)
+
+
+def hide_petition(tx: Transaction, body: Body, petition: Petition, reason: str) -> None:
+    """Take a petition out of the channel, because its subject is now confidential. A proposal's vote will be too."""
+    if petition.form is not None and not petition.form["confidential"]:
+        petition = replace(petition, form={**petition.form, "confidential": reason})
+        tx.update_petition(petition.id, form=petition.form)
+    tx.amend_message(make_key("petition", petition.id), {"title": "", "text": "", "is_removed": True})
+    vote = tx.decision(petition.decision) if petition.decision else None
+    if petition.answered_at is None and (vote is None or vote.state is DecisionState.OPEN):
+        show(tx, body, petition)

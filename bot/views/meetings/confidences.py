@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from bot.services.agenda.confidences import Kept
 from bot.services.common.redaction import redact
 from bot.services.common.visibility import WITHHELD
 from bot.services.people.confidence import to_everybody
@@ -102,6 +103,16 @@ def describe_check(brief: MeetingBrief, item: str, words: Words) -> Check | None
     if entry is None or entry.item.confidential is None:
         return None
     return Check("part-one", (item_title(entry, words), *map(words.say, ("check-part-one", "agenda-part-one-warning"))))
+
+
+def describe_marking(result: object, words: Words) -> tuple[str, dict[str, str]]:
+    """Return the key and the variables of the reply to marking or opening an item."""
+    if not isinstance(result, Kept) or not result.confidential:
+        return "confidential-ended", {}
+    items = (words.say("confidential-later-items", date=words.past(day)) for day in result.later_meetings)
+    if later := [*result.later_refs, *items]:
+        return "confidential-done-with-later", {"later": words.listing(later)}
+    return "confidential-done", {}
 
 
 def _label_item(entry: ItemBrief, words: Words) -> str:

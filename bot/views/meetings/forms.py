@@ -145,8 +145,11 @@ def stand_down(brief: MeetingBrief, words: Words) -> Block:
     return {**view, "close": {**view["close"], "text": words.say("button-keep-meeting")}}
 
 
-def add_item(brief: MeetingBrief, words: Words, entered: Mapping[str, str] | None = None) -> Block:
-    """Render the form that adds an item to the agenda. `entered` has values from the form for a vote."""
+def add_item(brief: MeetingBrief, words: Words, entered: Mapping[str, str] | None = None, rescinds: str = "") -> Block:
+    """Render the form that adds an item to the agenda.
+
+    `entered` has values from the form for a vote, and `rescinds` is the ID of a decision that the item is to rescind.
+    """
     title, text, confidential = ((entered or {}).get(name, "") for name in ("title", "text", "confidential"))
     fields = [
         form.typed(question("title", "item-title", words), entered=title, most=ITEM_TITLE_LIMIT),
@@ -154,7 +157,7 @@ def add_item(brief: MeetingBrief, words: Words, entered: Mapping[str, str] | Non
         form.typed(question("papers", "open-papers", words, optional=True), lines=True, most=PAPERS_LIMIT),
         form.typed(question("confidential", "open-confidential", words, optional=True), entered=confidential, most=500),
     ]
-    return _render_form(brief, "agenda.add", "item", "", fields, words)
+    return _render_form(brief, "agenda.add", "item", "", fields, words, about=f"{brief.meeting.id} {rescinds}".strip())
 
 
 def list_way_choices(brief: MeetingBrief, words: Words, *, has_proxy_votes: bool = False) -> list[tuple[str, str, str]]:

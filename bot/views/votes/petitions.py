@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import HOME_ZONE, Words, body_words, own, own_lines, person, strong
 from bot.views.components import form
-from bot.views.components.blocks import Block, Message, actions, button, context, message, quote, rich, section
+from bot.views.components.blocks import Block, Message, actions, button, context, message, note, quote, rich, section
 from bot.views.components.callers import name_callers
 from bot.views.components.form import Field
 from bot.views.components.message_data import text_of
@@ -26,6 +26,8 @@ TITLE, TEXT = 150, 2900
 
 def shown(brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Render a petition for the channel, with its support so far and a button to join while it is open."""
+    if data.get("is_removed"):
+        return note([words.say("card-now-confidential")])
     ended = wants_stop(data) and brief is not None and brief.state != "open"
     if data.get("enough") or data.get("over") or ended:
         return _render_petition(data, words)

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
+
+from storage.facts import Act
 from tests.stories.deciding.helpers.rescinding import carry_the_clinic
 from tests.support.stories.meetings.running import GP, LEAD, THERE, console
 from tests.support.stories.workspace import CHANNEL, shown
@@ -41,6 +44,14 @@ async def test_a_member_who_cannot_start_a_vote_puts_it_on_the_next_agenda(demo)
     await member.press("decision.rescind")
     assert member.view["callback_id"] == "agenda.add"
     assert get_value(member, "words").startswith(f"That decision {REF} (")
+    await member.submit()
+
+    def list_titles_in_matter(tx, _):
+        return [item.title for item in tx.matter_items(tx.decision_by_ref(REF).matter)]
+
+    query = SimpleNamespace(act=Act(team=demo.slack.world.team_id, person="", request="", via="test"))
+    titles = await demo.demo.bot.store.read(list_titles_in_matter, query)
+    assert any(title.startswith("Rescind: ") for title in titles)
 
 
 async def test_a_motion_that_speaks_of_rescinding_is_asked_which_decision_it_means(demo):
