@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from tests.screenshots.camera import Camera
 from tests.support.databases import sqlite_url
 from tests.support.outside.phone import Phone
+from tests.support.stories.agenda_check import submit_and_accept
 from tests.support.stories.console import Console
 from tests.support.stories.workspace import CHANNEL, open_workspace
 from tests.support.views.reading import read
@@ -120,7 +121,7 @@ class Story:
     async def agree_agenda(self) -> None:
         await self.type(MAIR, "agenda")
         await self.slack.press_view(MAIR, "agenda.add-items")
-        await self.slack.submit(MAIR, {"titles": "Saturday flu clinics"})
+        await submit_and_accept(self.slack, MAIR, {"titles": "Saturday flu clinics"})
         await self.camera.form("edit-agenda.png", MAIR)
         await self.slack.press_view(MAIR, "agenda.send")
         for user in (CARYS, BETHAN):

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from tests.support.stories.window import Window
 
 MESSAGES, HOME = "Quorate – Messages", "Quorate – Home"
-AGENDA_CHECK = "An item takes its line"
+AGENDA_CHECK = "Which lines are confidential?"
 OPEN = "the open window"
 
 
@@ -89,10 +89,11 @@ async def _perform_step(window: Window, step: Step) -> None:
 
 
 async def _accept_agenda_check(window: Window, step: Step) -> None:
-    """Accept the presets for a pasted agenda, unless the step expects to see them."""
+    """Accept a pasted agenda's presets, with nothing confidential, unless the step expects to see them."""
     if AGENDA_CHECK not in step.shows and (step.fills.keys() & {"matters", "titles"} or step.taps.endswith("use-last")):
         await window.answered()
         if await window.dialog.get_by_text(AGENDA_CHECK).count():
+            await window.fill(part_two=("None",))
             await window.send()
 
 

@@ -134,8 +134,8 @@ async def start_meeting(workspace, lead):
     await lead.tap_message(quoted("Call a meeting"), GENERAL)
     notice = {"notice_time": "09:00", "notice_date": f"{at - timedelta(weeks=2):%Y-%m-%d}"}
     await lead.submit(date=f"{at:%Y-%m-%d}", time=f"{at:%H:%M}", matters="Doors", **notice)
-    ratification = next(block["block_id"] for block in lead.view["blocks"] if block["type"] == "input")
-    await lead.send("Save meeting", **{ratification: quoted("Not in my list: keep it")})
+    ratification = next(block["block_id"] for block in lead.view["blocks"] if block["block_id"].startswith("line."))
+    await lead.send("Save meeting", part_two=[quoted("None")], **{ratification: quoted("Not in my list: keep it")})
     await lead.tap("Record meeting")
     await lead.type("/quorate run")
     await lead.tap("Everyone is here")

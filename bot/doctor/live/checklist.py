@@ -40,8 +40,9 @@ _ALWAYS = (
     "The signatory is asked to sign, and can open the PDF. They choose “Sign”, and your result says who signed.",
     (
         "Wait two minutes. Type `/quorate meetings` and choose “Call a meeting”. Enter one for a minute ago, which "
-        "must be after the vote closed, with one agenda item and notice given two weeks ago. For the "
-        "ratification, choose “Not in my list: keep it”. Choose “Save meeting”, then “Record meeting”."
+        "must be after the vote closed, with one agenda item and notice given two weeks ago. Choose “None” "
+        "as confidential. For the ratification, choose “Not in my list: keep it”. Choose “Save meeting”, then "
+        "“Record meeting”."
     ),
     (
         "On the phone, type `/quorate run` and choose “Everyone is here”, then “Start meeting” without touching "

@@ -41,9 +41,14 @@ def read_line_answers(tap: Interaction) -> LineAnswers:
     return LineAnswers(
         version=version,
         chosen={**LineAnswers.decode(carried).chosen, **shown, **roles},
-        part_two=tap.entered(PART_TWO) if PART_TWO in blocks else None,
+        part_two=tuple(filter(None, tap.entered(PART_TWO).split(","))),
         part_two_reason=tap.entered(PART_TWO_REASON),
     )
+
+
+def find_shown_row(tap: Interaction) -> str:
+    """Return the key of a row on the page of the check that is open, or "" if it has none."""
+    return next((name.removeprefix(ROW_PREFIX) for name in tap.all_entered if name.startswith(ROW_PREFIX)), "")
 
 
 async def ask_about_lines(

@@ -19,7 +19,7 @@ from bot.handlers.core.meeting_answers import (
 )
 from bot.handlers.core.naming import build_ephemeral
 from bot.handlers.core.typed_words import with_words
-from bot.handlers.meetings.agenda_check import ask_about_lines, read_line_answers, render_check
+from bot.handlers.meetings.agenda_check import ask_about_lines, find_shown_row, read_line_answers, render_check
 from bot.handlers.meetings.edit_agenda import read_added_items
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
@@ -50,7 +50,7 @@ from bot.views.components.blocks import Message
 from bot.views.meetings import forms as meeting_forms
 from bot.views.meetings import moving as views
 from bot.views.meetings import pages as meeting_pages
-from bot.views.meetings.agenda_check import keep_check
+from bot.views.meetings.agenda_check import CHOOSE_PART_TWO, keep_check
 from bot.views.meetings.agenda_lines import add_last_agenda
 from bot.views.meetings.apologies import render_apologies_form
 from bot.views.votes import petitions
@@ -123,7 +123,7 @@ async def _read_call(desk: HandlerContext, tap: Interaction) -> CallMeeting:
     if request and not answers.version:
         draft = await desk.read(find_request, RequestQuery(act=tap.act, proposal=request))
         if not isinstance(draft, Finding):
-            answers = get_drafted_answers(draft) or answers
+            answers = get_drafted_answers(draft)
     return (DraftMeeting if not request and await _is_draft(desk, tap, body) else CallMeeting)(
         act=tap.act,
         body=body,
@@ -142,12 +142,13 @@ async def _read_call(desk: HandlerContext, tap: Interaction) -> CallMeeting:
     )
 
 
-async def turn_check_page(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Show another page of the check of a pasted agenda, in Call a meeting or Add items."""
+async def redraw_check(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Show the check of a pasted agenda again: on another page, or with the lines that are now confidential."""
     form = replace(tap, value=str(tap.view.get("private_metadata", "")))
     is_call = tap.view.get("callback_id") == "meeting.call"
     command = await _read_call(desk, form) if is_call else read_added_items(form)
-    if view := await render_check(desk, form, command, tap.value.partition(" ")[0]):
+    showing = find_shown_row(tap) if tap.name == CHOOSE_PART_TWO else tap.value.partition(" ")[0]
+    if view := await render_check(desk, form, command, showing):
         await desk.update_modal(tap, view)
     return None
 
@@ -357,8 +358,9 @@ ACTIONS = {
     "call.date": redraw_call,
     "call.time": redraw_call,
     "call.use-last": redraw_call,
-    "agenda.check-earlier": turn_check_page,
-    "agenda.check-later": turn_check_page,
+    "agenda.check-confidential": redraw_check,
+    "agenda.check-earlier": redraw_check,
+    "agenda.check-later": redraw_check,
     "meeting.stand-down": make_meeting_handler(meeting_forms.stand_down),
     "meeting.agree-stand-down": agree_stand_down,
     "meeting.here": note_me,

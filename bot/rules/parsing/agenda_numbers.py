@@ -59,8 +59,8 @@ class _Figure:
         return steps == [1] and len(self.value) == len(other.value)
 
 
-def list_numbers(texts: Sequence[str], indents: Sequence[int], part_two: Collection[int]) -> list[re.Match[str] | None]:
-    """Return the match of each line that has a number. `part_two` has the lines after which numbers may restart."""
+def list_numbers(texts: Sequence[str], indents: Sequence[int], restart: int | None) -> list[re.Match[str] | None]:
+    """Return the match of each line that has a number. Numbers may start again after the line `restart`."""
     matches = {at: match for at, text in enumerate(texts) if (match := NUMBER.fullmatch(text))}
     serials = {match["serial"] for match in matches.values() if match["serial"]}
     figures = [figure for at, match in matches.items() if (figure := _read_figure(at, match, indents[at], serials))]
@@ -71,7 +71,7 @@ def list_numbers(texts: Sequence[str], indents: Sequence[int], part_two: Collect
         if _is_lettered(matches[at], [letter for other, letter in letters.items() if other != at])
     }
     series = {
-        style: _select_series([figure for figure in figures if figure.style == style], part_two)
+        style: _select_series([figure for figure in figures if figure.style == style], restart)
         for style in {figure.style for figure in figures}
     }
     uses = {
@@ -115,14 +115,14 @@ def _read_figure(at: int, match: re.Match[str], indent: int, serials: Collection
     )
 
 
-def _select_series(figures: Sequence[_Figure], part_two: Collection[int]) -> list[_Figure]:
+def _select_series(figures: Sequence[_Figure], restart: int | None) -> list[_Figure]:
     """Return the figures of one style that are numbers, if that is the agenda's style."""
     candidates = [figure for figure in figures if not figure.part]
     mains: list[_Figure] = []
     inner = None
     for figure in candidates:
         last = mains[-1] if mains else _find_lead(figures)
-        if last and _is_inner(figure, last, inner, candidates, part_two):
+        if last and _is_inner(figure, last, inner, candidates, restart):
             inner = figure
         elif figure.is_marked or _continues(figure, last, figures):
             mains.append(figure)
@@ -140,10 +140,10 @@ def _find_lead(figures: Sequence[_Figure]) -> _Figure | None:
 
 
 def _is_inner(
-    figure: _Figure, last: _Figure, inner: _Figure | None, figures: Sequence[_Figure], part_two: Collection[int]
+    figure: _Figure, last: _Figure, inner: _Figure | None, figures: Sequence[_Figure], restart: int | None
 ) -> bool:
     """Return whether a figure is in a list under the item `last`. `inner` is that list's latest, if it has started."""
-    if any((inner or last).at < at < figure.at for at in part_two):
+    if restart is not None and (inner or last).at < restart < figure.at:
         return False
     onward = pairwise(other for other in figures if other.at >= figure.at)
     repeats = {other.value for before, other in onward if not other.follows(before)}
@@ -158,10 +158,11 @@ def _is_inner(
 
 
 def _continues(figure: _Figure, last: _Figure | None, figures: Sequence[_Figure]) -> bool:
-    """Return whether a bare figure is one more than the last number, or leads to the next."""
+    """Return whether a bare figure follows the last number, or leads to the next. It can't end marked numbers."""
     later = [other for other in figures if other.at > figure.at]
     mains = [other for other in later if not other.part]
-    if last and figure.follows(last):
+    is_last = not any(other.follows(figure) or (other.is_marked and other.value > figure.value) for other in mains)
+    if last and figure.follows(last) and not (last.is_marked and is_last and figure.style == _PLAIN):
         return not any(other.is_marked and other.value == figure.value for other in mains[:1])
     if any(other.is_first_part and other.value == figure.value for other in later[:1]):
         return True
@@ -175,9 +176,11 @@ def _is_part(figure: _Figure, mains: Sequence[_Figure], figures: Sequence[_Figur
     """Return whether a figure such as 3.1 or 3a is a number, and not a time, a quantity or an address."""
     above = [main.value for main in mains if main.at < figure.at][-1:]
     below = [main.value for main in mains if main.at > figure.at][:1]
-    if figure.value in above:
-        return True
     siblings = [other for other in figures if other.part and other.value == figure.value]
+    if figure.value in above:
+        before = re.sub(r"\d+$", lambda last: str(int(last[0]) - 1).zfill(len(last[0])), figure.part)
+        is_next = before.endswith((".0", ".00")) or any(other.part == before for other in siblings)
+        return is_next or figure.is_marked or not figure.is_in_sentence
     if not any(second.follows(first) or second.value == first.value for first, second in pairwise(mains)):
         # These lines are additions, whose headings may be on the agenda already.
         return figure.is_marked or not figure.is_in_sentence or len(siblings) > 1

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import StrEnum
 from itertools import pairwise
 from typing import TYPE_CHECKING
 
-from bot.rules.parsing import agenda_numbers
 from bot.rules.parsing.agenda_numbers import MIN_INDENT, NUMBER, list_numbers
 
 if TYPE_CHECKING:
@@ -17,7 +16,6 @@ if TYPE_CHECKING:
 
 SUB_ITEM = "•"
 """The label of a line that has no number, and was bulleted or indented under another."""
-ROMAN = agenda_numbers.ROMAN
 MAX_TITLE = 500
 """In UTF-16 units, as Slack counts."""
 _CELL_GAP = " · "
@@ -28,12 +26,6 @@ _QUOTED_CELL = re.compile(r'(?<=\t)"((?:[^"\t\n]|"")*\n(?:[^"\t]|"")*)"(?![^\t\r
 """A spreadsheet puts quotation marks around a cell that has several lines."""
 _WORD_SUB_BULLET = re.compile(r"^\s*o\t")
 _BULLET = re.compile(r"^[•·◦▪▫‣⁃●○■□➢➤✓✔☐*–—\ue000-\uf8ff-] +(?=\S)")
-_MARKER = r"^\W*((part|rhan) (ii|2|two|dau|b)|confidential|exempt)\b|\b[cg]yfrinachol\b|(closed|private) session"
-_PART_TWO = re.compile(
-    rf"{_MARKER}"
-    r"|\b(exclu|g?wahardd).* (public|cyhoedd)\b|\bpublic .*excluded",
-    re.IGNORECASE,
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +35,10 @@ class AgendaLine:
     title: str
     is_chosen: bool = False
     """Someone has said whether it is an item or a part."""
+    bullet: str = ""
+    indent: int = 0
+    row: int = 0
+    """Its index among the rows of the text that are not blank."""
 
     @property
     def has_number(self) -> bool:
@@ -81,69 +77,67 @@ def get_subject(title: str) -> str:
     return next((cell for cell in title.split(_CELL_GAP) if re.search(r"[^\W\d_]", _TIME.sub("", cell))), title)
 
 
-def bullet_indented_lines(text: str) -> str:
-    """Give a bullet to each unnumbered line that is indented under another, so that the text can lose its indents."""
-    rows = [_WORD_SUB_BULLET.sub("\t\t• ", row).expandtabs(4) for row in text.splitlines() if row.strip()]
-    indents = [len(row) - len(row.lstrip()) for row in rows]
-    texts = [_BULLET.sub("", " ".join(row.split())) for row in rows]
-    first = indents[:1]
-    if rows[2:] and texts[0] == rows[0].strip():  # A form may trim the first line's indent.
-        indents[0] = max(indents[0], min(indents[1:]))
-    numbers = _list_numbers(texts, indents)
-    if any(numbers[:1]):
-        indents[:1] = first
-    above, indented = 0, set()
-    for at, indent in enumerate(indents):
-        if not numbers[at] and indent >= indents[above] + MIN_INDENT:
-            indented.add(at)
-        else:
-            above = at
-    if not indented:
-        return text
-    outer = texts if _BULLET.match(rows[0].strip()) else rows
-    return "\n".join(f"{SUB_ITEM} {texts[at]}" if at in indented else row for at, row in enumerate(outer))
+def align_indents(text: str) -> str:
+    """Indent each row by one tab for each level. A difference of one space is not a level."""
+    rows = [_WORD_SUB_BULLET.sub("\t\t• ", row) for row in text.strip("\n").splitlines()]
+    indents = {at: len(row[: -len(row.lstrip())].expandtabs(4)) for at, row in enumerate(rows) if row.strip()}
+    if rows[2:] and len(indents) > 1 and not _BULLET.match(" ".join(rows[0].split())):  # A form may trim the first row.
+        indents[0] = max(indents.pop(0, 0), min(indents.values()))
+    levels: list[int] = []
+    for indent in sorted(indents.values()):
+        levels += [indent] if not levels or indent >= levels[-1] + MIN_INDENT else []
+    depths = (sum(level <= indents.get(at, 0) for level in levels[1:]) for at in range(len(rows)))
+    return "\n".join("\t" * depth + row.strip() for depth, row in zip(depths, rows, strict=True))
 
 
-def read_agenda(text: str) -> list[AgendaLine]:
-    """Return every line that is not blank, without its bullet. A number on a line of its own joins the next line.
+def read_agenda(text: str, restart: int | None = None) -> list[AgendaLine]:
+    """Return the lines as `read_lines` does. One that is too long for a title continues in sub-items."""
+    lines = read_lines(text, restart)
+    return [piece for line in lines for piece in divide_line(line)] if lines[1:] else lines
 
-    A figure that is not one of the agenda's own numbers stays in the title. A bulleted line is a sub-item, unless the
-    main items have bullets too. A line that is too long for a title continues in sub-items.
+
+def read_lines(text: str, restart: int | None = None) -> list[AgendaLine]:
+    """Return every line that is not blank. The numbers may start again after the row `restart`.
+
+    A figure that is not one of the agenda's own numbers stays in the title, and a number on a row of its own joins the
+    next. A line is a sub-item if it is indented, or has a bullet that the first line does not have.
     """
-    rows = [" ".join(_WORD_SUB_BULLET.sub("• ", row).split()) for row in text.split("\n") if row.strip()]
-    texts = [_BULLET.sub("", row) for row in rows]
+    rows = [_read_row(row, at) for at, row in enumerate(filter(str.strip, align_indents(text).split("\n")))]
+    indents = [MIN_INDENT * (row.indent + bool(row.bullet)) for row in rows]
     lines: list[AgendaLine] = []
-    waiting, waiting_row, has_heading = "", "", False
-    indents = [0 if typed == row else MIN_INDENT for typed, row in zip(rows, texts, strict=True)]
-    for typed, row, match in zip(rows, texts, _list_numbers(texts, indents), strict=True):
-        label = match["label"] if match else ""
-        if typed == row:
-            has_heading = bool(label or waiting) or rows[0] == texts[0]
-        if waiting and label:
-            lines.append(AgendaLine("", waiting_row))
-        if match and label:
-            title = match["title"] or match["joined"]
-            lines += [AgendaLine(label, title)] if title else []
-            waiting, waiting_row = "" if title else label, row
+    waiting, outer_indent = "", 0
+    for row, match in zip(rows, list_numbers([row.title for row in rows], indents, restart), strict=True):
+        title = match and (match["title"] or match["joined"])
+        if match and title:
+            lines.append(replace(row, label=match["label"], title=title))
+        elif waiting and not match:
+            lines[-1] = replace(lines[-1], label=waiting, title=row.title)
+        elif row.bullet:
+            is_part = (row.bullet, row.indent) != (rows[0].bullet, rows[0].indent)
+            lines.append(replace(row, label=SUB_ITEM) if is_part else row)
         else:
-            lines.append(AgendaLine(waiting or (SUB_ITEM if has_heading and typed != row else ""), row))
-            waiting = ""
-    if waiting:
-        lines.append(AgendaLine("", waiting_row))
-    lines = _number_headings(lines, starts_with_bullet=rows[:1] != texts[:1])
-    return [piece for line in lines for piece in _divide(line)] if lines[1:] else lines
+            lines.append(replace(row, label=SUB_ITEM) if lines and row.indent > outer_indent else row)
+        waiting = match["label"] if match and not title else ""
+        outer_indent = outer_indent if lines[-1].label == SUB_ITEM else row.indent
+    return _number_headings(lines)
 
 
-def _divide(line: AgendaLine) -> list[AgendaLine]:
+def _read_row(row: str, at: int) -> AgendaLine:
+    typed = " ".join(row.split())
+    title = _BULLET.sub("", typed)
+    return AgendaLine("", title, bullet=typed.removesuffix(title).strip(), indent=len(row) - len(row.lstrip()), row=at)
+
+
+def divide_line(line: AgendaLine) -> list[AgendaLine]:
     """Divide a line that is too long, after a sentence if it can be, or else after a word."""
-    pieces = []
+    pieces, indent = [], line.indent + 1
     while len(encoded := line.title.encode("utf-16-le", "replace")) > 2 * MAX_TITLE:
         fitting = encoded[: 2 * (MAX_TITLE + 1)].decode("utf-16-le", "ignore")
         end = fitting.rfind(". ", MAX_TITLE // 2) + 1 or fitting.rfind(" ")
         if end < 0:
             break
-        pieces.append(AgendaLine(line.label, line.title[:end]))
-        line = AgendaLine(SUB_ITEM, line.title[end + 1 :])
+        pieces.append(replace(line, title=line.title[:end]))
+        line = AgendaLine(SUB_ITEM, line.title[end + 1 :], indent=indent, row=line.row)
     return [*pieces, line]
 
 
@@ -154,7 +148,7 @@ def list_readings(line: AgendaLine) -> set[str]:
     return {line.title, str(line), rest or line.title}
 
 
-def _number_headings(lines: list[AgendaLine], *, starts_with_bullet: bool) -> list[AgendaLine]:
+def _number_headings(lines: list[AgendaLine]) -> list[AgendaLine]:
     """Give the number N to an unnumbered line directly before N.1. Copying often turns such numbers into bullets.
 
     At least one must continue the count, or the lines may only be additions to an agenda that already has an N.
@@ -168,13 +162,9 @@ def _number_headings(lines: list[AgendaLine], *, starts_with_bullet: bool) -> li
         reached = wholes[at] or reached + 1
         first = re.fullmatch(r"(\d+)\.1[.):]?", following.label)
         if first and line.label in ("", SUB_ITEM) and first[1] not in labels and int(first[1]) not in wholes[:at]:
-            headings[at] = AgendaLine(f"{first[1]}.", line.title)
+            headings[at] = replace(line, label=f"{first[1]}.")
             continues_count = continues_count or int(first[1]) <= reached
-    if not continues_count:
-        return lines
-    if starts_with_bullet:
-        lines = [AgendaLine("", line.title) if line.label == SUB_ITEM else line for line in lines]
-    return [headings.get(at, line) for at, line in enumerate(lines)]
+    return [headings.get(at, line) for at, line in enumerate(lines)] if continues_count else lines
 
 
 def is_label(text: str) -> bool:
@@ -182,10 +172,6 @@ def is_label(text: str) -> bool:
     match = NUMBER.fullmatch(text)
     is_bare = text == SUB_ITEM or re.fullmatch(r"[a-zA-Z]|\d{1,4}[A-Z]", text) is not None
     return is_bare or (match is not None and match["label"] == text)
-
-
-def _list_numbers(texts: Sequence[str], indents: Sequence[int]) -> list[re.Match[str] | None]:
-    return list_numbers(texts, indents, [at for at, text in enumerate(texts) if _PART_TWO.search(text)])
 
 
 class Standing(StrEnum):
@@ -275,19 +261,6 @@ def can_mean_day(title: str, day: date) -> bool:
         years = {number for number in numbers if len(str(number)) == len(str(day.year))}
         return not years or day.year in years
     return numbers <= {day.day, day.month, day.year, day.year % 100} and months <= {day.month}
-
-
-def may_start_part_two(line: AgendaLine) -> bool:
-    """Return whether a line looks like the start of confidential business. That only ever prompts a question."""
-    return _PART_TWO.search(line.title) is not None
-
-
-def is_part_two_marker(line: AgendaLine) -> bool:
-    """Return whether a line has no number, and no words but those that mark Part II, as in "Part II: confidential"."""
-    rest, found = line.title, 1
-    while found:
-        rest, found = re.subn(_MARKER, "", rest, flags=re.IGNORECASE)
-    return not line.label and rest != line.title and not any(map(str.isalnum, rest))
 
 
 def is_whole_agenda(lines: Sequence[AgendaLine]) -> bool:

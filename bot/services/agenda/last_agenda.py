@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.agendas import SUB_ITEM, AgendaLine
@@ -67,7 +67,14 @@ def _list_lines(tx: Transaction, meeting: str) -> tuple[AgendaLine, ...]:
         if is_numbered and not label and item.kind is ItemKind.MATTER:
             label = labels[item.id].alone  # It has one only if that agenda showed one.
         is_numbered = is_numbered or bool(label and not is_relative(label, numbers))
-        lines.append(AgendaLine(label, "" if item.kind is ItemKind.MINUTES else item.title))
+        line = AgendaLine(label, "" if item.kind is ItemKind.MINUTES else item.title)
+        if label == SUB_ITEM:
+            # A bullet would take the lettered parts beside it as its own.
+            siblings = (other for other in copied if other.heading == heading and other.place > item.place)
+            is_note = any(other.label != SUB_ITEM and is_relative(other.label, numbers) for other in siblings)
+            depth = len(rank(item)) - 1
+            line = replace(line, indent=depth) if is_note else replace(line, bullet=SUB_ITEM, indent=max(depth - 1, 0))
+        lines.append(line)
     return tuple(lines)
 
 

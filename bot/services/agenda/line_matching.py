@@ -19,13 +19,14 @@ from bot.rules.parsing.agendas import (
 )
 from bot.services.agenda.coming import takes_other_business
 from bot.services.agenda.items import is_automatic, lies_ahead
+from bot.services.agenda.outline import list_headings
 from bot.services.agenda.standing import is_place_for_minutes
-from bot.services.matters.labels import is_part_of, is_relative, label_in_order, label_items
+from bot.services.matters.labels import is_relative, label_in_order, label_items
 from bot.services.people.confidence import can_read_item
 from storage.facts import ItemKind, StandingItem
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Sequence
+    from collections.abc import Iterable, Sequence
 
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import AgendaItem
@@ -69,14 +70,12 @@ def match_lines(
     """Return a match for each item that has yet to be taken. Only one that `is_shown` may rest on part of a title."""
     # Which lines are parts depends on the matches, and a part is matched by its heading.
     matches = _match_as_given(tx, meeting, lines, is_shown=is_shown)
-    marked = suggest_parts(lines, matches)
+    marked = mark_parts(lines, matches)
     return matches if marked == list(lines) else _match_as_given(tx, meeting, marked, is_shown=is_shown)
 
 
-def mark_parts(
-    lines: Sequence[AgendaLine], matches: Iterable[Match], part_two_starts: Collection[int | None] = ()
-) -> list[AgendaLine]:
-    """Make each unnumbered line below a main number a sub-item, unless it starts Part II.
+def mark_parts(lines: Sequence[AgendaLine], matches: Iterable[Match], section: int | None = None) -> list[AgendaLine]:
+    """Make each unnumbered line below a main number or bullet a sub-item, except `section`, which starts Part II.
 
     An existing item keeps its role. A standing item is lifted out only after the last number.
     """
@@ -85,23 +84,26 @@ def mark_parts(
     lines = [_restore_form(line, items.get(at)) for at, line in enumerate(lines)]
     labels = [line.label for line in lines]
     numbered = [at for at, label in enumerate(labels) if label and not is_relative(label, labels)]
+    is_plain = not any(line.bullet or line.has_number for line in lines[:1])
+    with_marks = numbered if is_plain else [at for at, line in enumerate(lines) if line.bullet or line.has_number]
     marked = []
     family: set[str] = set()
     for at, line in enumerate(lines):
         item = items.get(at)
-        above = max((number for number in numbered if number < at), default=None)
+        heads = numbered if line.bullet else with_marks
+        above = max((head for head in heads if head < at), default=None)
         if line.has_number or line.is_chosen:
             label = line.label
-        elif line.label:
+        elif line.label and at != section:
             # A bullet that someone has already made an item stays one when the agenda is pasted again.
             is_repeated = above in items and bool(item and item.title and not (item.label or is_automatic(item)))
             label = "" if is_repeated and _is_main_item(item) else SUB_ITEM
-        elif at in part_two_starts or _is_main_item(item):
+        elif at == section or _is_main_item(item):
             label = ""
         elif item and item.heading in family:
             label = SUB_ITEM
         else:
-            is_closing = at in placed and _is_standing(placed[at]) and at > max(numbered, default=0)
+            is_closing = at in placed and _is_standing(placed[at]) and at > max(heads, default=0)
             label = "" if above is None or is_closing else SUB_ITEM
         marked.append(replace(line, label=label))
         family = set() if not label or at in numbered else family
@@ -122,12 +124,7 @@ def _restore_form(line: AgendaLine, item: AgendaItem | None) -> AgendaLine:
     """If a line is unchanged, its figure is a number only if it was taken as one before."""
     if item is None or line.is_chosen or line.title == item.title or line.text != _format_item(item):
         return line
-    return AgendaLine(item.label or "", item.title)
-
-
-def suggest_parts(lines: Sequence[AgendaLine], matches: Sequence[Match]) -> list[AgendaLine]:
-    """Mark the parts before anyone has said where Part II starts."""
-    return mark_parts(lines, matches)
+    return replace(line, label=item.label or "", title=item.title)
 
 
 def _is_standing(match: Match) -> bool:
@@ -161,15 +158,6 @@ def _get_standing(item: AgendaItem) -> Standing | None:
     return Standing(item.standing)
 
 
-def list_headings(lines: Sequence[AgendaLine]) -> list[int | None]:
-    """Return the index of each line's heading, or None if that is not among the lines."""
-    numbers = [label.cited for label in label_in_order(tuple(line.label for line in lines))]
-    return [
-        next((above for above in reversed(range(at)) if is_part_of(number, numbers[above])), None)
-        for at, number in enumerate(numbers)
-    ]
-
-
 def _list_line_positions(lines: Sequence[AgendaLine]) -> list[_Position]:
     labels = label_in_order(tuple(line.label for line in lines))
     positions = []
@@ -177,7 +165,7 @@ def _list_line_positions(lines: Sequence[AgendaLine]) -> list[_Position]:
     for line, label, at in zip(lines, labels, list_headings(lines), strict=True):
         numbered = _normalise_subject(line.title) if line.has_number else numbered
         heading = "" if at is None else _normalise_subject(lines[at].title)
-        is_loose = at is not None and not (line.has_number or lines[at].label)
+        is_loose = at is not None and not (line.has_number or lines[at].has_number)
         positions.append(_Position(label.cited, heading, numbered if is_loose else ""))
     return positions
 

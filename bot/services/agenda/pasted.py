@@ -2,22 +2,17 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.rules.parsing.agendas import SUB_ITEM, Standing, bullet_indented_lines, separate_cells
+from bot.rules.parsing.agendas import SUB_ITEM, Standing, align_indents, separate_cells
 from bot.services.agenda.confidences import set_confidentiality
 from bot.services.agenda.items import enter_item, is_automatic, is_in_notice
-from bot.services.agenda.line_matching import (
-    Match,
-    is_about_decision,
-    list_headings,
-    mark_parts,
-    match_lines,
-    normalise_title,
-)
+from bot.services.agenda.line_matching import Match, is_about_decision, normalise_title
 from bot.services.agenda.order import arrange_lines, gather_parts, is_listed, store_order
+from bot.services.agenda.outline import list_headings
 from bot.services.agenda.revised import arrange_revision, is_revision
 from bot.services.agenda.shared_lines import put_under_line
 from bot.services.agenda.standing import is_place_for_minutes
@@ -39,8 +34,10 @@ _QUOTED = 40
 
 
 def clean_agenda(text: str) -> str:
-    """Normalise a pasted agenda for storage. What its indents showed is kept as bullets."""
-    return clean_text(bullet_indented_lines(separate_cells(text)), lines=True)
+    """Normalise a pasted agenda for storage like other text, but keep its indents."""
+    rows = align_indents(separate_cells(text)).split("\n")
+    cleaned = (row.removesuffix(row.lstrip()).expandtabs(4) + clean_text(row, lines=True) for row in rows)
+    return re.sub(r"\n{3,}", "\n\n", "\n".join(row.rstrip() for row in cleaned)).strip("\n")
 
 
 def check_lines(lines: Sequence[AgendaLine], items: Sequence[AgendaItem] = (), placed: int = 0) -> Finding | None:
@@ -64,28 +61,25 @@ def enter_lines(
     meeting: MeetingFacts,
     lines: Sequence[AgendaLine],
     *,
-    late: bool = False,
-    matches: Sequence[Match] | None = None,
-    reasons: Mapping[int, str] | None = None,
-    part_two: int | None = None,
+    late: bool,
+    matches: Sequence[Match],
+    reasons: Mapping[int, str],
 ) -> list[AgendaItem]:
-    """Return the items that were added. A line in `matches`, by default the suggested ones, places its item instead.
+    """Return the items that were added. A line in `matches` places its item instead.
 
-    `reasons` says why each line that goes in Part II does, by its index. `part_two` is that of the line that starts it.
+    The lines have their parts marked. `reasons` says why each line that goes in Part II does, by its index.
     """
-    reasons = reasons or {}
     if not lines:
         return []
     adopt_current_numbering(tx, meeting.meeting.id)
     items = tx.items(meeting.meeting.id)
-    matches = match_lines(tx, meeting, lines) if matches is None else matches
-    lines = mark_parts(lines, matches, [part_two])
+    headings = list_headings(lines)
     placed = {match.line: match for match in matches if match.line is not None and not match.is_part}
     existing = {match.line: match.item.id for match in placed.values() if match.item}
     # Found first, so that no line is taken to continue another of the same agenda.
     links = {
         at: find_line_links(tx, meeting, lines[at].title, existing.get(heading, ""))
-        for at, heading in enumerate(list_headings(lines))
+        for at, heading in enumerate(headings)
         if at not in placed
     }
     is_revised = is_revision(items, lines, existing.values())
@@ -107,7 +101,8 @@ def enter_lines(
         moving = (item for item in in_order if has_labels or not item.label)
         part_one = [item.id for item in moving if is_listed(item) and item.confidential is None]
         arrange_lines(tx, meeting.meeting.id, part_one)
-    store_pasted_headings(tx, meeting.meeting.id, pasted, {pasted[at] for at in _list_kept_parts(lines, placed)})
+    under = {ident: None if at is None else pasted[at] for ident, at in zip(pasted, headings, strict=True)}
+    store_pasted_headings(tx, meeting.meeting.id, under, {pasted[at] for at in _list_kept_parts(lines, placed)})
     for match in matches:
         if match.is_part and match.item and match.line is not None:
             put_under_line(tx, match.item, in_order[match.line])

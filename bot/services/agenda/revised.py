@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.agendas import SUB_ITEM, is_whole_agenda
-from bot.services.agenda.line_matching import list_headings
 from bot.services.agenda.order import is_listed, store_order
+from bot.services.agenda.outline import list_headings
 from bot.services.matters.labels import get_sort_key, label_in_order, label_items, strip_marks
 from storage.facts import ItemKind, StandingItem
 

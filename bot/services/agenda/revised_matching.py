@@ -6,7 +6,7 @@ import re
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.agendas import get_subject, is_whole_agenda
-from bot.services.agenda.line_matching import list_headings
+from bot.services.agenda.outline import list_headings
 from bot.services.matters.labels import get_sort_key, strip_marks
 from storage.facts import ItemKind
 

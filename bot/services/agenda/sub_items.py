@@ -16,7 +16,7 @@ from bot.services.matters.labels import find_by_number, is_part_of, is_relative,
 from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Sequence
+    from collections.abc import Collection, Iterable, Mapping, Sequence
 
     from storage.facts import AgendaItem
     from storage.transaction import Transaction
@@ -87,19 +87,20 @@ def store_added_heading(tx: Transaction, item: AgendaItem) -> None:
     gather_parts(tx, item.meeting, {item.id})
 
 
-def store_pasted_headings(tx: Transaction, meeting: str, pasted: Sequence[str], kept: Collection[str] = ()) -> None:
-    """Give the items with these IDs the headings that their lines showed. They are in the order of those lines.
+def store_pasted_headings(
+    tx: Transaction, meeting: str, pasted: Mapping[str, str | None], kept: Collection[str]
+) -> None:
+    """Store the heading that each item's line was under. `pasted` has their IDs, in the order of those lines.
 
     Those in `kept` stay under the headings that they have.
     """
     by_id = {item.id: item for item in tx.items(meeting)}
-    lines = [replace(by_id[ident], heading=None, state=ItemState.ACCEPTED) for ident in pasted]
-    for ident, label in label_items(lines).items():
+    for ident, heading in pasted.items():
         item = by_id[ident]
         if ident in kept:
             tx.update_item(ident, label=item.label or SUB_ITEM)
-        elif label.heading:
-            _change_heading(tx, item, by_id[label.heading])
+        elif heading:
+            _change_heading(tx, item, by_id[heading])
         elif item.heading and (item.label or item.heading in pasted):
             _change_heading(tx, item, find_named_heading(tx, item))
     store_headings(tx, meeting)

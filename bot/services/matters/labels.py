@@ -18,7 +18,8 @@ from itertools import count, pairwise, product
 from string import ascii_lowercase, ascii_uppercase
 from typing import TYPE_CHECKING, NamedTuple
 
-from bot.rules.parsing.agendas import ROMAN, SUB_ITEM
+from bot.rules.parsing.agenda_numbers import ROMAN
+from bot.rules.parsing.agendas import SUB_ITEM
 from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
@@ -243,20 +244,6 @@ def find_by_number(cited: str, numbers: Mapping[str, str], *, is_legacy: bool = 
     return next((numbers[stem] for stem in headings), None)
 
 
-@lru_cache(maxsize=256)
-def label_in_order(typed: tuple[str | None, ...], legacy: frozenset[int] = frozenset()) -> tuple[Label, ...]:
-    """Label an agenda from its typed numbers. An item without one has "", or None if it can have no sub-items.
-
-    `legacy` has the indexes of the legacy items.
-    """
-    numbers = _number_all(typed, legacy)
-    following = (*(cited for _, cited in numbers[1:]), "")
-    return tuple(
-        Label(shown, cited, is_heading=is_part_of(after, cited))
-        for (shown, cited), after in zip(numbers, following, strict=False)
-    )
-
-
 def is_part_of(cited: str, heading: str, *, is_legacy: bool = False) -> bool:
     """Return whether a number belongs under another, as 3.1, 3a, 3A and 3(a) do under 3 or 3.0."""
     cited = re.sub(r"\.0(?=[A-Z]*$)", "", cited)
@@ -285,27 +272,31 @@ class _Level:
     cited: str
 
 
-def _number_all(typed: Sequence[str | None], legacy: Collection[int]) -> list[tuple[str, str]]:
-    """Return what is shown and what is cited for each item."""
+@lru_cache(maxsize=256)
+def label_in_order(typed: tuple[str | None, ...], legacy: frozenset[int] = frozenset()) -> tuple[Label, ...]:
+    """Label an agenda from its typed numbers. An item without one has "", or None if it can have no sub-items.
+
+    `legacy` has the indexes of the legacy items.
+    """
     bare = ["" if number == SUB_ITEM else strip_marks(number or "") for number in typed]
     taken = {*bare, *(str(whole) for number in bare if (whole := _get_whole(number)) is not None)}
     main = _find_main_style([number for number in bare if number])
-    labels: list[tuple[str, str]] = []
+    labels: list[Label] = []
     above: list[_Level] = []
     for index, number in enumerate(bare):
         if typed[index] == SUB_ITEM and labels:
-            above = above or [_Level(main, labels[-1][1], labels[-1][1])]
+            above = above or [_Level(main, labels[-1].cited, labels[-1].cited)]
             shown = cited = next(part for n in count(1) if (part := f"{above[-1].cited}.{n}") not in taken)
         elif own := number or _continue_parts(above, bare[index + 1 :], main, taken):
             above = _enter_level(above, own, main)
             shown, cited = (number and typed[index]) or f"{own}.", above[-1].cited
         else:
-            before = [cited for _, cited in labels]
+            before = [label.cited for label in labels]
             cited = _make_up(before, bare[index + 1 :], taken, main, is_legacy=index in legacy)
             shown, above = f"{cited}.", [] if typed[index] is None else [_Level(main, cited, cited)]
-        labels.append((shown, cited))
+        labels.append(Label(shown, cited))
         taken.add(cited)
-    return labels
+    return tuple(labels)
 
 
 def _get_style(number: str, above: Sequence[_Level] = ()) -> str:

@@ -1,4 +1,4 @@
-"""The check that ends a pasted agenda: the person sees its outline, and says which line each existing item is.
+"""The check that ends a pasted agenda: which lines are confidential, its outline, and which line each item is.
 
 Nothing is stored until it is answered. Rows and lines have keys that are derived from what was shown, so an answer
 never applies to an item or line that has changed since.
@@ -13,24 +13,10 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.rules.parsing.agendas import (
-    SUB_ITEM,
-    AgendaLine,
-    Standing,
-    is_part_two_marker,
-    is_whole_agenda,
-    may_start_part_two,
-    mentions_minutes,
-)
+from bot.rules.parsing.agendas import SUB_ITEM, AgendaLine, Standing, is_whole_agenda, mentions_minutes, read_agenda
 from bot.services.agenda.leftovers import take_off
-from bot.services.agenda.line_matching import (
-    Match,
-    list_headings,
-    mark_parts,
-    match_lines,
-    normalise_title,
-    suggest_parts,
-)
+from bot.services.agenda.line_matching import Match, mark_parts, match_lines, normalise_title
+from bot.services.agenda.outline import add_parts, list_headings, list_markers
 from bot.services.agenda.pasted import can_move_to_part_two, check_lines, enter_lines
 from bot.services.agenda.revised_matching import Revision
 from bot.services.agenda.separating import separate_item
@@ -61,9 +47,6 @@ ROW_PREFIX = "line."
 PART_TWO = "part_two"
 PART_TWO_REASON = "part_two_reason"
 PUBLIC = "public"
-CONFIDENTIAL = "confidential"
-SHARED_PREFIX = "shared-"
-"""With a shared line's key, it makes the key of the question whether that line is confidential."""
 ITEM = "to-item"
 PART = "to-part"
 """The roles that a line can be given, which are also the names of the fields that give them."""
@@ -80,17 +63,21 @@ class LineAnswers:
     """The answers so far. A form that has not reached the check sends an empty one."""
 
     version: str = ""
-    """The `AgendaCheck.version` that was shown."""
+    """What `AgendaCheck.get_version` gave for the check that was shown."""
     chosen: Mapping[str, str] = field(default_factory=dict)
-    """A line's key, `KEEP` or `LEAVE_OFF`, by the row's key. For a shared line, `PUBLIC` or `CONFIDENTIAL`."""
+    """A line's key, `KEEP` or `LEAVE_OFF`, by the row's key."""
     is_from_draft: bool = False
     """Business that has arrived since they were given needs no answer, unless it may be one of the lines."""
-    part_two: str | None = None
-    """The key of the first confidential line, or `PUBLIC`. It is None if the form did not ask."""
+    part_two: tuple[str, ...] = ()
+    """The keys of the lines that were chosen as confidential, or `PUBLIC`. It is empty until that is answered."""
     part_two_reason: str = ""
 
     def get_role(self, line: str) -> str:
         return self.chosen.get(ROLE_PREFIX + line, "")
+
+    def get_part_two(self, version: str) -> tuple[str, ...]:
+        """An answer about other lines is no answer, because a line that was added since may be confidential."""
+        return self.part_two if self.version.partition(".")[0] == version else ()
 
     def encode(self) -> str:
         return " ".join((self.version, *(f"{row}={answer}" for row, answer in self.chosen.items())))
@@ -121,22 +108,22 @@ class AgendaCheck:
     rows: tuple[Row, ...]
     stored: Collection[str]
     """The IDs of the items that the agenda had before this form. Any others differ each time it is rehearsed."""
+    version: str
+    """It changes whenever the lines do."""
+    section: int | None = None
+    """The index of a chosen line that has no number, and so takes everything after it to Part II."""
 
-    @property
-    def version(self) -> str:
-        return hashlib.sha256(" ".join(self.lines).encode()).hexdigest()[:12]
+    def get_version(self, answers: LineAnswers) -> str:
+        """Return the version with what the answers make confidential, so that she must have seen exactly that."""
+        covered = self.list_covered(answers)
+        return f"{self.version}.{_digest(map(str, sorted(covered)))}" if covered else self.version
 
-    @property
-    def is_needed(self) -> bool:
-        """Whether to ask. A bare list is checked only if it may repeat an item or have confidential business."""
-        lines = list(self.lines.values())
-        has_outline = is_whole_agenda(lines) or any(line.label for line in lines[1:])
-        is_doubtful = any(row.preset != KEEP for row in self.rows) or any(map(may_start_part_two, lines))
-        return bool(lines) and (has_outline or is_doubtful)
-
-    def asks_about_part_two(self, answers: LineAnswers) -> bool:
-        """Once asked, the question stays, so that deleting the line "Part II" does not publish what was under it."""
-        return answers.part_two is not None or any(map(may_start_part_two, self.lines.values()))
+    def list_covered(self, answers: LineAnswers) -> set[int]:
+        """Return the indexes of the lines that were chosen as confidential, and of those that they take along."""
+        chosen = {at for at, key in enumerate(self.lines) if key in answers.get_part_two(self.version)}
+        if self.section is not None:
+            chosen.update(range(self.section, len(self.lines)))
+        return add_parts(chosen, list_headings(list(self.lines.values())))
 
     def get_answer(self, row: Row, answers: LineAnswers) -> str:
         """Return the answer to a row, or "" if it has none that is still offered."""
@@ -149,29 +136,9 @@ class AgendaCheck:
         indexes = {key: at for at, key in enumerate(self.lines)}
         return mark_shared([replace(row.match, line=indexes.get(self.get_answer(row, answers))) for row in self.rows])
 
-    def find_part_two(self, answers: LineAnswers | None) -> int | None:
-        """Return the index of the line that was chosen to start Part II."""
-        return next((at for at, key in enumerate(self.lines) if answers and key == answers.part_two), None)
-
-    def drop_divider(self, answers: LineAnswers) -> tuple[AgendaCheck, LineAnswers]:
-        """If the line that was chosen to start Part II only marks it, leave that line out and start at the next.
-
-        It stays if it was taken as an item, or if it heads lines such as "a)", which would join the item above.
-        """
-        start, keys = self.find_part_two(answers), list(self.lines)
-        if start is None or not is_part_two_marker(self.lines[keys[start]]):
-            return self, answers
-        following = next(iter(keys[start + 1 :]), None)
-        labels = [line.label for line in self.lines.values()]
-        is_heading = following is not None and is_relative(self.lines[following].label, labels)
-        if is_heading or any(match.line == start for match in self.list_matches(answers)):
-            return self, answers
-        lines = {key: line for key, line in self.lines.items() if key != answers.part_two}
-        return replace(self, lines=lines), replace(answers, part_two=following)
-
     def suggest_outline(self, answers: LineAnswers) -> list[AgendaLine]:
         """Return the lines with their parts marked, before any change that the person made to the outline."""
-        return mark_parts(list(self.lines.values()), self.list_matches(answers), [self.find_part_two(answers)])
+        return mark_parts(list(self.lines.values()), self.list_matches(answers), self.section)
 
     def apply_outline(self, answers: LineAnswers) -> AgendaCheck:
         """Return the check with its lines as they will be entered.
@@ -183,38 +150,34 @@ class AgendaCheck:
         for at, (key, above) in enumerate(zip(self.lines, list_headings(lines), strict=True)):
             role = answers.get_role(key)
             if role == ITEM and (above is not None or not lines[at].has_number):
-                lines[at] = AgendaLine("", lines[at].text, is_chosen=True)
+                lines[at] = replace(lines[at], label="", title=lines[at].text, is_chosen=True)
             elif above in changed or (role == PART and above is None and at):
-                lines[at] = AgendaLine(SUB_ITEM, lines[at].text, is_chosen=True)
+                lines[at] = replace(lines[at], label=SUB_ITEM, title=lines[at].text, is_chosen=True)
             else:
                 continue
             changed.add(at)
         return replace(self, lines=dict(zip(self.lines, lines, strict=True)))
 
-    def map_sensitive_lines(self, answers: LineAnswers) -> dict[str, str]:
-        """Return each public line that a confidential item is to share, by its key, with that item's reason."""
-        keys = list(self.lines)
-        chosen = [(keys[match.line], match) for match in self.list_matches(answers) if match.line is not None]
-        part_one = set(keys[: self.find_part_two(answers)])
-        part_one -= {key for key, match in chosen if match.item and match.item.confidential and not match.is_part}
-        parts = ((key, match.item) for key, match in chosen if match.is_part and match.item)
-        return {key: item.confidential for key, item in parts if item.confidential and key in part_one}
-
 
 def build_check(
-    tx: Transaction, meeting: MeetingFacts, lines: Sequence[AgendaLine], stored: Collection[str] = ()
+    tx: Transaction, meeting: MeetingFacts, text: str, answers: LineAnswers | None, stored: Collection[str] = ()
 ) -> AgendaCheck:
     """Build the check for a prepared agenda."""
+    lines = read_agenda(text)
+    version = _digest(_make_keys(map(str, lines)))
+    restart = _find_restart(lines, answers.get_part_two(version) if answers else ())
+    lines = read_agenda(text, restart)
+    section = next((at for at, line in enumerate(lines) if line.row == restart), None)
     line_keys = _make_keys(map(str, lines))
     items = tx.items(meeting.meeting.id)
     is_first_paste = not any(item.label or (item.standing and item.title and not item.decision) for item in items)
     replaces_defaults = is_first_paste and is_whole_agenda(lines)
     matches = match_lines(tx, meeting, lines, is_shown=True)
-    revision = Revision(matches, suggest_parts(lines, matches))
+    revision = Revision(matches, mark_parts(lines, matches, section))
     revision.match_reworded()
     suggest_shared(matches)
     at_risk = {item.id for item in _list_acted_on(tx, meeting, items) if revision.may_repeat(item)}
-    headings = list_headings(suggest_parts(lines, matches))
+    headings = list_headings(mark_parts(lines, matches, section))
     taken = {match.line for match in matches}
     free = [line for at, line in enumerate(lines) if at not in taken]
     rows = []
@@ -238,7 +201,21 @@ def build_check(
     rows = [replace(row, key=key) for row, key in zip(rows, keys, strict=True)]
     excess = [row.key for row in rows if row.preset == KEEP][: max(len(rows) - MAX_ROWS, 0)]
     asked = tuple(row for row in rows if row.key not in excess)
-    return AgendaCheck(meeting=meeting, lines=dict(zip(line_keys, lines, strict=True)), rows=asked, stored=stored)
+    by_key = dict(zip(line_keys, lines, strict=True))
+    return AgendaCheck(meeting=meeting, lines=by_key, rows=asked, stored=stored, version=version, section=section)
+
+
+def _find_restart(lines: Sequence[AgendaLine], chosen: Collection[str]) -> int | None:
+    """Return the row of the first chosen line that has no marker, if the agenda is numbered."""
+    labels = [line.label for line in lines]
+    if all(not label or is_relative(label, labels) for label in labels):
+        return None
+    picked = (line for key, line in zip(_make_keys(map(str, lines)), lines, strict=True) if key in chosen)
+    return next((line.row for line in picked if not (line.has_number or list_markers(line))), None)
+
+
+def _digest(texts: Iterable[str]) -> str:
+    return hashlib.sha256(" ".join(texts).encode()).hexdigest()[:12]
 
 
 def _rank_row(row: Row) -> tuple[bool, bool, int]:
@@ -289,27 +266,22 @@ def _make_keys(texts: Iterable[str]) -> list[str]:
 
 def check_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | None, name: str) -> FieldErrors | None:
     """Return why the lines in the field `name` can't be entered yet. `answers` is None if no one can be asked."""
-    if answers is not None and (check.is_needed or (check.lines and answers.version)):
+    if answers is not None and check.lines:
         unchecked = FieldErrors(errors={name: Finding(code=UNCHECKED, met=False, reading="entry")})
-        if answers.version != check.version or answers.part_two not in (None, PUBLIC, *check.lines):
-            return unchecked
-        check, answers = check.drop_divider(answers)
         check = check.apply_outline(answers)
+        if answers.version != check.get_version(answers):
+            return unchecked
         if (errors := _check_outline(tx, check, answers)) is not None:
             return errors
         if (errors := _check_part_two(tx, check, answers)) is not None:
             return errors
         if (errors := _check_rows(tx, check, answers)) is not None:
             return errors
-        if not _is_complete(check, answers):
+        is_answered = answers.part_two == (PUBLIC,) or check.list_covered(answers)
+        if not is_answered or not all(check.get_answer(row, answers) for row in check.rows):
             return unchecked
     placed = sum(match.line is not None and not match.is_part for match in _list_matches(tx, check, answers))
     return wrong_fields({name: check_lines(list(check.lines.values()), tx.items(check.meeting.meeting.id), placed)})
-
-
-def _is_complete(check: AgendaCheck, answers: LineAnswers) -> bool:
-    shared = {answers.chosen.get(SHARED_PREFIX + key) for key in check.map_sensitive_lines(answers)}
-    return shared <= {PUBLIC, CONFIDENTIAL} and all(check.get_answer(row, answers) for row in check.rows)
 
 
 def _list_separated(check: AgendaCheck, answers: LineAnswers) -> list[AgendaItem]:
@@ -334,32 +306,12 @@ def _check_outline(tx: Transaction, check: AgendaCheck, answers: LineAnswers) ->
 
 def _check_part_two(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> FieldErrors | None:
     """Part II needs a reason, and moving someone else's item there needs the usual permission."""
-    reason = clean_text(answers.part_two_reason)
-    error = check_words(reason, name="reason", limit=REASON_LIMIT, required=answers.part_two in check.lines)
-    errors = {PART_TWO_REASON: error}
-    reasons = _map_reasons(check, answers)
-    sensitive = check.map_sensitive_lines(answers)
-    for row, match in zip(check.rows, check.list_matches(answers), strict=True):
-        item = match.item
-        if item and match.line in reasons and can_move_to_part_two(item) and item.proposed_by != tx.act.person:
-            line = check.get_answer(row, answers)
-            name = ROW_PREFIX + SHARED_PREFIX + line if line in sensitive else PART_TWO
-            errors[name] = check_role("confidence", roles_at(tx, check.meeting, tx.act.person), check.meeting.terms)
+    covered, reason = check.list_covered(answers), clean_text(answers.part_two_reason)
+    errors = {PART_TWO_REASON: check_words(reason, name="reason", limit=REASON_LIMIT, required=bool(covered))}
+    moving = (match.item for match in check.list_matches(answers) if match.item and match.line in covered)
+    if any(can_move_to_part_two(item) and item.proposed_by != tx.act.person for item in moving):
+        errors[PART_TWO] = check_role("confidence", roles_at(tx, check.meeting, tx.act.person), check.meeting.terms)
     return wrong_fields(errors)
-
-
-def _map_reasons(check: AgendaCheck, answers: LineAnswers | None) -> dict[int, str]:
-    """Return the reason for each line that goes in Part II, by its index."""
-    if answers is None:
-        return {}
-    reasons = {
-        list(check.lines).index(key): reason
-        for key, reason in check.map_sensitive_lines(answers).items()
-        if answers.chosen.get(SHARED_PREFIX + key) == CONFIDENTIAL
-    }
-    if (start := check.find_part_two(answers)) is not None:
-        reasons |= dict.fromkeys(range(start, len(check.lines)), clean_text(answers.part_two_reason))
-    return reasons
 
 
 def _check_rows(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> FieldErrors | None:
@@ -452,7 +404,6 @@ class Pasted:
 def apply_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | None, *, late: bool = False) -> Pasted:
     """Enter the lines, once `check_answers` has passed. Without answers, nothing is renamed or left off."""
     if answers is not None:
-        check, answers = check.drop_divider(answers)
         check = check.apply_outline(answers)
         for part in _list_separated(check, answers):
             separate_item(tx, part, tx.items(part.meeting))
@@ -460,6 +411,7 @@ def apply_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
     matches = _list_matches(tx, check, answers)
     # Separating has changed some of the items.
     matches = [replace(match, item=match.item and tx.item(match.item.id)) for match in matches]
+    lines = lines if answers else mark_parts(lines, matches)
     for row in check.rows:
         if answers and row.match.item and check.get_answer(row, answers) == LEAVE_OFF:
             take_off(tx, check.meeting, row.match.item)
@@ -468,9 +420,8 @@ def apply_answers(tx: Transaction, check: AgendaCheck, answers: LineAnswers | No
         if match.line is not None and (item := _find_renamed(match, lines[match.line])):
             title = lines[match.line].title
             renamed.append((item, title, find_title_links(tx, item, title, {}, can_ask=False)))
-    reasons = _map_reasons(check, answers)
-    part_two = check.find_part_two(answers)
-    added = enter_lines(tx, check.meeting, lines, late=late, matches=matches, reasons=reasons, part_two=part_two)
+    reasons = dict.fromkeys(check.list_covered(answers), clean_text(answers.part_two_reason)) if answers else {}
+    added = enter_lines(tx, check.meeting, lines, late=late, matches=matches, reasons=reasons)
     waiting = [
         rename(tx, check.meeting, tx.item(item.id) or item, title, links, can_wait=late)
         for item, title, links in renamed

@@ -178,7 +178,7 @@ def _prepare_check(tx: Transaction, meeting: MeetingFacts, command: AddItems) ->
         add_outside_minutes(tx, meeting, command.minutes_date)
         note_edit(tx, meeting)
     meeting = prepared(tx, _keep_business(tx, meeting), tx.now())
-    return build_check(tx, meeting, read_agenda(clean_agenda(command.titles)), stored)
+    return build_check(tx, meeting, clean_agenda(command.titles), command.line_answers, stored)
 
 
 def edit_item(tx: Transaction, command: EditItem) -> AgendaEdited | Refusal | FieldErrors:

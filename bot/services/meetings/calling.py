@@ -326,7 +326,7 @@ def preview_called_agenda(tx: Transaction, command: CallMeeting) -> AgendaCheck 
         team=body.team, id=tx.new_id(), body=body.id, kind=command.kind, held_at=chosen.instant, zone=terms.time_zone
     )
     tx.add_meeting(meeting)
-    return _prepare_check(tx, meeting, matters, **details)
+    return _prepare_check(tx, meeting, command, **details)
 
 
 def _check_details(matters: str, place: str, lasts: str) -> dict[str, Finding]:
@@ -389,18 +389,19 @@ def _record_outside_notice(tx: Transaction, meeting: Meeting, notice: JudgedNoti
 def _start_agenda(tx: Transaction, meeting: Meeting, command: CallMeeting, **details: object) -> MeetingFacts:
     """Store how a meeting was called, and put the matters in its notice on its agenda."""
     place = clean_text(links_typed(command.place))
-    check = _prepare_check(tx, meeting, clean_agenda(command.matters), place=place, **details)
+    check = _prepare_check(tx, meeting, command, place=place, **details)
     apply_answers(tx, check, command.line_answers)
     update_agendas(tx, meeting.body)
     return check.meeting
 
 
-def _prepare_check(tx: Transaction, meeting: Meeting, matters: str, **details: object) -> AgendaCheck:
+def _prepare_check(tx: Transaction, meeting: Meeting, command: CallMeeting, **details: object) -> AgendaCheck:
+    matters = clean_agenda(command.matters)
     facts, now = load_meeting(tx, meeting.id), tx.now()
     if facts is None:
         raise LookupError(meeting.id)
     facts = prepared(tx, change(tx, facts, called_by=tx.act.person, matters=matters, **details), now)
-    return build_check(tx, facts, read_agenda(matters))
+    return build_check(tx, facts, matters, command.line_answers)
 
 
 def tell_newcomer(tx: Transaction, body: Body, person: str) -> None:

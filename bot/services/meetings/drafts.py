@@ -13,7 +13,7 @@ from bot.services.agenda.pasted import clean_agenda
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.meetings.agenda_check import CONFIDENTIAL, PART_TWO, PART_TWO_REASON, PUBLIC, LineAnswers
+from bot.services.meetings.agenda_check import PART_TWO, PART_TWO_REASON, PUBLIC, LineAnswers
 from bot.services.meetings.calling import (
     CallMeeting,
     MeetingCalled,
@@ -65,9 +65,8 @@ def draft_meeting(tx: Transaction, command: DraftMeeting) -> MeetingAsked | Fiel
     title = next(iter(matters_of(matters)), body.name)
     if (answers := command.line_answers) is not None:
         form["line_answers"] = answers.encode()
-        if answers.part_two not in (None, PUBLIC):
-            form |= {PART_TWO: answers.part_two, PART_TWO_REASON: clean_text(answers.part_two_reason)}
-        if PART_TWO in form or CONFIDENTIAL in answers.chosen.values():
+        form |= {PART_TWO: " ".join(answers.part_two), PART_TWO_REASON: clean_text(answers.part_two_reason)}
+        if answers.part_two != (PUBLIC,):
             title = body.name  # The first line may be confidential.
     store_request(tx, body, beginning(title, TITLE_LIMIT), form)
     return MeetingAsked(petition="")
@@ -78,14 +77,12 @@ def get_drafted_values(request: Proposal) -> dict[str, str]:
     return {name: request.get_answer(name) for name in _FIELDS}
 
 
-def get_drafted_answers(request: Proposal) -> LineAnswers | None:
-    """Return the secretary's answers to the check of the agenda, or None if the draft was made without a form."""
-    if "line_answers" not in (request.form or {}):
-        return None
+def get_drafted_answers(request: Proposal) -> LineAnswers:
+    """Return the secretary's answers to the check of the agenda. A draft from an earlier release may lack some."""
     return replace(
         LineAnswers.decode(request.get_answer("line_answers")),
         is_from_draft=True,
-        part_two=request.get_answer(PART_TWO) or None,
+        part_two=tuple(request.get_answer(PART_TWO).split()),
         part_two_reason=request.get_answer(PART_TWO_REASON),
     )
 

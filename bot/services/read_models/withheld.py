@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from bot.rules.parsing.agendas import is_part_two_marker, list_readings, read_agenda
+from bot.rules.parsing.agendas import AgendaLine, divide_line, list_readings, read_lines
 from bot.services.common.redaction import redact
 from bot.services.people.confidence import can_read_decision, decision_told, is_item_hidden, item_told
 
@@ -51,15 +51,18 @@ def items_shown(
 
 
 def split_notice(matters: str, items: Iterable[AgendaItem]) -> tuple[str, str]:
-    """Return a notice's business without the lines that name these items, and then those lines.
-
-    A heading such as "Part II" goes when they do, because the notice gives them one of its own.
-    """
+    """Return a notice's business without the lines that name these items, and then those lines."""
     titles = {title for item in items for title in item.titles}
-    lines = read_agenda(matters)
-    named = [line for line in lines if titles & list_readings(line)]
-    others = [line for line in lines if line not in named and not (named and is_part_two_marker(line))]
+    lines = read_lines(matters)
+    named = [line for line in lines if titles & _list_titles(line)]
+    others = [line for line in lines if line not in named]
     return "\n".join(map(str, others)), "\n".join(map(str, named))
+
+
+def _list_titles(line: AgendaLine) -> set[str]:
+    """Return every title that a line may have given an item. Where a long one was divided depends on its number."""
+    readings = list_readings(line)
+    return readings | {piece.title for title in readings for piece in divide_line(AgendaLine("", title))}
 
 
 def actions_shown(tx: Transaction, actions: tuple[ActionPoint, ...], person: str) -> tuple[ActionPoint, ...]:

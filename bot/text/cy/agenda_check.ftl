@@ -2,8 +2,8 @@
 
 title-agenda-check = Gwirio’r agenda
 agenda-check = Pa un o’ch llinellau yw pob un o’r eitemau hyn?
-    .outline = Gwiriwch eich amlinelliad. Mae llinellau â bwled yn rhannau o’r eitem uwch eu pen.
-    .public = Mae eitemau newydd yn mynd i Ran I, sy’n gyhoeddus. Os oes rhai’n gyfrinachol, rhestrwch nhw’n olaf, o dan linell sy’n dweud “Rhan II”.
+    .outline = Gwiriwch eich amlinelliad. Mae llinellau â bwled yn rhannau o’r llinell uwch eu pen.
+    .public = Caiff pawb ddarllen
     .effect = Mae eitem yn cymryd geiriad ei llinell, ac yn cadw ei phapurau, ei buddiannau, ei phleidleisiau procsi a’i chyfrinachedd.
     .can-share = Gall sawl penderfyniad rannu un llinell.
     .keep = Ddim ar fy rhestr: ei chadw
@@ -19,13 +19,9 @@ agenda-check = Pa un o’ch llinellau yw pob un o’r eitemau hyn?
 agenda-check-to-item = Gwneud y llinellau hyn yn eitemau ar wahân
     .hint = Mae rhan yn rhannu dyfarniadau, pleidleisiau procsi a chyfrinachedd ei heitem. Nid yw eitem newydd ar wahân yn eu rhannu, na’r llinellau oddi tani.
 agenda-check-to-part = Gwneud y llinellau hyn yn rhannau o’r eitem uwch eu pen
-agenda-check-part-two = Pa linell sy’n dechrau Rhan II (cyfrinachol)?
-    .hint = Mae’r llinell honno a phob un ar ei hôl yn mynd i Ran II, heblaw datganiadau o fuddiant. Mae eitemau newydd uwch ei phen yn gyhoeddus.
-    .none = Dim un: mae eitemau newydd yn gyhoeddus
-agenda-check-shared = A yw’r llinell hon yn gyfrinachol hefyd? { $line }
-    .hint = Mae penderfyniad cyfrinachol yn mynd oddi tani. Mae’r penderfyniad hwnnw’n aros yn Rhan II y naill ffordd neu’r llall.
-    .public = Nac ydy: caiff unrhyw un ddarllen y llinell
-    .confidential = Ydy: ei symud hi a’i holl rannau i Ran II
+agenda-check-part-two = Pa linellau sy’n gyfrinachol?
+    .hint = Mae llinell yn cynnwys y llinellau oddi tani. Mewn agenda â rhifau, mae llinell heb rif na bwled yn cynnwys popeth ar ei hôl.
+    .none = Dim un
 agenda-check-reason = Rheswm dros Ran II
     .hint = Mae ei angen os dewiswch linell. Gall pawb weld y rheswm.
 agenda-titles-wait = Agenda wedi’i chadw. Rhaid cytuno ar deitlau newydd cyn eu defnyddio.

@@ -2,8 +2,8 @@
 
 title-agenda-check = Check agenda
 agenda-check = Which of your lines is each of these items?
-    .outline = Check your outline. Bulleted lines are parts of the item above.
-    .public = New items go in Part I, which is public. If any are confidential, list them last, under a line that says “Part II”.
+    .outline = Check your outline. Bulleted lines are parts of the line above.
+    .public = Everyone can read
     .effect = An item takes its line’s wording, and keeps its papers, interests, proxy votes and confidentiality.
     .can-share = Several decisions can share one line.
     .keep = Not in my list: keep it
@@ -19,13 +19,9 @@ agenda-check = Which of your lines is each of these items?
 agenda-check-to-item = Make these lines separate items
     .hint = A part shares its item’s rulings, proxy votes and confidentiality. A new separate item doesn’t, and nor do the lines under it.
 agenda-check-to-part = Make these lines parts of the item above
-agenda-check-part-two = Which line starts Part II (confidential)?
-    .hint = That line and all after it go in Part II, except declarations of interest. New items above it are public.
-    .none = None: new items are public
-agenda-check-shared = Is this line confidential too? { $line }
-    .hint = A confidential decision goes under it. That decision stays in Part II either way.
-    .public = No: anyone can read the line
-    .confidential = Yes: move it and all its parts to Part II
+agenda-check-part-two = Which lines are confidential?
+    .hint = A line takes the lines under it. In a numbered agenda, a line with no number or bullet takes everything after it.
+    .none = None
 agenda-check-reason = Reason for Part II
     .hint = Needed if you choose a line. Everyone can see the reason.
 agenda-titles-wait = Agenda saved. New titles need agreement before they’re used.

@@ -10,19 +10,18 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import quote
 
 from bot.rules.parsing.agendas import Standing
-from bot.services.agenda.line_matching import is_about_decision, list_headings, suggest_parts
+from bot.services.agenda.line_matching import is_about_decision, mark_parts
+from bot.services.agenda.outline import add_parts, list_headings
 from bot.services.agenda.shared_lines import can_share_line
-from bot.services.common.fields import REASON_LIMIT
+from bot.services.common.fields import ITEM_TITLE_LIMIT, REASON_LIMIT
 from bot.services.matters.labels import label_in_order
 from bot.services.meetings.agenda_check import (
-    CONFIDENTIAL,
     ITEM,
     PART,
     PART_TWO,
     PART_TWO_REASON,
     PUBLIC,
     ROW_PREFIX,
-    SHARED_PREFIX,
     LineAnswers,
 )
 from bot.text import cut, own
@@ -35,17 +34,20 @@ from bot.views.components.blocks import (
     button,
     context,
     divider,
+    header,
     paragraph,
     plain,
     rich,
     section,
 )
+from bot.views.components.shortened import in_pieces
 from bot.views.decisions.layout import join_facts
 from bot.views.meetings.agenda_rows import list_reason
 from bot.views.meetings.items import TITLE, find_proposer, item_title, listed_title
+from storage.facts import ItemKind
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
     from bot.rules.parsing.agendas import AgendaLine
     from bot.services.meetings.agenda_check import AgendaCheck, Row
@@ -55,7 +57,8 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 START = "check-start."
-"""The ID of the first block, before the version of the lines."""
+"""The ID of the block that introduces the outline, before the version of what is shown."""
+CHOOSE_PART_TWO = "agenda.check-confidential"
 PAGES = "check-pages"
 _END = "check-end"
 _MAX_PAGE_ROWS = 50
@@ -63,6 +66,7 @@ _MAX_BYTES = 220_000
 """Slack takes a view of 250 kB, and sends it back URL-encoded with its values, in a request of up to 256 KiB."""
 _ROW_BYTES = 2000
 _SHORT = 75
+_MAX_DEPTH = 9
 _NEW_STANDING: dict[Standing | None, str] = {
     Standing.WELCOME: "item-standing-welcome",
     Standing.MINUTES: "agenda-last-minutes",
@@ -101,25 +105,26 @@ def add_check(
     chosen = {row.key: answer for row in check.rows if (answer := check.get_answer(row, answers))}
     unanswered = [row.key for row in check.rows if row.is_asked and row.key not in chosen]
     showing = showing or next(iter(unanswered), "")
-    part_two = _render_part_two(check, answers, words) if check.asks_about_part_two(answers) else []
-    shared = [_ask_if_confidential(key, check, answers, words) for key in check.map_sensitive_lines(answers)]
     shown = {row.key: chosen.get(row.key, row.preset) for row in check.rows}
-    outline = _render_outline(check, replace(answers, chosen={**answers.chosen, **shown}), words)
-    pages = _list_pages(check, [*outline, *shared, *part_two], showing)
+    as_shown = replace(answers, chosen={**answers.chosen, **shown})
+    outlined = check.apply_outline(as_shown)
+    version = outlined.get_version(as_shown)
+    part_two = _render_part_two(check, answers, words)
+    outline = [
+        section(words.say("agenda-check.outline")) | {"block_id": START + version},
+        *_render_outline(outlined, as_shown, words),
+        *_render_roles(check, as_shown, words),
+    ]
+    pages = _list_pages(check, [*outline, *part_two], showing)
     number = next((at for at, page in enumerate(pages) if any(row.key == showing for row in page)), 0)
-    question = [section(words.say("agenda-check"))] if pages[number] or not outline else []
-    blocks = [*outline, *question, *shared]
-    blocks[0] = {**blocks[0], "block_id": START + check.version}
+    question = [section(words.say("agenda-check"), words.say("agenda-check.effect"))] if pages[number] else []
+    blocks = [*part_two, *outline, *question]
     for row in pages[number]:
         blocks.append(_render_row(row, shown[row.key], brief, words))
         if error and row.key == showing:
             blocks.append(form.render_error(error))
-    blocks += _render_pages(pages, number, LineAnswers(version=check.version, chosen=chosen), words)
-    effects = section(
-        "" if part_two else words.say("agenda-check.public"),
-        words.say("agenda-check.effect"),
-    )
-    blocks += [effects, *part_two, {**divider(), "block_id": _END}]
+    blocks += _render_pages(pages, number, LineAnswers(version=version, chosen=chosen), words)
+    blocks.append({**divider(), "block_id": _END})
     _, fields = split_check(form.list_filled_blocks(view))
     blocks += [block for block in fields if block.get("block_id") != "last-agenda"]
     has_more = bool(set(unanswered) - {row.key for row in pages[number]})
@@ -130,15 +135,46 @@ def add_check(
 
 
 def _render_outline(check: AgendaCheck, answers: LineAnswers, words: Words) -> list[Block]:
-    """Show each item with its parts, and offer to change any line's role. Every page has these fields."""
-    lines = list(check.apply_outline(answers).lines.values())
-    if not lines[1:]:
-        return []
+    """Show each line at its depth. Once she has said what is confidential, show who can read each."""
+    lines = list(check.lines.values())
+    headings = list_headings(lines)
+    depths: list[int] = []
+    for heading in headings:
+        depths.append(0 if heading is None else min(depths[heading] + 1, _MAX_DEPTH))
+    if not answers.get_part_two(check.version):
+        return in_pieces(rich(*_render_lines(zip(lines, depths, strict=True))))
+    hidden = _list_hidden(check, answers)
+    blocks = []
+    for key, is_hidden in (("agenda-check.public", False), ("agenda-part-two", True)):
+        if part := [(line, depths[at]) for at, line in enumerate(lines) if (at in hidden) is is_hidden]:
+            blocks += [header(words.say(key)), *in_pieces(rich(*_render_lines(part)))]
+    return blocks
+
+
+def _list_hidden(check: AgendaCheck, answers: LineAnswers) -> set[int]:
+    """Return the lines that will be in Part II, including those of items that are there already."""
+    matches = (match for match in check.list_matches(answers) if not match.is_part)
+    items = {match.line: match.item for match in matches if match.item and match.line is not None}
+    hidden = {*check.list_covered(answers), *(at for at, item in items.items() if item.confidential is not None)}
+    declarations = {at for at, item in items.items() if item.kind is ItemKind.DECLARATIONS}
+    return add_parts(hidden, list_headings(list(check.lines.values()))) - declarations
+
+
+def _render_lines(lines: Iterable[tuple[AgendaLine, int]]) -> list[Block | None]:
+    """Render each item in bold, and each part as a bullet that is indented for its depth."""
     elements: list[Block | None] = []
-    for is_item, run in groupby(zip(lines, list_headings(lines), strict=True), key=lambda pair: pair[1] is None):
-        texts = [own(line.text, _SHORT) for line, _ in run]
-        elements += [paragraph(text, bold=True) for text in texts] if is_item else [bullets(texts)]
-    blocks = [section(words.say("agenda-check.outline")), rich(*elements)]
+    for depth, run in groupby(lines, key=lambda pair: pair[1]):
+        texts = [own(line.text, 2 * ITEM_TITLE_LIMIT) for line, _ in run]
+        if depth and (parts := bullets(texts)):
+            elements.append(parts | {"indent": depth - 1})
+        else:
+            elements += [paragraph(text, bold=True) for text in texts]
+    return elements
+
+
+def _render_roles(check: AgendaCheck, answers: LineAnswers, words: Words) -> list[Block]:
+    """Offer to change any line's role. Every page has these fields."""
+    blocks = []
     suggested = list(zip(_list_lines(check), list_headings(check.suggest_outline(answers)), strict=True))[1:]
     for role in (ITEM, PART):
         if choices := [choice for choice, heading in suggested if (heading is None) is (role == PART)]:
@@ -150,27 +186,20 @@ def _render_outline(check: AgendaCheck, answers: LineAnswers, words: Words) -> l
 
 
 def _render_part_two(check: AgendaCheck, answers: LineAnswers, words: Words) -> list[Block]:
-    """Ask where Part II starts, and why. Every page has these fields, so no button has to carry their answers."""
+    """Ask what is confidential, and why. Every page has these fields, so no button has to carry their answers."""
+    chosen = answers.get_part_two(check.version)
     choices = [(PUBLIC, words.say("agenda-check-part-two.none")), *_list_lines(check)]
-    start = form.question(PART_TWO, "agenda-check-part-two", words)
+    field = form.question(PART_TWO, "agenda-check-part-two", words, action=CHOOSE_PART_TWO)
+    question = form.several(field, choices, entered=chosen) | {"dispatch_action": True}
+    if not check.list_covered(answers) and not answers.part_two_reason:
+        return [question]
+    # It is optional here, so that she can still change her answer to None.
     reason = form.question(PART_TWO_REASON, "agenda-check-reason", words, optional=True)
-    return [
-        form.chosen(start, choices, entered=answers.part_two or ""),
-        form.typed(reason, entered=answers.part_two_reason, most=REASON_LIMIT),
-    ]
-
-
-def _ask_if_confidential(line: str, check: AgendaCheck, answers: LineAnswers, words: Words) -> Block:
-    """Ask about a line that a confidential item shares. Like the questions on Part II, it is on every page."""
-    key = SHARED_PREFIX + line
-    label = words.say("agenda-check-shared", line=dict(_list_lines(check))[line])
-    field = form.Field(name=ROW_PREFIX + key, label=label, hint=words.say("agenda-check-shared.hint"))
-    choices = [(answer, words.say(f"agenda-check-shared.{answer}")) for answer in (PUBLIC, CONFIDENTIAL)]
-    return form.chosen(field, choices, entered=answers.chosen.get(key, ""))
+    return [question, form.typed(reason, entered=answers.part_two_reason, most=REASON_LIMIT)]
 
 
 def _suggest_parts(check: AgendaCheck) -> list[AgendaLine]:
-    return suggest_parts(list(check.lines.values()), [row.match for row in check.rows])
+    return mark_parts(list(check.lines.values()), [row.match for row in check.rows], check.section)
 
 
 def _measure(content: object) -> int:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.rules.parsing.agendas import bullet_indented_lines, read_agenda, separate_cells
+from bot.rules.parsing.agendas import align_indents, read_agenda, separate_cells
 from bot.services.agenda.pasted import clean_agenda
 from bot.views.components.blocks import Block, actions, button
 from bot.views.components.boxes import render_boxes
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 def render_lines_field(field: Field, text: str, words: Words, last_agenda: str = "") -> list[Block]:
     """Render as many boxes as the text needs. `last_agenda` is the button's action ID, if there is one to offer."""
-    first, *later = render_boxes(field, bullet_indented_lines(separate_cells(text)), words)
+    first, *later = render_boxes(field, align_indents(separate_cells(text)), words)
     blocks = [first, *({**box, "optional": True} for box in later)]
     offer = button(last_agenda, words.say("button-last-agenda"), "-")
     return [*blocks, actions("last-agenda", offer)] if last_agenda else blocks
@@ -28,6 +28,12 @@ def render_lines_field(field: Field, text: str, words: Words, last_agenda: str =
 
 def add_last_agenda(typed: str, lines: Sequence[AgendaLine], words: Words) -> str:
     """Return the last agenda, followed by any other lines that have been typed."""
-    last = [str(replace(line, title=line.title or words.say("agenda-last-minutes"))) for line in lines]
-    others = (line for line in map(str, read_agenda(clean_agenda(typed))) if line not in last)
-    return "\n".join((*last, *others))
+    last = [replace(line, title=line.title or words.say("agenda-last-minutes")) for line in lines]
+    known = set(map(str, last))
+    others = (line for line in read_agenda(clean_agenda(typed)) if str(line) not in known)
+    return "\n".join(map(_write_line, (*last, *others)))
+
+
+def _write_line(line: AgendaLine) -> str:
+    """Write a line so that it is read at the same depth again."""
+    return "\t" * line.indent + f"{line.bullet} {line.text}".lstrip()

@@ -4,12 +4,12 @@ import re
 
 import pytest
 
-from bot.rules.parsing.agendas import SUB_ITEM, AgendaLine, bullet_indented_lines, list_readings, read_agenda
+from bot.rules.parsing.agendas import SUB_ITEM, AgendaLine, list_readings, read_agenda
 
 
 def assert_numbers(case):
     rows = case.split("|")
-    lines = read_agenda(bullet_indented_lines(re.sub(r"[\[\]]", "", "\n".join(rows))))
+    lines = read_agenda(re.sub(r"[\[\]]", "", "\n".join(rows)))
     assert [f"[{line.label}] {line.title}" if line.has_number else line.title for line in lines] == [
         row.strip() for row in rows
     ]
@@ -55,6 +55,12 @@ def test_other_figures_under_an_item_are_text(text):
         "[1.] Roof|[2.] Hall|[3] Park|[4] Pond",
         "[1] roof|[2] hall|[4] park|[5] pond",
         "[1] Roof|[2] Hall|30 Park",
+        "[1] Roof|[2] Hall|[3] Park",
+        "[5.] Roof|[6.] Next meeting|7 May 2031, 10am|12 June 2031",
+        "[2.] Roof|[3.] Planning|4 Church Row",
+        "[2.] Roof|[3] Hall|[3.1] Door",
+        "[2.] Roof|[3] Hall|[5.] Park",
+        "[2.] Roof|[3.] Visit|[3.1] route|[3.2] boots|3.45 pm at the gate|[4.] Park",
         "14 March 2031|[1] Roof|12 Mill Lane|[2] Hall",
         "7.00 Public session|7.30 Meeting|[1.] Roof|[2.] Hall",
         "[1.] Roof|    [2.] Hall|    [4.] Park",
@@ -72,7 +78,7 @@ def test_mistyped_repeated_and_bare_numbers(case):
         "[2.] Roof|1. Tiles|2. Lead|[3.] Hall|1. Door|2. Floor|3. Stage|[4.] Park",
         "[1.] Roof|[2.] Hall|  1. Door|  2. Floor|  3. Stage",
         "[3.] Hall|  1. Door|  2. Floor|[3.] Park",
-        "[1.] Roof|[2.] Hall|Part II|[1.] Pay|[2.] Lease",
+        "[1.] Roof|[2.] Hall|Part II|1. Pay|2. Lease",
         "[1.0] Roof|[2.0] Hall|1. Door|[2.1] Floor",
         "[31.44] Roof|[31.45] Hall|1. Door|2. Floor|[31.46] Park",
     ],
@@ -87,7 +93,7 @@ def test_a_list_that_restarts_or_is_indented_is_under_its_item(case):
         "[52/31] Roof|1. Tiles|2. Lead|[53/31] Hall|[a)] Door|53.1 Floor|[54/31] Park",
         "[31/52] Planning|31/00412 Barn|31/00413 Shed|[31/53] Hall|[31/53.1] Door",
         "Agenda|[FC31/9] Planning|AB/2031/0007 Barn|[FC31/10] Hall",
-        "[I.] Roof|[1.] Tiles|[2] Lead|[II.] Hall|12 Mill Lane|2.1 Door",
+        "[I.] Roof|[1.] Tiles|[2] Lead|[3.] Gutter|[II.] Hall|12 Mill Lane|2.1 Door",
         "[0A.] Welcome|[I.] Roof|[II.] Hall",
         "[1.] Roof|[1.1] Tiles|[2.] Hall|[2a] Door|[3.1] Gate|[4.] Park",
         "[8.] Thanks|[4.3] Hedges|[2.] Apologies",
@@ -119,3 +125,8 @@ def test_a_long_note_continues_in_another_part(note, lengths):
 
 def test_a_line_may_be_stored_without_a_figure_that_was_once_its_number():
     assert list_readings(AgendaLine("", "2nd Stage appeal")) == {"2nd Stage appeal", "Stage appeal"}
+
+
+def test_numbers_start_again_after_the_row_that_starts_part_two():
+    lines = read_agenda("1. Roof\n2. Hall\n\nIn private\n1. Pay\n2. Lease", restart=2)
+    assert [line.label for line in lines] == ["1.", "2.", "", "1.", "2."]

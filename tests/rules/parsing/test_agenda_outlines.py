@@ -2,26 +2,34 @@
 
 import pytest
 
-from bot.rules.parsing.agendas import AgendaLine, bullet_indented_lines, read_agenda
+from bot.rules.parsing.agendas import AgendaLine, align_indents, read_agenda
+
+
+def list_lines(text):
+    return [str(line) for line in read_agenda(text)]
 
 
 @pytest.mark.parametrize("indent", ["  ", "   ", "\t", "o\t", "  - "])
-def test_an_indented_line_gets_a_bullet(indent):
-    assert bullet_indented_lines(f"Finance\n{indent}Budget\nEstates") == "Finance\n• Budget\nEstates"
+def test_an_indented_line_is_a_sub_item(indent):
+    assert list_lines(f"Finance\n{indent}Budget\nEstates") == ["Finance", "• Budget", "Estates"]
 
 
 @pytest.mark.parametrize("text", ["", "Finance\n Budget", "1. Finance\n    1.1 Budget", "  Finance\n\n  Estates"])
-def test_text_without_an_unnumbered_sub_item_is_unchanged(text):
-    assert bullet_indented_lines(text) == text
+def test_these_have_no_unnumbered_sub_item(text):
+    assert not any(line.startswith("•") for line in list_lines(text))
 
 
 def test_a_trimmed_first_line_does_not_make_sub_items_of_the_rest():
-    text = "Finance\n    Estates\n    Staffing"
-    assert bullet_indented_lines(text) == text
+    assert list_lines("Finance\n    Estates\n    Staffing") == ["Finance", "Estates", "Staffing"]
 
 
 def test_only_sub_items_keep_a_bullet_in_a_nested_list():
-    assert bullet_indented_lines("- Finance\n  - Budget\n- Estates") == "Finance\n• Budget\nEstates"
+    assert list_lines("- Finance\n  - Budget\n- Estates") == ["Finance", "• Budget", "Estates"]
+
+
+def test_each_level_of_indent_becomes_one_tab():
+    aligned = "Finance\n\tBudget\n\t\tPay\n\tAudit\nEstates"
+    assert align_indents("Finance\n  Budget\n        Pay\n   Audit\nEstates") == align_indents(aligned) == aligned
 
 
 @pytest.mark.parametrize(

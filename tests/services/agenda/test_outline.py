@@ -3,14 +3,22 @@
 from __future__ import annotations
 
 import pytest
+from alembic.migration import MigrationContext
+from alembic.operations import Operations
+from sqlalchemy import text
 
 from bot.rules.facts.record import Ruling
-from bot.services.meetings.agenda_check import UNCHECKED, LineAnswers
+from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
+from bot.services.matters.labels import list_headings
+from bot.services.meetings.agenda_check import KEEP, PUBLIC, ROW_PREFIX, UNCHECKED, LineAnswers
 from bot.services.meetings.agenda_editing import AddItems, add_items
+from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.read_models.withheld import split_notice
+from bot.views.meetings.agenda_lines import add_last_agenda
 from storage.facts import ItemKind
-from tests.services.agenda.helpers.agenda_check import list_codes, show
-from tests.services.agenda.helpers.pasted import DECLARATIONS
+from storage.migrations.versions import r0154_notice_dividers as notice_dividers
+from tests.services.agenda.helpers.agenda_check import Check, list_codes, show
+from tests.services.agenda.helpers.pasted import DECLARATIONS, EN
 from tests.services.agenda.helpers.sub_items import (
     find,
     list_confidential,
@@ -20,7 +28,7 @@ from tests.services.agenda.helpers.sub_items import (
     read_items,
 )
 from tests.storage.released.moor import rule_out
-from tests.support.services.meeting_world import add, called, look, put
+from tests.support.services.meeting_world import LEAD, add, called, look, put
 from tests.support.services.meetings.proxy_world import instruct, start
 from tests.support.services.world import PEOPLE, SECRETARY
 
@@ -44,7 +52,9 @@ async def test_a_ruling_a_proxy_vote_and_confidentiality_reach_every_line_under_
     await rule_out(world, "gp", grants)
     await instruct(world, meeting, {grants: "against"})
     await mark(world, meeting, "Grants")
-    assert await read_headings(world, meeting) == dict.fromkeys(parts, "Grants")
+    assert await read_headings(world, meeting) == dict.fromkeys(parts[:3], "Grants") | dict.fromkeys(
+        parts[3:], parts[2]
+    )
     assert await list_confidential(world, meeting) == ["Grants", *parts]
     assert [await list_rulings(world, meeting, part) for part in parts] == [[Ruling.WITHDRAW]] * len(parts)
     public = str(await look(world, meeting))
@@ -86,7 +96,7 @@ async def test_a_line_that_is_made_a_part_brings_its_own_parts_and_stays_one_whe
     lines = ("3. Planning", "17. Barn", "17.1 Access", "4. Hall")
     await paste(world, meeting, *lines, parts=["17. Barn"])
     for _ in range(2):
-        assert await read_headings(world, meeting) == {"17. Barn": "Planning", "17.1 Access": "Planning"}
+        assert await read_headings(world, meeting) == {"17. Barn": "Planning", "17.1 Access": "17. Barn"}
         await paste(world, meeting, *lines)
 
 
@@ -147,25 +157,18 @@ async def test_unrecognised_declarations_are_asked_about_and_not_doubled(world, 
     assert "" not in (await show(world, meeting, "4. Hall", "5. Park")).presets.values()
 
 
-@pytest.mark.parametrize(
-    ("titles", "has_confidential", "is_checked"),
-    [
-        ("Hall\nPark", False, False),
-        ("Hall\nPark", True, True),
-        ("Hall\nRoof", False, True),
-        ("Hall\nPart II\nPay", False, True),
-        ("Hall\n- Door", False, True),
-        ("3. Hall\n4. Park", False, True),
-    ],
-)
-async def test_a_bare_list_is_added_at_once_unless_there_is_something_to_decide(
-    world, titles, has_confidential, is_checked
-):
-    meeting = await called(world, matters="Roof")
-    if has_confidential:
-        await mark(world, meeting, "Roof")
-    await world.do(add_items, AddItems, SECRETARY, meeting=meeting, titles=titles, line_answers=LineAnswers())
-    assert ("Hall" not in await read_items(world, meeting)) is is_checked
+@pytest.mark.parametrize("titles", ["Hall", "Hall\nPark", "Hall\n- Door", "3. Hall\n4. Park"])
+async def test_nothing_is_added_until_she_says_what_is_confidential(world, titles):
+    meeting = await called(world, matters="")
+    check = await show(world, meeting, titles)
+    rows = {row["block_id"].removeprefix(ROW_PREFIX): KEEP for row in check.rows.values()}
+    for keys in (), ("gone",), (PUBLIC, "gone"):
+        answers = LineAnswers(version=check.version, chosen=rows, part_two=keys)
+        response = await world.do(add_items, AddItems, SECRETARY, meeting=meeting, titles=titles, line_answers=answers)
+        assert list_codes(response) == [UNCHECKED]
+    assert "Hall" not in await read_items(world, meeting)
+    await check.answer()
+    assert "Hall" in await read_items(world, meeting)
 
 
 async def test_a_long_note_is_kept_whole_and_is_withheld_with_its_item(world):
@@ -181,7 +184,79 @@ async def test_a_figure_that_an_earlier_release_took_as_a_number_stays_one(world
     barn = (await read_items(world, meeting))["Barn"]
     lines = ("3. Planning", "AB/2031/0007 Barn", "4. Hall")
     assert split_notice("\n".join(lines), [barn])[0] == "3. Planning\n4. Hall"
-    assert split_notice("3. Hall\nPART II - CONFIDENTIAL\n4. Barn", [barn]) == ("3. Hall", "4. Barn")
     await paste(world, meeting, *lines)
     again = (await read_items(world, meeting))["Barn"]
     assert (again.id, again.label, again.heading) == (barn.id, "AB/2031/0007", None)
+
+
+@pytest.mark.parametrize(
+    "outline",
+    [
+        "3. Staff|>(1) Rota|>(2) Appeal|>>To hear it|4. Hall",
+        "3. Staff|>(1) Rota|>>a) Days|>>b) Nights|>(2) Appeal|>>a) Letter|>>>i) Copy|>>b) Reply|4. Hall",
+        "3. Staff|>- Rota|>>    - Days|>>>To agree them|>- Appeal|>>* Letter|4. Hall",
+        "3. Staff|>3.1 Appeal|>>3.45 pm at the surgery|>3.2 Rota|4. Hall",
+        "3. Staff|>a) Rota|>c) Appeal|>>14 March 2031|>>>40 Church Row|>d) Leave|4. Hall",
+        "3. Planning|>AB/2031/0007 Barn|>>To object|>AB/2031/0019 Shed|4. Hall",
+        "3. Staff|>Papers follow|>a) Rota|4. Next meeting|>5 May 2031",
+        "• Rota|>To agree it|• Appeal|>To hear it|>    • Letter|>>From the caretaker|• Hall",
+        "Staff|>  Appeal|>>    Letter|>  Rota|Hall",
+    ],
+)
+async def test_a_line_ends_a_part_only_by_continuing_its_series(world, outline):
+    """Each `>` is a level of depth. The depths are shown and stored, and come back with the last agenda."""
+    rows = outline.split("|")
+    depths = [row.count(">") for row in rows]
+
+    async def read_depths(meeting):
+        items = await world.look(lambda tx: tx.items(meeting))
+        headings = {item.id: item.heading for item in items}
+        return [len(list_headings(item.id, headings)) for item in items if item.kind is ItemKind.MATTER]
+
+    meeting = await called(world, matters="")
+    for _ in range(2):
+        check = await show(world, meeting, *(row.lstrip(">") for row in rows))
+        assert [line.count("- ") for line in check.outline] == depths
+        await check.answer()
+        assert await read_depths(meeting) == depths
+    following = await called(world, date="2027-01-14", matters="")
+    last = await world.ask(find_last_agenda, LastAgendaQuery, SECRETARY, meeting=following)
+    await (await show(world, following, add_last_agenda("", last, EN))).answer()
+    assert await read_depths(following) == depths
+
+
+async def test_a_ruling_and_confidentiality_reach_the_line_under_an_inner_number(world):
+    meeting = await called(world, matters="3. Grants\n(1) Guides\nTents\n(2) Choir\nA piano\n4. Hall")
+    await rule_out(world, "gp", await find(world, meeting, "(2) Choir"))
+    await mark(world, meeting, "(2) Choir")
+    assert await list_confidential(world, meeting) == ["(2) Choir", "A piano"]
+    assert [await list_rulings(world, meeting, title) for title in ("Tents", "A piano")] == [[], [Ruling.WITHDRAW]]
+    assert "piano" not in str(await look(world, meeting))
+
+
+async def test_a_long_line_whose_number_restarts_in_part_two_is_withheld_from_the_notice(world):
+    pasted = f"1. Roof\n2. Hall\nIn private\n1. {'x ' * 247}appeal and its outcome"
+    form = {"body": world.body, "kind": "additional", "date": "2026-12-03", "time": "14:00", "matters": pasted}
+    check = await Check(world, LEAD, call_meeting, CallMeeting, **form).show()
+    meeting = (await check.answer(confidential=["In private"])).meeting
+    assert (await look(world, meeting)).sitting.matters == "1. Roof\n2. Hall"
+
+
+@pytest.mark.parametrize(
+    ("notice", "public"),
+    [
+        ("3. Hall\nPART II - CONFIDENTIAL\n4. Pay", "3. Hall"),
+        ("3. Hall\nRhan II\nConfidential\n4. Pay", "3. Hall\nConfidential"),
+        ("3. Hall\nPart II of the plan\n4. Pay", "3. Hall\nPart II of the plan"),
+    ],
+)
+async def test_an_upgrade_keeps_the_divider_of_part_two_out_of_an_earlier_notice(world, notice, public):
+    """The divider had no item. A line with the same words that is an item stays."""
+    meeting = await called(world, matters="3. Hall\nConfidential\n4. Pay")
+    await mark(world, meeting, "Pay")
+    with world.store._engine.database.begin() as connection:
+        update = text("UPDATE sittings SET matters = :notice WHERE team = :team AND meeting = :meeting")
+        connection.execute(update, {"notice": notice, "team": "T1", "meeting": meeting})
+        with Operations.context(MigrationContext.configure(connection)):
+            notice_dividers.upgrade()
+    assert (await look(world, meeting)).sitting.matters == public

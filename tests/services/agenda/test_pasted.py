@@ -96,11 +96,6 @@ def test_items_from_an_earlier_release_keep_their_letters(typed, cited):
     assert [label.cited for label in label_in_order(typed, frozenset(range(len(typed))))] == cited.split()
 
 
-def test_a_heading_is_an_item_that_its_sub_items_follow():
-    labels = label_in_order(("1.", "10.", "10.1", "10.10", "11.", "a."))
-    assert [label.cited for label in labels if label.is_heading] == ["10", "11"]
-
-
 @pytest.mark.parametrize("route", ["call", "add items", "past"])
 async def test_every_line_is_kept_once_with_its_number_and_in_its_order(world, route):
     if route == "past":
@@ -264,8 +259,8 @@ async def test_roman_numerals_and_capitals_keep_their_series(world):
     "text",
     [
         "Hall\n- Roof\n- Door\nAOB\n• Website\nClose",
-        "Hall\n  Roof\n\tDoor\nAOB\n    Website\n Close",
-        "• Hall\n    • Roof\no\tDoor\n• AOB\n    - Website\n• Close",
+        "Hall\n    Roof\n\tDoor\nAOB\n    Website\n Close",
+        "• Hall\no\tRoof\no\tDoor\n• AOB\n    - Website\n• Close",
     ],
 )
 async def test_bulleted_and_indented_lines_are_sub_items(world, text):
@@ -286,7 +281,7 @@ async def test_bulleted_and_indented_lines_are_sub_items(world, text):
 async def test_bulleted_and_indented_lines_in_a_numbered_agenda_are_sub_items_with_no_number(world):
     meeting = await gathered(world, matters="3. Hall\n- Roof\n   Door\n4. AOB\n* Website\n5. Close")
     assert (await titles(world, meeting))[2:] == ["3. Hall", "Roof", "Door", "4. AOB", "Website", "5. Close"]
-    assert await read_headings(world, meeting) == {"Roof": "Hall", "Door": "Hall", "Website": "AOB"}
+    assert await read_headings(world, meeting) == {"Roof": "Hall", "Door": "Roof", "Website": "AOB"}
 
 
 @pytest.mark.parametrize("text", ["- Hall\n- Roof\n- Door", "Hall\n    Roof\n    Door"])

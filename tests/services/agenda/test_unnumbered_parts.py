@@ -7,7 +7,6 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
-from bot.services.meetings.agenda_check import UNCHECKED
 from bot.services.meetings.agenda_editing import EditItem, edit_item
 from bot.views.meetings.agenda_lines import add_last_agenda
 from bot.views.papers.minutes import minutes
@@ -28,9 +27,9 @@ OPENING = ["1. Apologies", "2. Declarations of interest"]
 RATIFYING = [*OPENING, "3. Decisions since October", "4. Roof", "5. AOB"]
 
 
-async def paste_checked(world, *lines, changes=None):
+async def paste_checked(world, *lines, confidential=()):
     meeting = await called(world, matters="")
-    await (await show(world, meeting, *OPENING, *lines)).answer(changes)
+    await (await show(world, meeting, *OPENING, *lines)).answer(confidential=confidential)
     return meeting
 
 
@@ -57,47 +56,33 @@ async def test_a_standing_item_after_the_last_number_is_an_item_unless_she_makes
 
 
 @pytest.mark.parametrize(
-    ("start", "shown", "headings"),
-    [
-        ("Part II", ["Confidential item A: Pay"], {}),
-        ("None: new items are public", ["Part II", "Pay"], {"Part II": "Roof", "Pay": "Roof"}),
-    ],
+    ("chosen", "headings"), [(["In camera"], {"Pay": "In camera"}), ([], {"In camera": "Roof", "Pay": "Roof"})]
 )
-async def test_the_line_that_starts_part_two_is_a_main_item(world, start, shown, headings):
-    changes = {"Which line starts Part II (confidential)?": start}
-    meeting = await paste_checked(world, "3. Roof", "Part II", "Pay", changes=changes)
-    assert (await titles(world, meeting))[3:] == shown
+async def test_the_line_that_starts_part_two_is_a_main_item(world, chosen, headings):
+    meeting = await paste_checked(world, "3. Roof", "In camera", "Pay", confidential=chosen)
     assert await read_headings(world, meeting) == headings
 
 
 @pytest.mark.parametrize(
-    ("lines", "confidential"),
+    ("lines", "chosen", "confidential"),
     [
-        (["PART II – CONFIDENTIAL", "4. Pay", "To agree it."], ["Pay", "To agree it."]),
-        (["Rhan II", "Pay"], ["Pay"]),
-        (["Part II"], []),
-        (["Part II: grievance", "4. Pay"], ["Part II: grievance", "Pay"]),
-        (["Exclusion of the public", "4. Pay"], ["Exclusion of the public", "Pay"]),
-        (["4. Part II", "5. Pay"], ["Part II", "Pay"]),
-        (["Part II", "a) Pay"], ["Part II", "Pay"]),
+        ("Reserved|4. Pay|To agree it.|5. Lease", ["Reserved"], ["Reserved", "Pay", "To agree it.", "Lease"]),
+        ("        Reserved|4. Pay", ["Reserved"], ["Reserved", "Pay"]),
+        ("Reserved|1. Pay|2. Lease", ["Reserved"], ["Reserved", "Pay", "Lease"]),
+        ("4. Pay|a) Nights|5. Hall|6. Lease", ["4. Pay", "6. Lease"], ["Pay", "Nights", "Lease"]),
+        ("(1) Pay|Nights|(2) Rota|4. Hall", ["(1) Pay"], ["(1) Pay", "Nights"]),
+        ("- Pay|Nights|- Rota|4. Hall", ["Pay"], ["Pay", "Nights"]),
     ],
 )
-async def test_only_a_bare_marker_is_a_divider(world, lines, confidential):
-    changes = {"Which line starts Part II (confidential)?": lines[0]}
-    meeting = await paste_checked(world, "3. Roof", *lines, changes=changes)
+async def test_a_chosen_line_takes_its_parts_or_with_no_marker_all_that_follows(world, lines, chosen, confidential):
+    lines = lines.split("|")
+    meeting = await paste_checked(world, "3. Roof", *lines, confidential=chosen)
     before = await ids(world, meeting)
     brief = await look(world, meeting, SECRETARY)
     assert [entry.item.title for _, entry in brief.part_two] == confidential
-    assert len(before) == 3 + len(confidential)
-    assert (await (await show(world, meeting, *OPENING, "3. Roof", *lines)).answer(changes)).meeting == meeting
+    again = await show(world, meeting, *OPENING, "3. Roof", *lines)
+    assert (await again.answer(confidential=chosen)).meeting == meeting
     assert await ids(world, meeting) == before
-
-
-async def test_a_marker_that_she_takes_as_an_item_stays(world):
-    meeting = await called(world, matters="Pay")
-    check = await show(world, meeting, *OPENING, "Part II")
-    await check.answer({"Which line starts Part II (confidential)?": "Part II", "Pay": "Part II"})
-    assert [entry.item.title for _, entry in (await look(world, meeting, SECRETARY)).part_two] == ["Part II"]
 
 
 async def test_part_one_of_the_minutes_does_not_repeat_a_headings_line(world):
@@ -221,20 +206,13 @@ async def test_a_standing_item_does_not_share_its_line(world):
     assert list_codes(await check.answer(choose_for_decisions(check, "5. AOB"))) == ["line-chosen-twice"] * 3
 
 
-@pytest.mark.parametrize(
-    ("answer", "hidden"),
-    [("No: anyone can read the line", 1), ("Yes: move it and all its parts to Part II", 3)],
-)
-async def test_she_is_asked_whether_a_line_with_a_confidential_decision_is_confidential(world, answer, hidden):
+@pytest.mark.parametrize(("chosen", "hidden"), [([], 1), ([RATIFYING[2]], 3)])
+async def test_a_line_that_a_confidential_decision_shares_is_confidential_only_if_she_says_so(world, chosen, hidden):
     meeting, ratifications = await await_ratifications(world)
     await world.do(keep_confidential, KeepConfidential, LEAD, item=ratifications[1], reason="Legal")
     check = await show(world, meeting, *RATIFYING)
-    assert list_codes(await check.answer(choose_for_decisions(check, RATIFYING[2]))) == [UNCHECKED]
-    await check.show()
-    question = f"Is this line confidential too? {RATIFYING[2]}"
-    assert check.presets[question] == ""
-    await check.answer({question: answer})
+    await check.answer(choose_for_decisions(check, RATIFYING[2]), confidential=chosen)
     brief = await look(world, meeting, SECRETARY)
-    assert [entry.item.confidential for _, entry in brief.part_two] == ["Legal"] * hidden
+    assert len(brief.part_two) == hidden
     assert {brief.labels[item].cited for item in ratifications} == {"3.1", "3.2"}
     assert ("since October" in str(await look(world, meeting))) is (hidden == 1)

@@ -25,6 +25,8 @@ async def test_a_meeting_is_called_and_run_in_a_window(demo, visit):
     await expect(window.dialog).to_contain_text("This meets the")
     await window.picture("meeting-form")
     await window.send()
+    await window.fill(part_two=("None",))
+    await window.send()
     await window.sees("Meeting called.")
     await window.sees("For discussion", "Winter pressures")
     await window.picture("meeting-notice")

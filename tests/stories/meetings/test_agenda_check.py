@@ -24,7 +24,7 @@ def get_preset(screen, label):
     ("user", "ahead", "label"),
     [(LEAD, 10, "Call meeting"), (SECRETARY, 10, "Send draft"), (SECRETARY, -1, "Save meeting")],
 )
-async def test_calling_drafting_or_entering_a_meeting_takes_one_more_tap(workspace, user, ahead, label):
+async def test_calling_drafting_or_entering_a_meeting_ends_with_the_check(workspace, user, ahead, label):
     await workspace.move(seconds=3 * 24 * 3600 if ahead < 0 else 1)
     screen = await open_screen(workspace, user, "/quorate meeting new")
     screen.accepts_agenda_check = False
@@ -33,7 +33,7 @@ async def test_calling_drafting_or_entering_a_meeting_takes_one_more_tap(workspa
     assert is_agenda_check(screen.view)
     assert screen.submit_label == label
     assert "Which of your lines" in show(screen.view).text
-    assert "New items go in Part I" in show(screen.view).text
+    await screen.choose("part_two", ["None"])
     await screen.choose(find_row(screen, "Declarations"), "1. Members")
     await screen.submit(time="15:00")
     assert not is_agenda_check(screen.view)
@@ -45,24 +45,20 @@ async def test_calling_drafting_or_entering_a_meeting_takes_one_more_tap(workspa
     assert not any(title in screen.text for title in ("Welcome", "Declarations of interest", "Any other business"))
 
 
-@pytest.mark.parametrize("text", ["Parking", "Parking\nSigns"])
-async def test_a_bare_list_needs_no_check(workspace, text):
-    await called(workspace)
-    assert "Added to the agenda" in (await paste(workspace, text)).text
-
-
 async def test_a_change_to_the_outline_survives_new_lines_and_a_draft(workspace):
     agenda = "1. Declarations of interest\n2. Roof\nMinibus\nQuotes\n9. Dealer"
     screen = await open_screen(workspace, SECRETARY, "/quorate meeting new")
     screen.accepts_agenda_check = False
     await screen.submit(kind="additional", date=day(workspace, 10), time="14:00", matters=agenda)
     assert all(text in show(screen.view).text for text in ("Check your outline", "Make these lines separate items"))
-    await screen.submit(matters=f"{agenda}\n3. Hall", **{"to-item": ["Minibus"], "to-part": ["9. Dealer"]})
-    assert read_outline(screen.view["blocks"][1])[1:] == ["2. Roof", "Minibus", "- Quotes", "- 9. Dealer", "3. Hall"]
-    await screen.submit()
+    await screen.submit(
+        part_two=["None"], matters=f"{agenda}\n3. Hall", **{"to-item": ["Minibus"], "to-part": ["9. Dealer"]}
+    )
+    assert read_outline(screen.view)[1:] == ["2. Roof", "Minibus", "- Quotes", "- 9. Dealer", "3. Hall"]
+    await screen.submit(part_two=["None"])
     await workspace.answer(LEAD, "Roof", "meeting.call-draft")
     again = await paste(workspace, agenda)
-    assert read_outline(again.view["blocks"][1])[1:] == ["2. Roof", "Minibus", "- Quotes", "- 9. Dealer"]
+    assert read_outline(again.view)[2:] == ["2. Roof", "Minibus", "- Quotes", "- 9. Dealer"]
 
 
 async def test_a_refusal_keeps_the_lines_and_the_answers(workspace):
@@ -72,6 +68,7 @@ async def test_a_refusal_keeps_the_lines_and_the_answers(workspace):
     assert "These items can’t share" in await screen.try_submit(**twice)
     await screen.submit(titles=f"{AGENDA}\n3. Hall")
     assert get_preset(screen, "Winter") == "2. Roof"
+    await screen.choose("part_two", ["None"])
     await workspace.move(to=f"{day(workspace, 10)}T14:00:00+00:00")
     await Console(workspace.slack, LEAD, CHANNEL).start("lead", *THERE)
     assert "started" in await screen.try_submit()

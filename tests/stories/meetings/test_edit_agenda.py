@@ -60,7 +60,7 @@ async def test_an_item_that_moves_to_part_two_leaves_every_agenda_that_was_poste
     await called(workspace)
     await open_editor(workspace)
     await workspace.slack.press_view(SECRETARY, "agenda.add-items")
-    await workspace.slack.submit(SECRETARY, {"titles": "Contract dispute"})
+    await submit_and_accept(workspace.slack, SECRETARY, {"titles": "Contract dispute"})
     await send_and_agree(workspace)
     await choose(workspace, "Flu clinics", "Move up")
     await workspace.slack.press_view(SECRETARY, "agenda.papers-out")

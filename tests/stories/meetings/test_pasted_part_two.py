@@ -1,27 +1,26 @@
-"""A pasted line that looks like the start of confidential business prompts a question, and only its answer counts."""
+"""Every paste asks which lines are confidential, and only an answer about what was shown publishes a line."""
 
 from __future__ import annotations
 
 import pytest
 
-from bot.rules.parsing.agendas import AgendaLine, may_start_part_two
 from bot.services.common.roles import Role
-from bot.services.meetings.agenda_check import AgendaCheck
 from tests.stories.meetings.helpers.agenda_check import answer_declarations, find_row, paste
 from tests.stories.meetings.helpers.long_agenda import open_screen
+from tests.support.stories.agenda_check import is_agenda_check, read_outline
 from tests.support.stories.meetings.running import CHANNEL, GP, LEAD, SECRETARY, called, day, workspace
 
 __all__ = ["workspace"]
 
-AGENDA = "1. Roof\nPart II\n2. Grievance\na) Caretaker\n3. Lease\n  Arrears\n4. AOB"
+AGENDA = "1. Roof\nIn camera\n2. Grievance\na) Caretaker\n3. Lease\n  Arrears\n4. AOB"
 SECRETS = ("Grievance", "Caretaker", "Lease", "Arrears", "AOB")
 
 
-async def call(workspace, user=LEAD, **notice):
+async def call(workspace, user=LEAD, matters=AGENDA, **notice):
     screen = await open_screen(workspace, user, "/quorate meeting new")
     screen.accepts_agenda_check = False
     await screen.submit(
-        kind="additional", date=day(workspace, 1 if notice else 10), time="14:00", matters=AGENDA, **notice
+        kind="additional", date=day(workspace, 1 if notice else 10), time="14:00", matters=matters, **notice
     )
     await answer_declarations(screen)
     return screen
@@ -34,24 +33,12 @@ def assert_part_two(screen, *titles):
     assert tuple(sorted(titles, key=confidential.index)) == titles
 
 
-def test_which_lines_prompt_the_question():
-    asked = (
-        "PART 2 – Exempt",
-        "Rhan II",
-        "Eitemau cyfrinachol",
-        "To exclude the press and public",
-        "Gwahardd y cyhoedd",
-    )
-    others = ("Part I", "Part III", "Confidentiality policy", "Pupil exclusions", "Local plan part 2")
-    assert tuple(title for title in asked + others if may_start_part_two(AgendaLine("", title))) == asked
-
-
 @pytest.mark.parametrize("user", [LEAD, SECRETARY])
 async def test_the_notice_of_a_called_or_drafted_meeting_leaves_out_part_two(workspace, user):
     screen = await call(workspace, user)
     assert not screen.field("part_two")["optional"]
-    assert "initial_option" not in screen.field("part_two")["element"]
-    assert "Give a reason" in await screen.try_submit(part_two="Part II")
+    assert "initial_options" not in screen.field("part_two")["element"]
+    assert "Give a reason" in await screen.try_submit(part_two=["In camera"])
     await screen.submit(part_two_reason="Personal")
     if user == SECRETARY:
         await workspace.answer(LEAD, "Roof", "meeting.call-draft")
@@ -63,27 +50,62 @@ async def test_the_notice_of_a_called_or_drafted_meeting_leaves_out_part_two(wor
     assert_part_two(await open_screen(workspace, SECRETARY, "/quorate agenda"), *SECRETS)
 
 
-async def test_a_past_meeting_keeps_the_answer_when_the_line_that_prompted_it_is_deleted(workspace):
+async def test_a_past_meeting_is_asked_about_too(workspace):
     await workspace.move(seconds=3 * 24 * 3600)
     screen = await call(workspace, SECRETARY, notice_date=day(workspace, -20), notice_time="09:00")
-    await screen.submit(part_two="Grievance", part_two_reason="Personal", matters=AGENDA.replace("Part II\n", ""))
-    await screen.submit()
+    await screen.submit(part_two=["In camera"], part_two_reason="Personal")
     assert_part_two(screen, *SECRETS)
 
 
-async def test_deleting_the_chosen_line_asks_again_and_the_lines_can_stay_public(workspace):
+async def test_her_answer_shows_who_can_read_each_line(workspace):
     screen = await call(workspace)
-    await screen.submit(part_two="Part II", part_two_reason="Personal", matters=AGENDA.replace("Part II\n", ""))
-    assert "initial_option" not in screen.field("part_two")["element"]
-    await screen.submit(part_two="None")
-    await workspace.said("Grievance")
+    assert screen.view["blocks"][0] == screen.field("part_two")
+    assert read_outline(screen.view)[:2] == ["1. Roof", "- In camera"]
+    await screen.choose("part_two", ["Grievance", "Lease"])
+    assert read_outline(screen.view) == [
+        *("Everyone can read", "1. Roof", "- In camera", "4. AOB"),
+        *("Part II (confidential)", "2. Grievance", "- a) Caretaker", "3. Lease", "- Arrears"),
+    ]
+
+
+async def test_a_choice_that_is_submitted_before_it_is_shown_is_shown_instead(workspace):
+    screen = await call(workspace)
+    field = screen.field("part_two")
+    (grievance,) = (option["value"] for option in field["element"]["options"] if "Grievance" in option["text"]["text"])
+    await workspace.slack.submit(LEAD, {field["block_id"]: [grievance]})
+    assert read_outline(screen.view)[-2:] == ["2. Grievance", "- a) Caretaker"]
+
+
+async def test_making_an_item_of_a_confidential_part_shows_that_it_would_be_public(workspace):
+    screen = await call(workspace)
+    await screen.submit(part_two=["Lease"], part_two_reason="Personal", **{"to-item": ["Arrears"]})
+    assert read_outline(screen.view)[-4:] == ["Arrears", "4. AOB", "Part II (confidential)", "3. Lease"]
+
+
+@pytest.mark.parametrize("answer", [["None"], ["Grievance", "Lease"]])
+async def test_changing_the_lines_asks_again_with_no_preset(workspace, answer):
+    screen = await call(workspace)
+    await screen.choose("part_two", answer)
+    await screen.submit(matters=AGENDA.replace("Lease", "Debt"))
+    assert "initial_options" not in screen.field("part_two")["element"]
+    assert "Everyone can read" not in read_outline(screen.view)
+    await screen.submit(part_two=["None"])
+    await workspace.said("Debt")
+
+
+@pytest.mark.parametrize("text", ["Parking", "Parking\nSigns"])
+async def test_a_bare_list_is_asked_about(workspace, text):
+    await called(workspace)
+    screen = await paste(workspace, text, confidential=())
+    assert is_agenda_check(screen.view)
+    assert "Added to the agenda" in await screen.submit(part_two=["None"])
 
 
 async def test_pasting_again_moves_existing_items_but_not_the_declarations(workspace):
     await called(workspace, matters="1. Premises\n1.1 Roof\n1.2 Boiler\n2. Caretaker")
     screen = await paste(workspace, f"{AGENDA}\n5. Declarations of interest")
     await screen.choose(find_row(screen, "Premises"), "3. Lease")
-    await screen.submit(part_two="Grievance", part_two_reason="Personal")
+    await screen.submit(part_two=["In camera"], part_two_reason="Personal")
     assert_part_two(screen, *SECRETS)
     assert_part_two(screen, "Lease", "Boiler", "AOB")
     assert screen.text.index("Declarations") < screen.text.index("Part II (confidential)")
@@ -92,9 +114,9 @@ async def test_pasting_again_moves_existing_items_but_not_the_declarations(works
 async def test_an_agenda_setter_can_add_to_part_two_but_not_move_the_item_of_another(workspace, monkeypatch):
     await called(workspace)
     monkeypatch.setattr("bot.services.meetings.agenda_check.roles_at", lambda *_: frozenset({Role.AGENDA_SETTER}))
-    screen = await paste(workspace, "Roof\nPart II\nFlu clinics\nGrievance")
-    assert "Only the person who added" in await screen.try_submit(part_two="Part II", part_two_reason="Personal")
-    await screen.submit(part_two="Grievance")
+    screen = await paste(workspace, "Roof\nFlu clinics\nGrievance")
+    assert "Only the person who added" in await screen.try_submit(part_two=["Flu clinics"], part_two_reason="Personal")
+    await screen.submit(part_two=["Grievance"])
     assert_part_two(screen, "Grievance")
 
 
@@ -102,16 +124,21 @@ async def test_the_answer_survives_turning_the_page(workspace):
     plots = "\n".join(f"Plot {number}" for number in range(52))
     await called(workspace, matters=plots)
     screen = await paste(workspace, AGENDA)
-    await screen.choose("part_two", "Grievance")
-    await screen.choose("part_two_reason", "Personal")
     await screen.press("agenda.check-later")
-    assert screen.field("part_two")["element"]["initial_option"]["text"]["text"] == "2. Grievance"
+    await screen.choose("part_two", ["Grievance"])
+    assert "Page 2 of" in screen.text
+    await screen.choose("part_two_reason", "Personal")
+    await screen.press("agenda.check-earlier")
+    assert screen.field("part_two")["element"]["initial_options"][0]["text"]["text"] == "2. Grievance"
     assert screen.field("part_two_reason")["element"]["initial_value"] == "Personal"
 
 
-async def test_a_check_that_was_opened_before_the_upgrade_is_accepted(workspace, monkeypatch):
+async def test_a_draft_from_an_earlier_release_is_asked_about_before_it_is_called(workspace, monkeypatch):
+    screen = await call(workspace, SECRETARY)
     with monkeypatch.context() as earlier:
-        earlier.setattr(AgendaCheck, "asks_about_part_two", lambda *_: False)
-        screen = await call(workspace)
-    await screen.submit()
-    await workspace.said("Grievance")
+        earlier.setattr("bot.services.meetings.drafts.PART_TWO", "unasked")
+        await screen.submit(part_two=["None"])
+    await workspace.answer(LEAD, "Roof", "meeting.call-draft")
+    await workspace.slack.submit(LEAD, {})
+    assert is_agenda_check(workspace.slack.view(LEAD))
+    assert "Grievance" not in str(workspace.slack.messages(CHANNEL, LEAD))

@@ -41,6 +41,7 @@ _STORIES = {
         agenda.edit agenda.add-items agenda.add-items+ agenda.move-up agenda.move-down agenda.edit-item agenda.edit-item+
         agenda.part-two agenda.part-two+ agenda.part-one agenda.part-one+ agenda.remove agenda.remove+ agenda.send
         agenda.heading agenda.heading+ agenda.earlier-items agenda.later-items agenda.check-earlier agenda.check-later
+        agenda.check-confidential
     """,
     "test_every_act_around_a_decision_is_done_on_the_page": """
         /again /agree /attest /authorised /authority /block /casting /concern /decisions /extend /money /move-on

@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.views.bodies.paging import read_page as find_page
 from storage.facts import Act
 from tests.support.services.world import Query
+from tests.support.stories.agenda_check import submit_and_accept
 from tests.support.views.reading import read
 from tests.support.waiting import LoopLimit
 
@@ -37,7 +38,8 @@ async def choose(workspace, user, field, text):
 
 async def submit(workspace, user, **values):
     fields = list_fields(workspace, user)
-    return await workspace.slack.submit(user, {fields[name]["block_id"]: value for name, value in values.items()})
+    entered = {fields[name]["block_id"]: value for name, value in values.items()}
+    return await submit_and_accept(workspace.slack, user, entered)
 
 
 async def wait_for_confirmation(workspace, user, text):

@@ -24,6 +24,7 @@ from bot.views.decisions.card import CARD_BLOCK
 from bot.web import demo_clock
 from bot.web.demo_clock import PATH
 from tests.support.databases import copy_of, run_folder, sqlite_url
+from tests.support.stories.agenda_check import submit_and_accept
 from tests.support.stories.first_messages import FirstMessages
 from tests.support.stories.years import START
 from tests.support.views.reading import read
@@ -129,7 +130,7 @@ class Workspace:
         await self.slack.press(user, self.slack.dm_channel(user), message["ts"], action)
 
     async def fill_in(self, user: str, **values: Any) -> Any:
-        return await self.slack.submit(user, values)
+        return await submit_and_accept(self.slack, user, values)
 
     async def ask_proxy(self, user: str, holder: str, instruction: str) -> None:
         """In the open I’m away form, choose a proxy and send the request."""

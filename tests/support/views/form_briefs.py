@@ -120,7 +120,7 @@ def _render_agenda_check(brief, own):
         Row(key=entry.item.id, match=Match(item=entry.item), preset=preset, otherwise=(KEEP,))
         for entry, preset in zip(brief.items, (KEEP, "L1"), strict=False)
     )
-    check = AgendaCheck(meeting=None, lines={"L1": AgendaLine("3.", own)}, rows=rows, stored=())
+    check = AgendaCheck(meeting=None, lines={"L1": AgendaLine("3.", own)}, rows=rows, stored=(), version="V1")
     form = edit_agenda.add_items(brief, SAY) | {"state": {"values": {}}}
     return add_check(form, AgendaCheckBrief(check=check, meeting=brief), LineAnswers(), SAY, submit="submit-add-items")
 

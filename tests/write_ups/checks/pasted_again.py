@@ -7,7 +7,7 @@ from functools import partial, update_wrapper
 from random import Random
 
 from bot.services.common.rehearsal import make_rehearsal
-from bot.services.meetings.agenda_check import KEEP, LineAnswers
+from bot.services.meetings.agenda_check import KEEP, PUBLIC, LineAnswers
 from bot.services.meetings.agenda_editing import AddItems, add_items, preview_added_items
 from tests.model.reference import SECRETARY
 from tests.write_ups.comparing import Differences, compare_plays
@@ -52,7 +52,9 @@ def paste_and_check(reworded: dict[str, str], tx, command: AddItems):
     for row in check.rows:
         line = reworded.get(row.match.item.id) if row.match.item else None
         chosen[row.key] = keys[line] if line else row.preset or KEEP
-    return add_items(tx, replace(command, line_answers=LineAnswers(version=check.version, chosen=chosen)))
+    return add_items(
+        tx, replace(command, line_answers=LineAnswers(version=check.version, chosen=chosen, part_two=(PUBLIC,)))
+    )
 
 
 def compare(story: Story) -> Differences:

@@ -1,11 +1,14 @@
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.services.common.rehearsal import make_rehearsal
 from bot.services.meetings.agenda_check import (
     ITEM,
     PART,
     PART_TWO,
     PART_TWO_REASON,
+    PUBLIC,
     ROLE_PREFIX,
     ROW_PREFIX,
     LineAnswers,
@@ -13,7 +16,7 @@ from bot.services.meetings.agenda_check import (
 from bot.services.meetings.agenda_editing import AddItems, add_items
 from bot.services.read_models.agenda_check import describe_check
 from bot.views.components.blocks import get_options
-from bot.views.meetings.agenda_check import add_check
+from bot.views.meetings.agenda_check import START, add_check
 from tests.services.agenda.helpers.pasted import DECLARATIONS, EN
 from tests.support.services.world import SECRETARY
 from tests.support.stories.agenda_check import read_outline
@@ -30,19 +33,32 @@ class Check:
         self.answers = LineAnswers()
 
     async def show(self):
-        brief = await self.world.do(make_rehearsal(describe_check), self.command, self.by, request="", **self.form)
-        self.version = brief.check.version
+        form = {**self.form, "line_answers": self.answers}
+        brief = await self.world.do(make_rehearsal(describe_check), self.command, self.by, request="", **form)
         view = add_check({"blocks": [], "state": {"values": {}}}, brief, self.answers, EN, submit="submit-call")
+        names = (block.get("block_id", "") for block in view["blocks"])
+        self.version = next(name.removeprefix(START) for name in names if name.startswith(START))
         fields = {block["block_id"]: block for block in view["blocks"] if block["type"] == "input"}
         self.roles = {role: get_options(fields.pop(role)["element"]) for role in (ITEM, PART) if role in fields}
+        self.lines = {
+            option["text"]["text"]: option["value"] for option in get_options(fields.pop(PART_TWO)["element"])
+        }
         self.rows = {block["label"]["text"]: block for name, block in fields.items() if name != PART_TWO_REASON}
-        self.outline = read_outline(view["blocks"][1]) if self.roles else []
+        self.outline = read_outline(view)
         initial = {label: row["element"].get("initial_option") for label, row in self.rows.items()}
         self.presets = {label: option["text"]["text"] if option else "" for label, option in initial.items()}
         return self
 
-    async def answer(self, changes=None, *, items=(), parts=()):
-        """Make these lines items or parts. By default, no unrecognised line is the declarations."""
+    async def choose(self, *confidential):
+        """Choose the confidential lines, and show the check again."""
+        keys = tuple(self.lines[line] for line in confidential)
+        self.answers = replace(self.answers, version=self.version, part_two=keys)
+        return await self.show()
+
+    async def answer(self, changes=None, *, items=(), parts=(), confidential=()):
+        """Make these lines items or parts. By default, no line is confidential, or unrecognised declarations."""
+        if confidential:
+            await self.choose(*confidential)
         chosen = {}
         for role, lines in ((ITEM, items), (PART, parts)):
             keys = {option["text"]["text"]: option["value"] for option in self.roles.get(role, ())}
@@ -52,8 +68,8 @@ class Check:
             row = self.rows[label]
             values = {option["text"]["text"]: option["value"] for option in get_options(row["element"])}
             chosen[row["block_id"].removeprefix(ROW_PREFIX)] = values[wanted] if wanted else ""
-        start = chosen.pop(PART_TWO, None)
-        self.answers = LineAnswers(version=self.version, chosen=chosen, part_two=start, part_two_reason="Personal")
+        keys = self.answers.part_two or (PUBLIC,)
+        self.answers = LineAnswers(version=self.version, chosen=chosen, part_two=keys, part_two_reason="Personal")
         return await self.world.do(self.service, self.command, self.by, line_answers=self.answers, **self.form)
 
 

@@ -15,7 +15,7 @@ async def answer_declarations(screen):
         await screen.choose(row, answer)
 
 
-async def paste(workspace, *boxes):
+async def paste(workspace, *boxes, confidential=("None",)):
     screen = await open_screen(workspace, SECRETARY, "/quorate agenda")
     screen.accepts_agenda_check = False
     await screen.press("agenda.add-items")
@@ -23,4 +23,6 @@ async def paste(workspace, *boxes):
         await screen.choose(f"titles+{number}" if number > 1 else "titles", text)
     await screen.submit()
     await answer_declarations(screen)
+    if confidential:
+        await screen.choose("part_two", list(confidential))
     return screen
