@@ -6,11 +6,17 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.items import is_withdrawn
 from bot.services.matters.headings import find_motion_scope
-from bot.services.people.confidence import can_read_decision, can_read_shared_paper, privy
+from bot.services.people.confidence import (
+    can_read_decision,
+    can_read_shared_paper,
+    is_excluded_from_item,
+    privy,
+    was_asked_to_sign,
+)
 from bot.services.people.seats import signs_for
 
 if TYPE_CHECKING:
-    from storage.facts import AgendaItem, Decision
+    from storage.facts import AgendaItem, Decision, Tabled
     from storage.facts.uploads import Upload
     from storage.transaction import Transaction
 
@@ -31,7 +37,28 @@ def can_read_upload(tx: Transaction, upload: Upload, person: str) -> bool:
         return can_read_decision(tx, vote, person) if vote else bool(person and privy(tx, upload.body, person))
     current: list[AgendaItem | None] = [item for item in list_items_with(tx, upload) if not is_withdrawn(item)]
     items = current or [tx.item(upload.item)]
-    return None not in items and can_read_shared_paper(tx, filter(None, items), person)
+    if None in items:
+        return False
+    listing = list(filter(None, items))
+    return can_read_shared_paper(tx, listing, person) or _supports_signature(tx, upload, listing, person)
+
+
+def _supports_signature(tx: Transaction, upload: Upload, items: list[AgendaItem], person: str) -> bool:
+    """Return whether a paper comes with a motion that this person was asked to sign."""
+    if not person or not tx.offices_of(person) or any(is_excluded_from_item(tx, item, person) for item in items):
+        return False
+    for tabled in (row for meeting in {item.meeting for item in items} for row in tx.tabled_at(meeting)):
+        motion = tx.decision(tabled.decision)
+        is_theirs = motion and was_asked_to_sign(tx, motion, person) and can_read_decision(tx, motion, person)
+        if is_theirs and upload.id in _list_motion_uploads(tx, tabled):
+            return True
+    return False
+
+
+def _list_motion_uploads(tx: Transaction, tabled: Tabled) -> list[str]:
+    scope = find_motion_scope(tx, tabled)
+    items = (scope.item, *scope.headings, *scope.parts)
+    return list(dict.fromkeys(ident for item in items for ident in item.uploads.split()))
 
 
 def list_item_uploads(item: AgendaItem, about: Decision | None) -> list[str]:
@@ -44,7 +71,5 @@ def list_signatory_uploads(tx: Transaction, motion: Decision, person: str) -> li
     tabled = tx.tabled(motion.id)
     if tabled is None or not signs_for(tx, motion, tx.terms_on(motion), person):
         return []
-    scope = find_motion_scope(tx, tabled)
-    idents = (ident for item in (scope.item, *scope.headings, *scope.parts) for ident in item.uploads.split())
-    uploads = filter(None, map(tx.upload, dict.fromkeys(idents)))
+    uploads = filter(None, map(tx.upload, _list_motion_uploads(tx, tabled)))
     return [upload for upload in uploads if can_read_upload(tx, upload, person)]

@@ -49,7 +49,7 @@ VISIBILITY: Mapping[Shown, frozenset[Role]] = {
     Shown.MEETING: frozenset({*BODY_ROLES, Role.INVITED, Role.IN_CHANNEL}),
     Shown.AGENDA: frozenset({*BODY_ROLES, Role.IN_CHANNEL}),
     Shown.ITEM: frozenset({*BODY_ROLES, Role.INVITED, Role.IN_CHANNEL}),
-    Shown.CONFIDENTIAL: frozenset({Role.HOLDER, Role.ALTERNATE, Role.SECRETARIAT, Role.SIGNATORY, Role.INVOLVED}),
+    Shown.CONFIDENTIAL: frozenset({Role.HOLDER, Role.ALTERNATE, Role.SECRETARIAT, Role.INVOLVED}),
     Shown.PEOPLE: frozenset({*BODY_ROLES, Role.IN_CHANNEL}),
     Shown.MINUTES: frozenset(BODY_ROLES),
     Shown.INTERESTS: frozenset({Role.HOLDER, Role.ALTERNATE, Role.ATTENDEE, Role.SECRETARIAT, Role.SIGNATORY}),
@@ -68,7 +68,7 @@ to some of them. An invited guest sees only the item they were invited for.
 
 Two things are decided elsewhere. A person's vote is visible only to them before the close, and as the terms say
 afterwards. Confidential material is also hidden from anyone whom a ruling excludes from it, and from a deputy who does
-not cover it.
+not cover it. A signatory reads what they are asked to sign.
 """
 
 WITHHELD = Title("A confidential matter", {"cy": "Mater cyfrinachol"})

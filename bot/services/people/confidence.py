@@ -15,6 +15,7 @@ from bot.services.people.covered_business import list_covered_on_decision, list_
 from bot.services.people.on_decision import SECRETARIAT, seats_of
 from bot.services.people.seats import signs_for
 from storage.facts import DecisionState
+from storage.message_keys import make_key
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -25,8 +26,6 @@ if TYPE_CHECKING:
 
 AWAY = frozenset({Ruling.WITHDRAW, Ruling.SEND_ALTERNATE})
 """Rulings that exclude a member from a matter, including its discussion."""
-
-_OFFICES_WITH_ACCESS = frozenset({SECRETARIAT, Role.SIGNATORY.value})
 
 
 def can_read_decision(tx: Transaction, decision: Decision, person: str | None = None) -> bool:
@@ -94,20 +93,26 @@ def can_read_shared_paper(tx: Transaction, items: Iterable[AgendaItem], person: 
         return not hidden
     members = {member for item in confidential for member in _list_covered_on_item(tx, item, person)}
     return all(
-        _can_deputy_read(tx, item.matter, members) and not _is_excluded_from_item(tx, item, person) for item in hidden
+        _can_deputy_read(tx, item.matter, members) and not is_excluded_from_item(tx, item, person) for item in hidden
     )
 
 
 def privy(tx: Transaction, body: str, person: str) -> frozenset[Role]:
     """Return the person's roles in the body if they give access to all its confidential matters, or else an empty set.
 
-    Being a deputy does not, because a deputy reads only the business that they cover.
+    A deputy reads only the business that they cover, and a signatory only what they are asked to sign.
     """
     roles = get_viewer_roles(tx, body, person) - {Role.OFFICER, Role.ALTERNATE}
-    roles |= {
-        Role(office) for held_in, office in tx.offices_of(person) if held_in == body and office in _OFFICES_WITH_ACCESS
-    }
+    if (body, SECRETARIAT) in tx.offices_of(person):
+        roles |= {Role.SECRETARIAT}
     return roles if can_see(Shown.CONFIDENTIAL, roles) else frozenset()
+
+
+def was_asked_to_sign(tx: Transaction, decision: Decision, person: str) -> bool:
+    """Return whether a current signatory has been asked to sign a decision, or their office has answered already."""
+    if not signs_for(tx, decision, tx.terms_on(decision), person):
+        return False
+    return tx.signature(decision.id) is not None or tx.has_message(make_key("signature-request", decision.id, person))
 
 
 def _is_trusted_with_decision(tx: Transaction, decision: Decision, person: str) -> bool:
@@ -115,7 +120,7 @@ def _is_trusted_with_decision(tx: Transaction, decision: Decision, person: str) 
         return False
     if decision.state is DecisionState.OPEN and seats_of(tx, decision, person):
         return True
-    if privy(tx, decision.body, person) or signs_for(tx, decision, tx.terms_on(decision), person):
+    if privy(tx, decision.body, person) or was_asked_to_sign(tx, decision, person):
         return True
     if person == decision.opened_by and _has_own_role(tx, decision.body, person):
         return True
@@ -125,7 +130,7 @@ def _is_trusted_with_decision(tx: Transaction, decision: Decision, person: str) 
 
 
 def _is_trusted_with_item(tx: Transaction, item: AgendaItem, person: str) -> bool:
-    if _is_excluded_from_item(tx, item, person):
+    if is_excluded_from_item(tx, item, person):
         return False
     if privy(tx, item.body, person) or (person == item.proposed_by and _has_own_role(tx, item.body, person)):
         return True
@@ -150,7 +155,7 @@ def _can_deputy_read(tx: Transaction, matter: str, members: set[str]) -> bool:
     )
 
 
-def _is_excluded_from_item(tx: Transaction, item: AgendaItem, person: str) -> bool:
+def is_excluded_from_item(tx: Transaction, item: AgendaItem, person: str) -> bool:
     entries = (conflict for conflict in tx.item_conflicts(item.meeting) if conflict.item == item.id)
     return _is_excluded(tx, item.matter, entries, person)
 

@@ -57,7 +57,7 @@ ALLOWED = {
         "download the secretary's file": COMMITTEE,
         "read the note": COMMITTEE | {TREASURER},
         "read an interest in the note": COMMITTEE,
-        "read Part II": OFFICERS | {NURSE, SIGNATORY},
+        "read Part II": OFFICERS | {NURSE},
         "replace the file": OFFICERS,
         "keep the file": OFFICERS,
     },
@@ -68,7 +68,7 @@ ALLOWED = {
     },
     "actions": {
         "read one": COMMITTEE | {TREASURER},
-        "read a confidential one": OFFICERS | {NURSE, SIGNATORY},
+        "read a confidential one": OFFICERS | {NURSE},
         "change": OFFICERS,
         "remove": OFFICERS,
         "tick off at the next meeting": OFFICERS,

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.upload_readers import can_read_upload
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from tests.support.services.agenda.uploads import download, upload
 from tests.support.services.decisions.vote_papers import list_papers
@@ -22,8 +23,8 @@ async def test_a_request_to_sign_offers_the_papers_of_the_item_and_its_heading(w
     await write(world, lambda tx: tx.update_item(item, heading=heading))
     for ident, title in ((heading, "Survey"), (item, "Quote"), (other, "Map")):
         await upload(world, ident, title)
-    if is_confidential:
-        accepted(await world.do(keep_confidential, KeepConfidential, LEAD, item=heading, reason="Tender"))
+    for ident in (heading, other) if is_confidential else ():
+        accepted(await world.do(keep_confidential, KeepConfidential, LEAD, item=ident, reason="Tender"))
     await start(world, meeting, 10)
     motion = accepted(await put(world, meeting, item=item, decision_class="financial", amount="900")).decision
     await world.votes(motion, ("lead", *OTHERS))
@@ -35,3 +36,5 @@ async def test_a_request_to_sign_offers_the_papers_of_the_item_and_its_heading(w
     assert list(papers) == ["Quote", "Survey"]
     for person in (SIGNATORY, GUEST, COLLEAGUE):
         assert bool(await download(world, person, f"{motion} {papers['Survey']}")) == (person == SIGNATORY)
+    can_read_other = await world.look(lambda tx: can_read_upload(tx, tx.upload(tx.item(other).uploads), SIGNATORY))
+    assert can_read_other is not is_confidential
