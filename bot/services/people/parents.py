@@ -10,7 +10,7 @@ from bot.services.common.batch_reads import read_bodies
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
-    from storage.facts import Body
+    from storage.facts import Body, Draft
     from storage.transaction import Transaction
 
 
@@ -40,6 +40,15 @@ def parent_here(tx: Transaction, body: Body) -> Body | None:
     """Return a body's parent committee if it is in this workspace, and otherwise None."""
     parent = above(tx, body)
     return None if parent is None else parent.here
+
+
+def find_draft_parent(tx: Transaction, draft: Draft, terms: Terms) -> Body | None:
+    """Return the committee in this workspace that will be the parent of a draft's committee, if any."""
+    if draft.above:
+        return tx.body(str(draft.above.get("parent") or ""))
+    running = tx.body(draft.body or "")
+    named = tx.parent_named(running.id) if running else None
+    return find_parent_by_terms(tx, terms) if named is None else tx.body(named.parent)
 
 
 def children(tx: Transaction, parent: Body) -> tuple[Body, ...]:

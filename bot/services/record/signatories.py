@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import OPEN_QUESTIONS, Waiting
 from bot.services.common.permissions import check_role, not_met
+from bot.services.people.parents import find_draft_parent, parent_here
 from bot.services.people.places import in_charge, roles_in
 from bot.services.people.seats import signing_office
 from bot.services.record.outcomes import outcome_now
@@ -38,7 +39,7 @@ class Naming:
 
 def naming_of(tx: Transaction, body: Body, terms: Terms) -> Naming:
     """Return who may name a signatory now, excluding anyone who opened a decision that is still to be signed."""
-    home = _find_owner(tx, terms) or body
+    home = naming_body(tx, body, terms)
     openers = {decision.opened_by for decision in to_be_signed(tx, body)}
     return Naming(body=home.name, people=tuple(sorted(_find_officers(tx, home) - openers)))
 
@@ -49,7 +50,7 @@ def bar_to_naming(tx: Transaction, body: Body, terms: Terms, *, by: str, person:
     An empty `person` checks the right to record that a signatory leaves. Officers of `body` have that right, and so do
     officers of the body that the terms say the signatories belong to.
     """
-    entitled = by in _find_officers(tx, _find_owner(tx, terms) or body)
+    entitled = by in _find_officers(tx, naming_body(tx, body, terms))
     bar = check_role("appointment", roles_in(tx, body.id, terms, by), terms)
     if (bar is not None and not entitled) or not person:
         return None if entitled else bar
@@ -68,7 +69,7 @@ def bar_in_draft(tx: Transaction, draft: Draft, terms: Terms) -> Finding | None:
     people = draft.officers.get(signing_office(terms))
     if terms.signature is None or not people:
         return None
-    above = _find_owner(tx, terms)
+    above = _find_owner(tx, terms, find_draft_parent(tx, draft, terms))
     if above is not None and draft.started_by not in _find_officers(tx, above):
         naming = Naming(body=above.name, people=tuple(sorted(_find_officers(tx, above))))
         return not_met(terms, "signatory-named-elsewhere", "signature", **naming.without(""))
@@ -79,8 +80,8 @@ def bar_in_draft(tx: Transaction, draft: Draft, terms: Terms) -> Finding | None:
 
 def names_for(tx: Transaction, body: Body, person: str) -> bool:
     """Return whether a person is an officer of another body that names this body's signatories."""
-    above = _find_owner(tx, tx.terms(body.terms))
-    return above is not None and above.id != body.id and person in _find_officers(tx, above)
+    above = naming_body(tx, body, tx.terms(body.terms))
+    return above.id != body.id and person in _find_officers(tx, above)
 
 
 def to_be_signed(tx: Transaction, body: Body) -> Iterator[Decision]:
@@ -101,12 +102,17 @@ def to_be_signed(tx: Transaction, body: Body) -> Iterator[Decision]:
 
 def naming_body(tx: Transaction, body: Body, terms: Terms) -> Body:
     """Return the body whose officers name this body's signatories, which may be the body itself."""
-    return _find_owner(tx, terms) or body
+    return (_find_owner(tx, terms, parent_here(tx, body)) if terms.signature else None) or body
 
 
-def _find_owner(tx: Transaction, terms: Terms) -> Body | None:
-    """Return the body that the terms say the signatories belong to, if it exists in this workspace."""
-    return tx.body_by_key(terms.signature.of_body) if terms.signature else None
+def _find_owner(tx: Transaction, terms: Terms, parent: Body | None) -> Body | None:
+    """Return the other body in this workspace that the signatories belong to, if there is one.
+
+    A model's short names for its own committee and for the parent may belong to unrelated committees here.
+    """
+    if terms.signature is None or terms.signature.of_body == terms.id:
+        return None
+    return parent if terms.signature.of_body == terms.parent else tx.body_by_key(terms.signature.of_body)
 
 
 def _find_officers(tx: Transaction, body: Body) -> frozenset[str]:

@@ -19,7 +19,7 @@ from bot.services.common.fields import FieldErrors, clean_text
 from bot.services.common.messages import describe_body, notify_channel, retire_request
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.by_email import check_invitees, list_invitees
-from bot.services.people.parents import find_parent_by_terms
+from bot.services.people.parents import find_draft_parent
 from bot.services.people.places import as_written, list_needed_offices
 from bot.services.record.signatories import bar_in_draft
 from bot.services.setup.approval import (
@@ -159,8 +159,7 @@ def _queue_request(tx: Transaction, draft: Draft, terms: Terms, person: str, ext
         **extra,
     }
     if extra["state"] == DraftState.SUBMITTED.value:
-        parent, running = tx.body(str(draft.above.get("parent") or "")), tx.body(draft.body or "")
-        parent = parent if draft.above else find_parent_by_terms(tx, terms)
+        parent, running = find_draft_parent(tx, draft, terms), tx.body(draft.body or "")
         data |= {
             "replaced": list(as_written(find_replaced_terms(tx, running, draft.holds_from))) if running else [],
             "superseded_on": find_later_change(tx, draft),

@@ -9,6 +9,7 @@ import pytest
 from bot.rules.facts.record import Channel
 from bot.services.bodies.appointments import Appointed, AppointmentEnded
 from bot.services.bodies.members import MembersQuery, members
+from bot.services.bodies.parent_naming import NameParent, name_parent
 from bot.services.decisions.signature import Signed
 from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
 from bot.services.setup.activation import SubmitDraft, submit_draft
@@ -39,6 +40,52 @@ async def test_the_signatory_is_named_by_those_in_charge_of_the_body_whose_offic
     assert await either.look(lambda tx: tx.officers(either.body, "signatory")) == (SIGNATORY,)
     assert isinstance(await names(either, CLERK), Appointed)
     assert isinstance(await names(either, PLANNER, COLLEAGUE), Appointed)
+
+
+async def test_a_planning_group_that_is_not_the_parent_names_no_signatory(world):
+    await planning_group(world)
+    await world.do(name_parent, NameParent, LEAD, body=world.body, parent="", name="Powys Planning Group", email="")
+    refused(await names(world, CLERK), "not-in-charge")
+    assert {one.key for one in await world.ask(bodies_in_charge_of, DraftsQuery, CLERK, signatories=True)} == {"pcpg"}
+    assert isinstance(await names(world, LEAD), Appointed)
+
+
+async def test_a_chosen_parent_names_the_signatory_whatever_its_short_name(world):
+    await planning_group(world)
+    people = {"seats": {"lead": COLLEAGUE}, "attendees": {}, "officers": {}, "meetings": ()}
+    north = await world.adopt(key="north", name="North Planning Group", channel="C0NORTH", **people)
+    await world.do(name_parent, NameParent, LEAD, body=world.body, parent=north.body, name="", email="")
+    refused(await names(world, PLANNER), "not-in-charge")
+    assert refused(await names(world, LEAD), "signatory-named-elsewhere").facts["body"] == "North Planning Group"
+    assert isinstance(await names(world, COLLEAGUE), Appointed)
+
+
+async def test_a_draft_with_a_parent_outside_slack_names_its_own_signatory(world):
+    draft = await ready(world)
+    await planning_group(world)
+    officers = {"secretariat": (SECRETARY,), "signatory": (OTHER,)}
+    above = {"parent": "", "name": "Powys Planning Group", "email": ""}
+    await world.do(name_officers, NameOfficers, SECRETARY, draft=draft, officers=officers, above=above)
+    assert (await world.do(submit_draft, SubmitDraft, SECRETARY, draft=draft)).asked == (LEAD,)
+
+
+async def test_a_signatory_reads_only_the_confidential_business_that_they_are_asked_to_sign(either):
+    secret = {"confidential": "It names staff", "if_asked": "different"}
+    grievance = await either.opened(title="Zebra grievance", decision_class="ordinary", amount="", **secret)
+    lost = await either.opened(title="Zebra offer", **secret)
+    settlement = await either.opened(title="Zebra settlement", **secret)
+
+    async def can_read(decision):
+        return "Zebra" in repr(await either.brief(decision, SIGNATORY))
+
+    assert not await can_read(settlement)
+    for decision in (grievance, settlement):
+        await either.votes(decision, SEATS)
+    for decision in (grievance, lost, settlement):
+        await either.close(decision)
+    assert [await can_read(decision) for decision in (grievance, lost, settlement)] == [False, False, True]
+    await signs(either, settlement)
+    assert await can_read(settlement)
 
 
 async def test_those_of_the_other_body_appoint_to_nothing_else(world):
