@@ -47,6 +47,16 @@ def is_own_answer(tx: Transaction, meeting: MeetingFacts, decision: Decision) ->
     return not any(message.kind in (committed.REQUEST, "not-ratified", "result-corrected") for message in since)
 
 
+def list_lodged_on_answer(tx: Transaction, meeting: MeetingFacts, decision: str) -> set[str]:
+    """Return the seats of the absent members whose own instructions were counted on a ratification."""
+    question = _find_question(tx, meeting, decision)
+    vote = question.entered.vote if question and question.entered else None
+    if vote is None:
+        return set()
+    in_person = set(vote.present) - set(vote.acting)
+    return {proxy.grantor for proxy in vote.proxies if proxy.binding and proxy.instruction} - in_person
+
+
 def is_consensus_barred(tx: Transaction, meeting: MeetingFacts, decision: str) -> bool:
     """Return whether this is a ratification that could not have been entered as agreed in the first place."""
     question = _find_question(tx, meeting, decision)

@@ -10,12 +10,13 @@ from typing import TYPE_CHECKING
 from bot.services.common.write_ups import RECEIPT, SPENDING_NOTICE, SUMMARY
 from bot.services.corrections.business import list_own_votes
 from bot.services.corrections.own_entries import is_own_entry
-from bot.services.corrections.ratification_slips import is_consensus_barred, is_own_answer
+from bot.services.corrections.ratification_slips import is_consensus_barred, is_own_answer, list_lodged_on_answer
 from bot.services.corrections.slip_holds import is_own_motion
 from bot.services.corrections.slip_limits import has_lasting_join, may_change_matter
 from bot.services.decisions import committed
 from bot.services.matters.shared_interests import has_stake
 from bot.services.people.confidence import can_read_decision
+from bot.services.people.proxy_instructions import map_instructions
 from bot.services.record.outcomes import list_versions
 from bot.services.record.restored import was_open_in_restore
 from bot.services.record.rules_input import load_facts
@@ -70,6 +71,8 @@ def _is_own_change(tx: Transaction, meeting: MeetingFacts, change: Change) -> bo
     """Return whether a change can be a slip in itself. The decisions that it touches are judged separately."""
     if isinstance(change, AttendanceChange | InterestChange):
         return is_own_entry(tx, meeting, change)
+    if isinstance(change, ResultChange) and _has_shown_lodged_vote(tx, meeting, change.decision):
+        return False
     if isinstance(change, ResultChange) and change.how is HowDecided.NOT_PUT:
         return not _is_needed_on_record(tx, meeting, change.decision)
     if isinstance(change, ResultChange) and change.how is HowDecided.AGREED:
@@ -77,6 +80,31 @@ def _is_own_change(tx: Transaction, meeting: MeetingFacts, change: Change) -> bo
     if isinstance(change, WordingChange):
         return not may_change_matter(tx, change)
     return isinstance(change, (*_ABOUT_ONE_DECISION, VotesChange))
+
+
+def _has_shown_lodged_vote(tx: Transaction, meeting: MeetingFacts, ident: str) -> bool:
+    """Return whether a result's figures told the actor how an absent member voted. It can't then change unseen."""
+    decision = tx.decision(ident)
+    if decision is None or decision.state is not DecisionState.CLOSED:
+        return False
+    tabled = tx.tabled(ident)
+    if tabled is not None and tabled.meeting == meeting.meeting.id:
+        facts = load_facts(tx, decision)
+        seats = {proxy.grantor for proxy in facts.proxies_in_force if proxy.is_binding and proxy.instruction}
+        seats -= facts.room.there.keys() - facts.room.sent if facts.room else set()
+    else:
+        seats = list_lodged_on_answer(tx, meeting, ident)
+    return bool(seats - _list_lodged_by_actor(tx, meeting))
+
+
+def _list_lodged_by_actor(tx: Transaction, meeting: MeetingFacts) -> set[str]:
+    """Return the seats whose proxy votes the actor already knows, having entered them all."""
+    seats = set()
+    for instructions in map_instructions(tx, meeting.meeting.id).values():
+        authors = {row.recorded_by for row in instructions.current.values()}
+        if authors == {tx.act.person} and not instructions.mandate.instruction:
+            seats.add(instructions.mandate.seat)
+    return seats
 
 
 def _is_needed_on_record(tx: Transaction, meeting: MeetingFacts, ident: str) -> bool:

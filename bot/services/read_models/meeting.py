@@ -81,7 +81,10 @@ class OwnEntry:
     decision: str
     by: str
     how: str
-    """`voted`, `deputy` for their deputy's vote, `minutes` for an approval of minutes, or a value of `Counts`."""
+    """`voted`, `deputy` for their deputy's vote, `minutes` for an approval of minutes, or a value of `Counts`.
+
+    It is `removed` if their proxy vote was on a motion that a correction has since removed.
+    """
     choice: str = ""
     """Empty unless it is a vote that still counts."""
     for_seat: str = ""

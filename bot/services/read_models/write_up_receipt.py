@@ -18,6 +18,7 @@ from bot.services.read_models.own_proxy_votes import list_own_votes
 from bot.services.record.deputy_votes import find_member_covered
 from bot.services.record.objection_endings import read_endings
 from bot.services.record.rules_input import load_facts
+from storage.facts import DecisionState
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
@@ -103,6 +104,9 @@ def _list_entries(tx: Transaction, facts: DecisionFacts, meeting: str, person: s
 
 def _list_recorded(tx: Transaction, facts: DecisionFacts, meeting: str, person: str) -> Iterator[OwnEntry]:
     decision = facts.decision
+    if decision.state is DecisionState.WITHDRAWN and decision.is_corrected and _has_voted_by_proxy(facts, person):
+        yield OwnEntry(decision=decision.id, by=decision.opened_by, how="removed")
+        return
     is_motion = facts.room is not None and facts.room.meeting == meeting
     if is_motion:
         yield from _list_votes(tx, facts, person)
@@ -128,6 +132,12 @@ def _list_recorded(tx: Transaction, facts: DecisionFacts, meeting: str, person: 
                 answer=counted.answer,
                 ratified=None if is_motion else decision_told(tx, decision, person),
             )
+
+
+def _has_voted_by_proxy(facts: DecisionFacts, person: str) -> bool:
+    if facts.room is None or person in facts.room.there.values():
+        return False
+    return any(proxy.is_binding and proxy.lodged_by == person for proxy in facts.proxies_in_force)
 
 
 def _list_deputy_ratification(tx: Transaction, facts: DecisionFacts, meeting: str, person: str) -> Iterator[OwnEntry]:

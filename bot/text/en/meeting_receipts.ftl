@@ -2,6 +2,7 @@
 
 receipt-check = Check how you were recorded at the meeting on { $date }.
 receipt-minutes = You’re recorded as present when the minutes of { $date } were approved.
+receipt-removed = { $who } entered a motion that included your proxy vote. A correction has since removed that motion.
 receipt-deputy = { $who } voted on your behalf: { $choice }
 receipt-disavowed = { $reader ->
     [member] Not counted, because you did not send them to vote.

@@ -78,7 +78,7 @@ def render_summary_replaced(brief: MeetingBrief, _data: Data, words: Words) -> M
 def render_receipt(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
     """List how the reader was recorded on each entry. The notification names no motion and no vote."""
     rows, approvals = _list_rows(brief), _render_approvals(brief, words)
-    unused = render_unused(brief, words)
+    unused = [*_render_removed(brief, words), *render_unused(brief, words)]
     if not (rows or approvals or unused):
         return render_message(brief, words, words.say("correct-receipt-over")) if brief.is_corrected else None
     room = ROOM_FOR_ROWS - sum(map(weight, (*approvals, *unused)))
@@ -117,6 +117,11 @@ def _list_rows(brief: MeetingBrief) -> list[_Row]:
     places = {item.about.id: place for place, item in enumerate(items) if item.about is not None}
     places |= {put.decision.id: place for place, item in enumerate(items) for put in item.put}
     return sorted(rows, key=lambda row: places.get(row.decision.id, len(items)))
+
+
+def _render_removed(brief: MeetingBrief, words: Words) -> list[Block]:
+    recorders = dict.fromkeys(entry.by for entry in brief.own_entries if entry.how == "removed")
+    return [section(words.say("receipt-removed", who=_name(brief, by))) for by in recorders]
 
 
 def _render_approvals(brief: MeetingBrief, words: Words) -> list[Block]:

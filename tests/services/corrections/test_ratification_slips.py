@@ -40,18 +40,24 @@ async def test_a_removed_answer_can_be_entered_again(either, tmp_path):
     await assert_no_trace(either, tmp_path)
 
 
-@pytest.mark.parametrize(
-    ("ruling", "proxies", "is_ratified"),
-    [(None, (), True), (Ruling.WITHDRAW, (), False), (Ruling.WITHDRAW, (Choice.FOR,), True)],
-)
-async def test_a_changed_vote_is_counted_and_announced_as_usual(world, tmp_path, ruling, proxies, is_ratified):
-    meeting, decision = await enter_answer(world, ruling=ruling, proxies=proxies, voted=True)
+@pytest.mark.parametrize(("ruling", "is_ratified"), [(None, True), (Ruling.WITHDRAW, False)])
+async def test_a_changed_vote_is_counted_and_announced_as_usual(world, tmp_path, ruling, is_ratified):
+    meeting, decision = await enter_answer(world, ruling=ruling, voted=True)
     receipts = sorted(await list_told(world, "write-up-receipt"))
     assert accepted(await draft(world, meeting, voted(decision, gp="against"), LEAD)).is_saved
     assert (await get_result(world, decision))[0] == ("carried" if is_ratified else "not-ratified")
     assert (SIGNATORY in await list_told(world, "not-ratified")) is not is_ratified
     assert sorted(await list_told(world, "write-up-receipt")) == receipts
     await assert_no_trace(world, tmp_path)
+
+
+async def test_a_count_that_showed_a_proxy_vote_is_changed_by_a_correction_that_still_counts_it(world, tmp_path):
+    meeting, decision = await enter_answer(world, ruling=Ruling.WITHDRAW, proxies=(Choice.FOR,), voted=True)
+    assert not accepted(await draft(world, meeting, voted(decision, gp="against"), LEAD)).is_saved
+    assert not accepted(await save(world, meeting, by=LEAD)).is_waiting
+    answer = await world.look(lambda tx: tx.ratification(decision))
+    assert (answer.ratified, answer.vote.against) == (True, ("gp",))
+    assert await audit(world, tmp_path) == ""
 
 
 async def test_a_refusal_has_been_sent_so_it_is_corrected_while_the_meeting_is_open(world, tmp_path):
@@ -78,7 +84,8 @@ async def test_an_answer_that_is_not_hers_alone_is_no_slip(world, reason):
 
 async def test_a_count_can_become_an_agreement_that_outvotes_a_proxy(world):
     meeting, decision = await enter_answer(world, proxies=(Choice.AGAINST,), voted=True)
-    assert await is_slip(world, meeting, decision, HowDecided.AGREED)
+    assert not await is_slip(world, meeting, decision, HowDecided.AGREED)
+    accepted(await save(world, meeting, by=LEAD))
     answer = await world.look(lambda tx: tx.ratification(decision))
     assert (answer.ratified, answer.vote.is_counted) == (True, False)
     assert [proxy.instruction for proxy in answer.vote.proxies] == [Choice.AGAINST]

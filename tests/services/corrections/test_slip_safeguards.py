@@ -15,9 +15,10 @@ from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from storage.facts.record_corrections import InterestChange
 from tests.services.corrections.helpers.own_entries import INTEREST, begin, record, remove
 from tests.services.corrections.helpers.ratification_slips import enter_answer, is_slip
-from tests.support.services.corrections.correcting import LEAD, draft, list_told, never_there, save, voted
+from tests.support.services.corrections.correcting import LEAD, confirm, draft, list_told, never_there, save, voted
 from tests.support.services.corrections.slips import never_put
 from tests.support.services.deciding import adopt
+from tests.support.services.inbox import Inbox
 from tests.support.services.meeting_world import matters, put
 from tests.support.services.meetings.proxy_world import (
     DENTIST,
@@ -33,7 +34,14 @@ from tests.support.services.meetings.proxy_world import (
 )
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import SECRETARY, terms_data
-from tests.support.services.write_up_world import SPENDING, answer, enter_motion, get_result, start_write_up
+from tests.support.services.write_up_world import (
+    SPENDING,
+    answer,
+    enter_motion,
+    finish_meeting,
+    get_result,
+    start_write_up,
+)
 
 
 def withdrew(person, item):
@@ -74,9 +82,29 @@ async def test_an_absent_member_cannot_be_the_only_check_on_spending(world):
     assert await get_result(world, motion) == ("carried",)
 
 
+@pytest.mark.parametrize("is_removed", [True, False])
+async def test_a_count_that_showed_an_absent_members_vote_does_not_change_unseen(world, is_removed):
+    meeting, item, _ = await plan(world)
+    accepted(await instruct(world, meeting, {item: "against"}))
+    await start(world, meeting, 9)
+    motion = await count_hands(world, meeting, item, is_in_slack=False)
+    change = never_put(motion) if is_removed else voted(motion, gp="against")
+    assert not accepted(await draft(world, meeting, change)).is_saved
+    if accepted(await save(world, meeting)).is_waiting:
+        accepted(await confirm(world, meeting))
+    await finish_meeting(world, meeting)
+    (receipt,) = await Inbox(world, "write-up-receipt").texts(DENTIST)
+    assert ("A correction has since removed that motion" if is_removed else "proxy vote was counted") in receipt
+
+
+async def test_an_answer_that_showed_an_absent_members_vote_is_no_slip(world):
+    meeting, decision = await enter_answer(world, proxies=(Choice.AGAINST,), voted=True)
+    assert not await is_slip(world, meeting, decision)
+
+
 async def test_my_votes_leaves_out_a_removed_motion(world):
     meeting, item, _ = await plan(world)
-    accepted(await instruct(world, meeting, {item: "for"}))
+    accepted(await lodge(world, meeting, {item: "for"}))
     await start(world, meeting, 9)
     motion = await count_hands(world, meeting, item, is_in_slack=False)
     assert (await draft(world, meeting, never_put(motion))).is_saved

@@ -32,6 +32,9 @@ from tests.write_ups.player import Player
 from tests.write_ups.stories import Story
 from tests.write_ups.written import read_written
 
+CHANGING_A_COUNT = frozenset({"wrong row", "same matter", "count", "second person"})
+"""These are slips only if the count showed no one's proxy vote."""
+
 
 @dataclass(frozen=True, kw_only=True)
 class Typed:
@@ -212,12 +215,14 @@ def compare(story: Story, kind: str = "") -> Differences | None:
     if (prepared := prepare(story)) is None:
         return None
     story, truth = prepared
+    slips = list_slips(story, truth)
+    kind = kind or Random(str(story.business)).choice(sorted(slips))
+    if kind in CHANGING_A_COUNT:
+        story = replace(story, business=tuple(replace(business, proxy_votes={}) for business in story.business))
     control = SlipPlayer(story, truth, truth)
     expected = _play(control)
     if truth.motion.subject not in control.motions:
         return None
-    slips = list_slips(story, truth)
-    kind = kind or Random(str(story.business)).choice(sorted(slips))
     variant = SlipPlayer(story, truth, slips[kind])
     found = _play(variant)
     with tempfile.TemporaryDirectory() as folder:
