@@ -233,15 +233,13 @@ class MeetingQueries(OutcomeQueries):
         )
 
     def update_item(self, item: str, **changes: Any) -> None:
-        """Update fields of an agenda item. Changing the note's text discards its old translations.
+        """Update fields of an agenda item. A note's translations change only if it is a `Title`.
 
         Any state other than deferred discards the record of whose lack of authority deferred it.
         """
         if changes.get("state", ItemState.DEFERRED) != ItemState.DEFERRED:
             changes |= dict.fromkeys(("authority_seat", "authority_person", "authority_recorded_by"))
-        note = changes.get("note")
-        known = self._find(ITEMS, item) if note is not None and not isinstance(note, Title) else None
-        if note is not None and (known is None or known.note != note):
+        if isinstance(note := changes.get("note"), Title):
             changes["translated"] = self._translate(note) or None
         ITEMS.update(self._link, self.team, item, changes)
 

@@ -10,6 +10,7 @@ from bot.rules.facts.findings import Finding, Result
 from bot.rules.parsing.agendas import list_readings, read_agenda
 from bot.rules.parsing.lists import lines_typed
 from bot.services.agenda.item_interests import apply_to_item
+from bot.services.agenda.notes import build_note
 from bot.services.agenda.numbering import store_letters
 from bot.services.agenda.order import is_listed, place_item
 from bot.services.agenda.paper_dates import date_links
@@ -227,6 +228,8 @@ def _store_item(tx: Transaction, item: AgendaItem, *, is_placed: bool) -> Agenda
 
 def note_outcome(tx: Transaction, house: MeetingFacts, item: AgendaItem, outcome: ItemState, note: str) -> None:
     """Store and log an item's outcome, with its note for the minutes (which may be empty)."""
+    if note != item.note:
+        note = build_note(item.note, note)
     tx.update_item(item.id, state=outcome, note=note, settled_at=tx.now())
     data = {"item": item.id, "outcome": outcome.value, "note": tx.text(note) if note else None}
     tx.log(house.body.id, "slack:agenda:item-settled", data)

@@ -63,7 +63,7 @@ def store_note(
 
     The log names `author` if that is not the person who is acting.
     """
-    note = _build_note(item.note, text, elsewhere)
+    note = build_note(item.note, text, elsewhere)
     translations = elsewhere_of(note)
     if note == item.note and translations == elsewhere_of(item.note):
         return False
@@ -77,15 +77,14 @@ def store_note(
     return True
 
 
-def _build_note(before: str, entered: str, elsewhere: Mapping[str, str] | None) -> str:
-    """Return the new note with its translations. If the note changed, unedited translations are dropped as stale."""
-    words, previous = clean_notes(entered), elsewhere_of(before)
-    translations = {
-        language: clean_notes(text) for language, text in (previous if elsewhere is None else elsewhere).items()
-    }
-    fresh = {
-        language: text
-        for language, text in translations.items()
-        if text and (words == before or text != previous.get(language))
-    }
-    return Title(words, fresh if words else {})
+def build_note(before: str, entered: str, elsewhere: Mapping[str, str] | None = None) -> Title:
+    """Return the new note, with the translations in `elsewhere` and any others that it had.
+
+    If only a translation has any words, that becomes the note.
+    """
+    typed = {**elsewhere_of(before), **(elsewhere or {})}
+    translations = {language: text for language in typed if (text := clean_notes(typed[language]))}
+    words = clean_notes(entered)
+    if translations and not words:
+        words = translations.pop(min(translations))
+    return Title(words, translations)

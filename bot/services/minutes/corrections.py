@@ -167,7 +167,7 @@ def _merge_with_saved(
     elsewhere = {}
     for item, by_language in command.elsewhere.items():
         stored = elsewhere_of(saved.get(item, ""))
-        elsewhere[item] = dict(stored if command.shown else {}) | {
+        elsewhere[item] = {
             language: merge(f"note-{language}.{item}", typed, stored.get(language, ""))
             for language, typed in by_language.items()
         }

@@ -270,7 +270,9 @@ def officers(brief: DraftBrief, words: Words, *, is_short: bool = True) -> Block
     seated = brief.reader in {*brief.draft.seats.values(), *brief.draft.attendees.values()}
     by_role = list(list_secretaries_by_role(brief.draft, brief.terms))
     preset = by_role if seated else [brief.reader]
-    for office in (SECRETARIAT,) if brief.draft.source in {ASKED, DOCUMENT, INTERVIEW} else brief.offices:
+    needed_offices = (SECRETARIAT,) if brief.draft.source in {ASKED, DOCUMENT, INTERVIEW} else brief.offices
+    # Saving replaces every office's holders, so the form shows each office that has any.
+    for office in dict.fromkeys((*needed_offices, *brief.draft.officers, *brief.draft.outside)):
         title, needed = office_title(office, words), office == SECRETARIAT
         holders = _list_holders(brief.draft.officers, office) or (preset if needed else [])
         lines = "\n".join(f"{name} <{email}>" for name, email in _list_holders(brief.draft.outside, office))

@@ -93,10 +93,10 @@ def _get_item(block: Block) -> str:
 
 
 def _render_fields(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[Block]:
-    """Render a field for an item's notes, and one for their translation if the committee is bilingual."""
+    """Render a field for an item's notes, and one for their translation if there is or should be one."""
     item, title = entry.item, listed_title(entry, brief, words)
     blocks = render_boxes(Field(name=f"note.{item.id}", label=title, optional=True), item.note, words)
-    if brief.body.language == BOTH:
+    if brief.body.language == BOTH or elsewhere_of(item.note):
         language = _pick_other_language(item.note, words)
         label = words.say(f"note-in-{language}", title=own(title, TITLE))
         field = Field(name=f"note-{language}.{item.id}", label=label, optional=True)

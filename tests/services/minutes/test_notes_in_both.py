@@ -4,14 +4,19 @@ from __future__ import annotations
 
 import pytest
 
+from bot.services.agenda.items import note_outcome
 from bot.services.bodies.languages import ChannelLanguage, SetChannelLanguage, set_channel_language
+from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.minutes.minutes import SendMinutes, send_minutes
+from bot.services.people.at_meeting import load_meeting
 from bot.text import words
 from bot.views.minutes.drafted import minutes
 from bot.views.minutes.notes import note_fields, untranslated
+from storage.facts import ItemState
 from tests.support.services.meeting_world import LEAD, gathered, look
+from tests.support.services.meetings.proxy_world import write
 from tests.support.services.world import SECRETARY
 
 ENGLISH, WELSH = (
@@ -48,13 +53,42 @@ async def test_each_reader_has_the_note_in_their_own_language(either):
     assert ENGLISH not in welsh
 
 
-async def test_a_note_that_is_changed_loses_its_old_translation(either):
+async def test_a_note_that_is_changed_keeps_the_translation_in_the_form(either):
     meeting, item = await over(either)
     await amend(either, meeting, item)
     await amend(either, meeting, item, note=f"{ENGLISH} Nobody objected.")
-    assert WELSH not in await page(either, meeting, "cy")
+    assert WELSH in await page(either, meeting, "cy")
     await amend(either, meeting, item, note=f"{ENGLISH} Nobody objected.", there=f"{WELSH} Ni wrthwynebodd neb.")
     assert "Ni wrthwynebodd neb" in await page(either, meeting, "cy")
+
+
+async def test_a_form_without_the_translation_keeps_it(world):
+    meeting, item = await over(world)
+    await amend(world, meeting, item)
+    await world.do(save_notes, SaveNotes, SECRETARY, item=item, shown=ENGLISH, typed=f"{ENGLISH} Nobody objected.")
+    assert "Nobody objected" in await page(world, meeting, "en")
+    assert WELSH in await page(world, meeting, "cy")
+
+
+async def test_settling_an_item_with_a_new_note_keeps_its_translation(world):
+    meeting, item = await over(world)
+    await amend(world, meeting, item)
+    await write(world, lambda tx: note_outcome(tx, load_meeting(tx, meeting), tx.item(item), ItemState.DONE, "Agreed."))
+    note = (await world.look(lambda tx: tx.item(item))).note
+    assert (note, note.within("cy")) == ("Agreed.", WELSH)
+
+
+async def test_a_translation_that_is_typed_alone_becomes_the_note(world):
+    meeting, item = await over(world)
+    await amend(world, meeting, item, note="")
+    assert WELSH in await page(world, meeting, "cy")
+
+
+async def test_a_translation_can_still_be_edited_after_the_channel_becomes_english(world):
+    meeting, item = await over(world, ChannelLanguage.ENGLISH)
+    await amend(world, meeting, item)
+    fields = note_fields(await look(world, meeting, SECRETARY), words("en"))
+    assert f"note-cy.{item}" in [field["block_id"] for field in fields]
 
 
 async def test_a_translation_can_be_put_right_alone_and_taken_away(world):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from copy import deepcopy
+from dataclasses import replace
 
 import pytest
 
@@ -67,3 +68,10 @@ def test_votes_are_said_to_be_open_only_where_they_are(secret, lines):
         kind["shown"] = "never"
     draft = brief(terms=data)
     assert [line for line in read(render_page(draft, draft.terms, SAY)["blocks"]) if "others voted" in line] == lines
+
+
+def test_the_officers_form_shows_every_office_whose_holders_it_would_replace():
+    draft = brief(officers={"secretariat": ["U01"], "signatory": ["U31"]})
+    draft = replace(draft, draft=replace(draft.draft, source=founding.ASKED))
+    fields = {block.get("block_id"): block for block in founding.officers(draft, SAY)["blocks"]}
+    assert fields["officers.signatory"]["element"]["initial_users"] == ["U31"]
