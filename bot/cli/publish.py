@@ -46,7 +46,7 @@ def publish(body: str, folder: Path, *, database: str, out: TextIO, err: TextIO,
     """Run `quorate publish`. Return 0 if written, 1 if the body may not publish, or 2 for a wrong body or folder."""
     site_folder = SiteFolder(folder)
     if site_folder.strange:
-        print(f"{folder} contains other files: choose a separate folder, because it is replaced each time", file=err)
+        print(f"{folder} contains other files: choose an empty folder, or one that already has this site", file=err)
         return COULD_NOT
 
     async def run(store: Store) -> int:
@@ -68,6 +68,8 @@ def publish(body: str, folder: Path, *, database: str, out: TextIO, err: TextIO,
         except AlteredFileError as error:
             print(error, file=err)
             return COULD_NOT
+        for before, after in site_folder.renamed.items():
+            print(f"{before} was renamed to {after.name}, because the site now has a file of that name", file=err)
         print(f"{folder}: {len(site_folder)} files", file=out)
         return DONE
 

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import hashlib
+import os
 import shutil
-from typing import TYPE_CHECKING, Self
-
-if TYPE_CHECKING:
-    from pathlib import Path
+from pathlib import Path
+from typing import Self
 
 LIST = "files.txt"
 """Lists each file with its SHA-256, in the format of `sha256sum -c`. It also marks the folder as Quorate's."""
@@ -16,13 +15,15 @@ LIST = "files.txt"
 class SiteFolder:
     """A context manager that replaces a site's folder with the files given to `put`.
 
-    An unchanged file keeps its modification time. A file that is not put again is removed.
+    An unchanged file keeps its modification time. A listed file that is not put again is removed, and any
+    file that someone else added is kept.
     """
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder = folder.resolve()
         self._fresh = folder.parent / f".{folder.name}.new"
         self._hashes: dict[str, str] = {}
+        self.renamed: dict[Path, Path] = {}
 
     @property
     def strange(self) -> bool:
@@ -45,9 +46,38 @@ class SiteFolder:
             shutil.copystat(before, place)
 
     def write_list(self) -> None:
-        """Write the list of files. Nothing after this needs more disk space."""
+        """Bring in the added files, and write the list. Nothing after this needs more disk space."""
+        if self.folder.exists():
+            self._keep_added(self.folder, self._read_list())
         listed = "".join(f"{sha}  {name}\n" for name, sha in sorted(self._hashes.items()))
         (self._fresh / LIST).write_text(listed, encoding="utf-8")
+
+    def _read_list(self) -> set[Path]:
+        """Return the paths of the old site's own files and folders."""
+        listing = self.folder / LIST
+        lines = listing.read_text(encoding="utf-8", errors="replace").splitlines() if listing.exists() else []
+        names = [Path(LIST), *(Path(line.partition("  ")[2]) for line in lines)]
+        return {self.folder / path for name in names for path in (name, *name.parents)}
+
+    def _keep_added(self, folder: Path, listed: set[Path]) -> None:
+        """Give the new site everything in one of the old site's folders that is not in its list."""
+        for path in sorted(folder.iterdir()):
+            place = self._fresh / path.relative_to(self.folder)
+            if path.is_dir() and not path.is_symlink():
+                self._keep_added(path, listed)
+                if path not in listed:
+                    place.mkdir(parents=True, exist_ok=True)
+                    shutil.copystat(path, place)
+            elif path not in listed:
+                self._keep_file(path, place)
+
+    def _keep_file(self, path: Path, place: Path) -> None:
+        """Rename a file whose name the site now needs. Refusing would leave newly confidential pages online."""
+        while place.exists() or (place.name != path.name and os.path.lexists(path.with_name(place.name))):
+            place = place.with_name(f"{place.name}.kept")
+            self.renamed[path] = path.with_name(place.name)
+        place.parent.mkdir(parents=True, exist_ok=True)
+        _link_or_copy(path, place)
 
     def __exit__(self, kind: object, *_: object) -> None:
         """Swap the new site in. After an exception, keep the old one."""
@@ -69,3 +99,11 @@ class SiteFolder:
 
     def __len__(self) -> int:
         return len(self._hashes)
+
+
+def _link_or_copy(source: Path, target: Path) -> None:
+    """A hard link keeps the file's owner and takes no space, but is not allowed everywhere."""
+    try:
+        os.link(source, target, follow_symlinks=False)
+    except (OSError, NotImplementedError):
+        shutil.copy2(source, target, follow_symlinks=False)

@@ -264,3 +264,36 @@ async def test_the_letterheads_logo_is_on_every_page_and_pdf(site, decided, caps
     for name in (name for name in files if name.endswith(".html")):
         (address,) = re.findall(r'<img src="([^"]+)"', files[name].decode())
         assert urljoin(f"/{name}", address) == "/logo.png"
+
+
+def test_publishing_again_removes_only_the_files_that_it_listed(tmp_path):
+    site = tmp_path / "site"
+    with SiteFolder(site) as folder:
+        for name in ("index.html", "decisions/now-confidential.html", "meetings/gone.html"):
+            folder.put(name, b"old")
+    added = {".htaccess": b"Options -Indexes", "decisions/report.pdf": b"%PDF", "reports/2026/annual.txt": b"Ours"}
+    for name, data in added.items():
+        (site / name).parent.mkdir(parents=True, exist_ok=True)
+        (site / name).write_bytes(data)
+    (site / ".well-known").mkdir()
+    (site / "latest").symlink_to("reports")
+    for _ in range(2):
+        with SiteFolder(site) as folder:
+            folder.put("index.html", b"new")
+    assert {name: (site / name).read_bytes() for name in added} == added
+    names = {"index.html", "files.txt", ".htaccess", ".well-known", "decisions", "reports", "latest"}
+    assert {path.name for path in site.iterdir()} == names
+    assert [path.name for path in (site / "decisions").iterdir()] == ["report.pdf"]
+    assert (site / "latest").is_symlink()
+
+
+def test_an_added_file_with_the_name_of_a_new_page_is_kept_under_another(tmp_path):
+    site = tmp_path / "site"
+    with SiteFolder(site) as folder:
+        folder.put("secret.html", b"old")
+    (site / "logo.png").write_bytes(b"ours")
+    with SiteFolder(site) as folder:
+        folder.put("logo.png", b"new")
+    assert folder.renamed == {site / "logo.png": site / "logo.png.kept"}
+    assert ((site / "logo.png").read_bytes(), (site / "logo.png.kept").read_bytes()) == (b"new", b"ours")
+    assert not (site / "secret.html").exists()
