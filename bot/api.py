@@ -49,7 +49,9 @@ async def run_app() -> AsyncIterator[str]:
     """
     settings = read_settings()
     from bot.app import Quorate  # noqa: PLC0415 - the rest of the API needs neither Slack nor a database
+    from bot.logs import protect_logs  # noqa: PLC0415
 
+    protect_logs(settings.quorate_log)
     app = Quorate(settings)
     await app.start()
     try:

@@ -20,8 +20,7 @@ def set_up_logs(kind: str = "text") -> None:
         processors=[
             structlog.processors.add_log_level,
             structlog.processors.TimeStamper(fmt="iso", utc=True),
-            structlog.processors.format_exc_info,
-            _redact_rows,
+            _format_exception,
             structlog.processors.JSONRenderer()
             if kind == "json"
             else structlog.dev.ConsoleRenderer(colors=False, exception_formatter=structlog.dev.plain_traceback),
@@ -33,6 +32,21 @@ def set_up_logs(kind: str = "text") -> None:
     handler = logging.StreamHandler(sys.stderr)
     handler.addFilter(_is_error_or_ours)  # Levels are not enough: Bolt's loggers copy the root's level.
     logging.basicConfig(level=logging.WARNING, handlers=[handler], format="%(levelname)s %(name)s %(message)s")
+    _quieten_libraries()
+
+
+def protect_logs(kind: str = "text") -> None:
+    """Keep free text out of the logs. If the program has configured structlog, its format and destination stay."""
+    if not structlog.is_configured():
+        set_up_logs(kind)
+        return
+    processors = structlog.get_config()["processors"]
+    if _format_exception not in processors:
+        structlog.configure(processors=[_format_exception, *processors])
+    _quieten_libraries()
+
+
+def _quieten_libraries() -> None:
     for name in _QUIET:
         logging.getLogger(name).setLevel(logging.ERROR)
 
@@ -56,7 +70,9 @@ _ROW = re.compile(r"^DETAIL:.*$", re.MULTILINE)
 """A PostgreSQL error quotes the rejected row, which for a ballot shows how someone voted."""
 
 
-def _redact_rows(_logger: object, _name: str, event: MutableMapping[str, Any]) -> MutableMapping[str, Any]:
+def _format_exception(logger: object, name: str, event: MutableMapping[str, Any]) -> MutableMapping[str, Any]:
+    """Turn an exception into plain text, because structlog's other renderers print every local variable."""
+    event = structlog.processors.format_exc_info(logger, name, event)
     if isinstance(event.get("exception"), str):
         event["exception"] = _ROW.sub("DETAIL: left out", event["exception"])
     return event

@@ -64,9 +64,7 @@ def _run_doctor(args: argparse.Namespace) -> int:
         return 2
     if args.live is not None:
         from bot.doctor.live.run import run_self_test  # noqa: PLC0415
-        from bot.logs import set_up_logs  # noqa: PLC0415
 
-        set_up_logs()  # to standard error, so that the delivery code's warnings stay out of the report
         return run_self_test(args.live, team=args.team, out=sys.stdout, err=sys.stderr)
     from bot.doctor.run import doctor  # noqa: PLC0415
 

@@ -40,9 +40,6 @@ def run_bot(_given: argparse.Namespace) -> int:
 def run_demo(given: argparse.Namespace, *, database: str) -> int:
     """Run the Slack simulator with the bot in it. `database` is a URL, or empty for a new temporary file."""
     gc.disable()  # Imports create no garbage. `tune_python` turns collection on again after start-up.
-    from bot.logs import set_up_logs  # noqa: PLC0415
-
-    set_up_logs()
 
     async def run() -> None:
         shutdown = ShutdownSignal()

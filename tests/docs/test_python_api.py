@@ -78,3 +78,29 @@ def test_a_missing_file_of_cases_raises_at_once(tmp_path):
     with pytest.raises(api.ReadingError) as caught:
         api.run_cases(tmp_path / "none.yaml")
     assert "none.yaml" in caught.value.lines()[0]
+
+
+LOG_A_FAULT = """
+import asyncio, logging, structlog
+from bot.api import run_app
+{set_up}
+def render(title):
+    raise ValueError("refused\\nDETAIL: " + title)
+async def main():
+    async with run_app():
+        try:
+            render("zebra".upper())
+        except ValueError:
+            structlog.get_logger().exception("example")
+asyncio.run(main())
+"""
+
+
+@pytest.mark.e2e
+@pytest.mark.parametrize("set_up", ["", "structlog.configure(); logging.basicConfig(level=logging.DEBUG)"])
+async def test_no_log_has_free_text_whether_or_not_the_program_sets_logging_up(slack, tmp_path, set_up):
+    code = f"import sys; sys.stderr = sys.stdout\n{LOG_A_FAULT.format(set_up=set_up)}"
+    logged = await asyncio.to_thread(run_python, code, tmp_path)
+    assert "ValueError" in logged
+    assert "ZEBRA" not in logged
+    assert "slack_sdk" not in logged
