@@ -16,6 +16,7 @@ from bot.evidence.verifier.texts import WITHHELD_FIELD, find_vote_marks
 from bot.rules.parsing.currencies import STERLING
 from bot.services.bodies.interviews import list_cases
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
+from bot.services.registers.evidence import has_confidential_business
 from storage.facts import Act, DecisionState
 from storage.proof import phrases
 
@@ -60,7 +61,8 @@ def export(tx: Transaction, query: Export) -> Path | None:
     body = tx.body_by_key(query.body) or tx.body(query.body)
     if body is None:
         return None
-    path = query.folder / f"{body.key}-{tx.now().date().isoformat()}-evidence.zip"
+    label = "confidential-evidence" if has_confidential_business(tx, body.id) else "evidence"
+    path = query.folder / f"{body.key}-{tx.now().date().isoformat()}-{label}.zip"
     query.folder.mkdir(parents=True, exist_ok=True)
     partial = path.with_suffix(".part")
     partial.unlink(missing_ok=True)
@@ -118,6 +120,8 @@ def _write_bundle(tx: Transaction, body: Body, file: ZipFile) -> None:
     file.writestr("words.txt", phrases.SOURCE.read_bytes())
     file.writestr("verify.py", verifier())
     notes = Path(__file__).with_name("READ-ME.txt").read_text("utf-8").replace("{body}", body.name)
+    if has_confidential_business(tx, body.id):
+        notes = f"CONFIDENTIAL: this file includes confidential business.\n\n{notes}"
     if (currency := tx.terms(body.terms).currency) != STERLING:
         notes += f"\nEvery amount is in {currency}. A field whose name ends in pence holds hundredths of {currency}.\n"
     file.writestr("READ-ME.txt", notes)

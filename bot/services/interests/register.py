@@ -218,6 +218,8 @@ class DeclaredOn:
     """Why an earlier ruling was changed to this one."""
     said_at: datetime | None = None
     """The time of the meeting at which it was declared aloud, if someone recorded it on a later day."""
+    is_confidential: bool = False
+    """It gives its reader the details of confidential business."""
 
     @property
     def declared_at(self) -> datetime:
@@ -255,20 +257,28 @@ def _describe(tx: Transaction, entry: Conflict | ItemConflict) -> DeclaredOn | N
 
 def _describe_on_decision(tx: Transaction, conflict: Conflict, decision: Decision) -> DeclaredOn:
     visible = decision_told(tx, decision)
-    shown = conflict if can_read_decision(tx, decision) else replace(redact(conflict), nature=WITHHELD)
-    return DeclaredOn(made=shown, title=visible.title, ref=decision.ref, closed_at=decision.closed_at)
+    can_read = can_read_decision(tx, decision)
+    return DeclaredOn(
+        made=conflict if can_read else replace(redact(conflict), nature=WITHHELD),
+        title=visible.title,
+        ref=decision.ref,
+        closed_at=decision.closed_at,
+        is_confidential=can_read and decision.confidential is not None,
+    )
 
 
 def _describe_on_item(tx: Transaction, conflict: ItemConflict) -> DeclaredOn:
     stored, meeting = tx.item(conflict.item), tx.meeting(conflict.meeting)
     item = item_told(tx, stored, tx.act.person) if stored else None
-    if stored and not can_read_item(tx, stored, tx.act.person):
+    can_read = stored is None or can_read_item(tx, stored, tx.act.person)
+    if not can_read:
         conflict = replace(redact(conflict), nature=WITHHELD)
     return DeclaredOn(
         made=conflict,
         title=item.title if item else "",
         held_at=meeting.held_at if meeting else None,
         said_at=meeting.held_at if meeting and _was_recorded_later(tx, conflict, meeting) else None,
+        is_confidential=can_read and stored is not None and stored.confidential is not None,
     )
 
 

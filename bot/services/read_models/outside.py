@@ -46,6 +46,10 @@ class NoticeBrief:
     asked: Asked
     interests: bool
 
+    @property
+    def is_confidential(self) -> bool:
+        return self.decision.confidential is not None and not self.decision.withheld
+
 
 def notice(tx: Transaction, asked: Asked, decision: Decision) -> NoticeBrief:
     """Return the data for the notice of a decision, without anything that its readers may not know."""

@@ -19,6 +19,7 @@ ALL = 1_000_000
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EvidenceBrief:
     asked: Asked
+    is_confidential: bool = False
 
 
 def evidence(tx: Transaction, asked: Asked) -> EvidenceBrief | Finding:
@@ -28,14 +29,17 @@ def evidence(tx: Transaction, asked: Asked) -> EvidenceBrief | Finding:
     """
     if asked.reader and not asked.sees(Shown.EVIDENCE):
         return Finding(code="file-not-for-you", met=False, reading="state")
-    if asked.reader and _has_hidden_business(tx, asked):
+    if asked.reader and _has_hidden_business(tx, asked.body.id, asked.reader):
         return Finding(code="file-kept-from-you", met=False, reading="state")
-    return EvidenceBrief(asked=asked)
+    return EvidenceBrief(asked=asked, is_confidential=has_confidential_business(tx, asked.body.id))
 
 
-def _has_hidden_business(tx: Transaction, asked: Asked) -> bool:
+def has_confidential_business(tx: Transaction, body: str) -> bool:
+    return _has_hidden_business(tx, body, "")
+
+
+def _has_hidden_business(tx: Transaction, body: str, reader: str) -> bool:
     """Return whether any confidential decision or item is hidden from the reader, for example by a ruling."""
-    body, reader = asked.body.id, asked.reader
     logged = (*tx.decisions(body=body, limit=ALL), *tx.removed_motions(body))
     if any(not can_read_decision(tx, row, reader) for row in logged):
         return True

@@ -71,6 +71,8 @@ class Registers:
 
     @property
     def is_confidential(self) -> bool:
+        if any(line.on_matter is not None and line.on_matter.is_confidential for line in self.interests or ()):
+            return True
         return reveals_confidential((*(self.decisions or ()), *(waiting.line for waiting in self.to_ratify or ())))
 
     @property

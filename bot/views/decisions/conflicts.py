@@ -103,6 +103,8 @@ def _describe_declaration(declaration: DeclaredOn, terms: Terms, words: Words) -
         "conflict-asked-to-abstain" if declaration.made.raised_by else f"conflict-kind-{declaration.made.kind}"
     )
     title = own(declaration.title, 150)
+    if declaration.is_confidential:
+        title = words.say("confidential-marked", title=title)
     if declaration.held_at is None:
         about = words.say("named", ref=declaration.ref, title=title)
     else:

@@ -12,6 +12,8 @@ from bot.exports import for_export
 from bot.papers import Book, Paper
 from bot.services.read_models.documents import OF_REGISTERS, Document
 from bot.services.read_models.meeting import MeetingBrief
+from bot.services.read_models.outside import NoticeBrief
+from bot.services.registers.evidence import EvidenceBrief
 from bot.services.registers.financial_log import FinancialLog
 from bot.services.registers.registers import Registers
 from bot.text import own
@@ -124,7 +126,9 @@ def file_name(brief: DocumentBrief, words: Words, ending: str, *, is_original: b
         label += f"-{words.say('download-name-both-parts')}"
     elif isinstance(brief.about, MeetingBrief) and brief.about.part_two:
         label += f"-{words.say('download-name-part-one')}"
-    elif isinstance(brief.about, FinancialLog | Registers) and brief.about.is_confidential:
+    elif isinstance(brief.about, FinancialLog | Registers | NoticeBrief) and brief.about.is_confidential:
         label += f"-{words.say('download-name-confidential')}"
+    elif isinstance(brief.about, EvidenceBrief) and brief.about.is_confidential:
+        label = f"{words.say('download-name-confidential')}-{label}"  # Scripts look for `*-evidence.zip`.
     plain = unicodedata.normalize("NFKD", f"{brief.body.key}-{brief.day}-{label}").encode("ascii", "ignore").decode()
     return f"{re.sub(r'[^a-z0-9]+', '-', plain.lower()).strip('-')}.{ending}"

@@ -67,6 +67,7 @@ def notice(found: NoticeBrief, words: Words) -> Paper:
         page_of=words.say("paper-page", page="{page}", pages="{pages}"),
         at=found.asked.now,
         parts=tuple(parts),
+        marking=words.say("stored-minutes-confidential") if found.is_confidential else "",
     )
 
 

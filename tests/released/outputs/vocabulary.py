@@ -220,6 +220,7 @@ def _vary_interests(registers):
         kind=KINDS[0], nature="A shop", declared_at=NOW, raised_by="", ruling=Ruling.SPEAK, in_error=None
     )
     matter = SimpleNamespace(made=made, title="Buy a scanner", ref="cluster-2026-1", held_at=NOW, declared_at=NOW)
+    matter.is_confidential = False
     matters = {
         **{ruling.value: _Changed(matter, made=_Changed(made, ruling=ruling)) for ruling in Ruling},
         "at a meeting": _Changed(matter, ref=""),

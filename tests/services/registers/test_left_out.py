@@ -9,13 +9,16 @@ import zipfile
 import pikepdf
 import pytest
 
+from bot.evidence.bundle import Export, export
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
 from bot.services.common.visibility import Readers
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.interests.register import InterestsQuery, interests_of
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import DOCUMENTS, drawn, file_name
+from bot.views.people.interests import register
 from bot.writers import written
 from tests.services.registers.written import played
 from tests.support.services.meeting_world import LEAD
@@ -150,3 +153,29 @@ async def test_a_workbook_is_marked_exactly_when_it_has_a_confidential_decision(
             is_marked
         }
         assert file_name(brief, words("en"), "xlsx").endswith("-confidential.xlsx") is is_marked
+
+
+async def test_every_other_file_with_confidential_business_is_marked(world, tmp_path):
+    async def get_file(name, person=SECRETARY, **query):
+        brief = await world.ask(document, DocumentQuery, person, document=Document(name), body=world.body, **query)
+        return file_name(brief, words("en"), "x"), drawn(brief, words("en"))
+
+    assert "confidential" not in (await get_file("evidence"))[0]
+    decision = await world.opened(title="Zebra tender", confidential="Commercial")
+    declaration = {"decision": decision, "kind": "financial", "nature": "My firm has bid"}
+    conflict = (await world.do(declare_conflict, DeclareConflict, PEOPLE["gp"], **declaration)).conflict
+    await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=conflict, ruling=Ruling.WITHDRAW)
+    await world.close(decision)
+    for person, is_marked in ((SECRETARY, True), (PEOPLE["gp"], False), (ATTENDING["finance"], False)):
+        name, book = await get_file("interests", person)
+        assert ("Zebra" in repr(book)) is is_marked
+        assert name.endswith("-interests-confidential.x") is book.title.startswith("CONFIDENTIAL") is is_marked
+        name, paper = await get_file("notice", person, about=decision)
+        assert ("Zebra" in repr(paper)) is is_marked
+        assert name.endswith("-confidential.x") is paper.marking.startswith("CONFIDENTIAL") is is_marked
+    page = register(await world.ask(interests_of, InterestsQuery, SECRETARY, body=world.body), words("en"))
+    assert "Zebra tender (confidential)" in str(page)
+    assert (await get_file("evidence"))[0].endswith("-confidential-evidence.x")
+    path = await world.ask(export, Export, "", body=world.body, folder=tmp_path)
+    assert path.name.endswith("-confidential-evidence.zip")
+    assert zipfile.Path(path, "READ-ME.txt").read_text().startswith("CONFIDENTIAL")
