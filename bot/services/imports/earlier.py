@@ -16,7 +16,7 @@ from bot.rules.parsing.currencies import STERLING
 from bot.rules.parsing.days import DateOrder
 from bot.rules.parsing.links import PLACE_LIMIT
 from bot.rules.terms.interests import KINDS, NOTHING
-from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, check_words, clean_text, parse_amount
+from bot.services.common.fields import REASON_LIMIT, TEXT_LIMIT, TITLE_LIMIT, check_words, clean_text, parse_amount
 from bot.services.imports.known import KnownPeople
 from storage.facts import EVERYONE
 
@@ -38,6 +38,7 @@ KIND_WORDS = {
 _KINDS = {word: kind for kind, words in KIND_WORDS.items() for word in words}
 _INTEREST_WORD = re.compile(r"^(?:buddiant|buddiannau) | interests?$")
 _MAX_LENGTHS = {
+    (Part.DECISIONS, "title"): TEXT_LIMIT,
     (Part.ACTIONS, "title"): REASON_LIMIT,
     (Part.INTERESTS, "title"): REASON_LIMIT,
     (Part.MINUTES, "link"): PLACE_LIMIT,

@@ -166,7 +166,7 @@ def _describe_method(line: DecisionLine, words: Words) -> str:
 
 def _make_imported_row(decision: EarlierDecision, words: Words) -> tuple[Value, ...]:
     """Return the row for an imported decision, as it was entered and without voting figures."""
-    title, result, mark = own(decision.title, TITLE), own(decision.result, TITLE) or None, words.say("status-before")
+    title, result, mark = own(decision.title), own(decision.result, TITLE) or None, words.say("status-before")
     cells = (own(decision.ref, NAME) or None, decision.decided_on, title, None, None, decision.amount_pence or None)
     return (*cells, *(None,) * 5, result, mark, None)
 

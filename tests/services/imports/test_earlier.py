@@ -226,3 +226,16 @@ def test_a_sheet_with_more_rows_than_are_taken_in_at_once_is_named(rows, codes):
 def test_an_empty_workbook_is_told_from_one_that_was_taken_in_before(before, said):
     result = EarlierTaken(body="B1", taken={}, before=before, unknown=())
     assert said in shown(result, words())
+
+
+async def test_a_whole_resolution_is_imported_found_and_exported(world):
+    resolution = f"That the board agrees {'to keep each hall open and ' * 100}to mend the zebra crossing."
+    await take(world, Decisions=[["Decision", "Decided on"], [resolution, "3 March 2026"]])
+
+    def export_log(tx):
+        body = tx.body(world.body)
+        return drawn_up(registers(tx, Asked(body=body, terms=tx.terms(body.terms), now=tx.now())), words("en"))
+
+    assert resolution in repr(await world.look(export_log))
+    found = await world.ask(search_log, LogQuery, SECRETARY, search=Search(words="zebra"))
+    assert [row.title for row in found.earlier] == [resolution]
