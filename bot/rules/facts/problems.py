@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import lru_cache
+from itertools import groupby
 from typing import Any, get_args, get_origin
 
 from pydantic import BaseModel, ValidationError
@@ -24,6 +25,8 @@ _MAX_QUOTE_LENGTH = 60
 _UNITS = frozenset({"hours", "working", "days", "weeks", "months", "years"})
 _KEY_STEP = "[key]"
 """The last step of a pydantic error path when the error is about a key and not its value."""
+_TYPE_STEP = re.compile(r"(?:constrained-)?(?:int|str)|[\w-]+\[.+\]")
+"""The last step of a pydantic error path when it names one type in a union, such as `literal['declined']`."""
 
 MISSING = "is missing"
 _WORDS = {
@@ -101,11 +104,34 @@ def problems_of(error: ValidationError, form: type[BaseModel]) -> tuple[Problem,
     errors = error.errors(include_url=False)[:MAX_PROBLEMS]
     parent_paths = {tuple(detail["loc"][:end]) for detail in errors for end in range(len(detail["loc"]))}
     # pydantic also reports a list as empty when every entry in it is invalid.
-    return tuple(
-        _convert_error(detail, form)
-        for detail in errors
-        if detail["type"] != "too_short" or tuple(detail["loc"]) not in parent_paths
-    )
+    details = [detail for detail in errors if detail["type"] != "too_short" or tuple(detail["loc"]) not in parent_paths]
+    groups = (list(group) for _, group in groupby(details, key=_identify_value))
+    return tuple(problem for group in groups for problem in _convert_errors(group, form))
+
+
+def _identify_value(detail: Any) -> tuple[Path, bool]:
+    """Return the path of an error's value, and whether the error is about one of several types that it may have."""
+    path = tuple(detail["loc"])
+    is_alternative = bool(path) and _TYPE_STEP.fullmatch(str(path[-1])) is not None
+    return (path[:-1] if is_alternative else path), is_alternative
+
+
+def _convert_errors(details: list[Any], form: type[BaseModel]) -> list[Problem]:
+    """Convert the errors on one value. pydantic gives one for each type that it may have, which are one problem."""
+    path, is_alternative = _identify_value(details[0])
+    if not is_alternative or len(details) == 1:
+        return [_convert_error(detail, form) for detail in details]
+    value = details[0].get("input")
+    allowed = [word for detail in details for word in _list_allowed(detail)]
+    messages = [_convert_error(detail, form).message for detail in details if not _list_allowed(detail)]
+    messages += ["must be one of: " + ", ".join(allowed)] if allowed else []
+    wanted = ", or ".join(message.removeprefix("must be ") for message in messages)
+    return [Problem(path, f"must be {wanted}", shown(value), near(value, allowed))]
+
+
+def _list_allowed(detail: Any) -> list[str]:
+    is_choice = detail["type"] in {"literal_error", "enum"}
+    return _QUOTED.findall(str(detail.get("ctx", {}).get("expected", ""))) if is_choice else []
 
 
 def _find_near_key(key: str, valid_keys: Iterable[str]) -> str:
@@ -141,7 +167,7 @@ def _convert_error(detail: Any, form: type[BaseModel]) -> Problem:
     if kind == "extra_forbidden":
         return _describe_unknown_key(path, form)
     if kind in {"literal_error", "enum"}:
-        allowed = _QUOTED.findall(str(detail.get("ctx", {}).get("expected", "")))
+        allowed = _list_allowed(detail)
         return Problem(path, "must be one of: " + ", ".join(allowed), shown(value), near(value, allowed))
     if kind == "missing":
         return Problem(path, _WORDS[kind], "", "")
