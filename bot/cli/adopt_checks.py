@@ -48,6 +48,7 @@ _LANGUAGES = {
 _UNREADABLE_REASONS = {
     "old": "is an old or password-protected workbook: save it as .xlsx without a password",
     "too-large": "is larger than 2 MB: remove what is not needed",
+    "encoding": "is not UTF-8 text: save it as CSV UTF-8 or .xlsx",
     "no-rows": "has a heading but no rows",
     "no-table": "is not a readable table: save it as .xlsx, or as .csv for a list of people",
 }

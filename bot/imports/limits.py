@@ -31,7 +31,7 @@ LIMITS = {
     "too-many-rows": MAX_LIST_ROWS,
 }
 """The limit that each refusal names. Sizes are in megabytes."""
-REASONS = (*LIMITS, "old", "strict", "damaged", "no-table")
+REASONS = (*LIMITS, "old", "strict", "damaged", "encoding", "no-table")
 
 
 class UnreadableError(Exception):

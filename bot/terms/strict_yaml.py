@@ -15,7 +15,7 @@ from bot.rules.facts.problems import Path as Way
 from bot.rules.parsing.encodings import decode_text
 from bot.terms.saved import TAB, copied, tabbed, unquoted
 
-NO_TEXT = "is not readable text: save it as UTF-8"
+NO_TEXT = "is not UTF-8 text: in your editor, choose Save As, and the encoding UTF-8"
 MAX_BYTES = 1024 * 1024
 DEEPEST = 12
 MAX_ENTRIES = 5000
@@ -212,13 +212,12 @@ def read_file(path: Path) -> str:
     """Read a text file. Raise ReadingError if it is missing, unreadable, not text or too large."""
     try:
         with path.open("rb") as file:
-            raw = file.read(2 * MAX_BYTES + 3)
-        text = decode_text(raw)
-        if len(raw) > 2 * MAX_BYTES + 2 or len(text.encode("utf-8", "surrogatepass")) > MAX_BYTES:
+            raw = file.read(MAX_BYTES + 1)
+        if len(raw) > MAX_BYTES:
             raise ReadingError(str(path), [(0, Problem((), f"is larger than {MAX_BYTES // 1024} KiB"))])
+        return decode_text(raw)
     except OSError as error:
         raise ReadingError(str(path), [(0, Problem((), f"cannot be read: {error.strerror}"))]) from None
     except UnicodeDecodeError as error:
-        line = raw[: error.start].count(b"\n") + 1
+        line = error.object[: error.start].count(b"\n") + 1
         raise ReadingError(str(path), [(line, Problem((), NO_TEXT))]) from None
-    return text

@@ -1,4 +1,4 @@
-"""A list that Excel saved is read as the same rows, in whichever form and letters."""
+"""A list that Excel saved is read as the same rows, as a workbook or as UTF-8 text."""
 
 from __future__ import annotations
 
@@ -24,17 +24,9 @@ def saved(book):
     return written.getvalue()
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "cp1252"])
-def test_the_letters_in_which_windows_saves_make_no_difference(encoding):
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig"])
+def test_utf_8_is_read_with_or_without_its_byte_order_mark(encoding):
     assert cells(TEXT.encode(encoding)) == [("Swydd", "Enw"), ("Optometreg", "Siân Maddocks")]
-
-
-def test_utf_16_without_a_byte_order_mark_may_begin_with_a_welsh_letter():
-    assert text_of("Ŵyr,Enw".encode("utf-16-le")) == "Ŵyr,Enw"
-
-
-def test_a_byte_that_no_encoding_knows_is_replaced():
-    assert text_of(b"Si\xe2n,\x81") == "Siân,\ufffd"
 
 
 def test_a_workbook_gives_its_longest_table_with_days_and_merged_cells():
@@ -57,10 +49,14 @@ def test_a_workbook_gives_its_longest_table_with_days_and_merged_cells():
     [
         (b"\xd0\xcf\x11\xe0" + bytes(100), "old"),
         (b"PK\x03\x04 no zip", "damaged"),
-        (bytes(range(4)) * 100, "no-table"),
+        (b"%PDF-1.7", "no-table"),
+        *((TEXT.encode(encoding), "encoding") for encoding in ("utf-16", "cp1252", "mac-roman")),
+        ("Role,Name".encode("utf-16-le"), "encoding"),
+        (TEXT.encode() + b"\x92", "encoding"),
+        (bytes(range(4)) * 100, "encoding"),
         (b"a" * (MAX_BYTES + 1), "too-large"),
         (b"", "no-table"),
-        (",,,\r\n".encode("utf-16"), "no-table"),
+        (",,,\r\n".encode("utf-8-sig"), "no-table"),
         (saved(Workbook()), "no-table"),
     ],
 )

@@ -19,7 +19,7 @@ LIMITS = {
     "characters": MAX_CHARACTERS,
 }
 """The limit that each refusal names. Sizes are in megabytes."""
-REFUSALS = (*LIMITS, "scan", "garbled", "old-word", "encrypted", "damaged", "empty", "type", "complex")
+REFUSALS = (*LIMITS, "scan", "garbled", "old-word", "encrypted", "damaged", "empty", "encoding", "type", "complex")
 
 
 class UnreadableDocumentError(Exception):

@@ -98,9 +98,7 @@ def _decode(data: bytes) -> str:
     try:
         text = decode_text(data)
     except UnicodeDecodeError:
-        raise UnreadableDocumentError("type") from None
-    is_western = sum(character < "\u2e80" for character in text[:1000]) * 2 >= len(text[:1000])
-    is_misread = not is_western and b"\0" in data[:2]  # Other binary files can pass for UTF-16.
-    if is_misread or _MARKUP.match(text) or len(_CONTROL.findall(text)) > len(text) // 100:
+        raise UnreadableDocumentError("encoding") from None
+    if _MARKUP.match(text) or len(_CONTROL.findall(text)) > len(text) // 100:
         raise UnreadableDocumentError("type")
     return text

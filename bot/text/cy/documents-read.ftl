@@ -11,6 +11,7 @@ document-refused-old-word = Agorwch y ffeil yn Word a’i chadw fel Dogfen Word 
 document-refused-encrypted = Cadwch gopi heb gyfrinair, neu gludwch y testun. Mae’r ffeil hon wedi’i hamgryptio.
 document-refused-damaged = Cadwch y ffeil eto fel Word (.docx) neu PDF, neu gludwch y testun. Mae’r copi hwn wedi’i ddifrodi.
 document-refused-empty = Dewiswch ffeil arall, neu gludwch y testun. Nid oes testun i’w ddarllen.
+document-refused-encoding = Cadwch y ddogfen fel Word (.docx), PDF neu destun plaen gyda’r amgodiad UTF-8, neu gludwch y testun. Nid testun UTF-8 yw’r ffeil hon.
 document-refused-type = Cadwch y ddogfen fel Word (.docx), PDF neu destun plaen, neu gludwch y testun. Ni all Quorate ddarllen y math hwn o ffeil.
 document-refused-complex = Cadwch y cylch gorchwyl mewn ffeil newydd, neu gludwch y testun. Mae angen gormod o amser neu gof i ddarllen y ffeil hon.
 

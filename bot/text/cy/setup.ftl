@@ -199,6 +199,7 @@ setup-seats = Aelodau
 setup-attendees = Hefyd yn bresennol
 list-file-old = Cadwch y llyfr gwaith fel .xlsx heb gyfrinair, a’i uwchlwytho eto.
 list-file-too-large = Uwchlwythwch ffeil sy’n 2 MB neu lai.
+list-file-encoding = Yn eich taenlen, dewiswch Cadw Fel, ac yna CSV UTF-8 neu Lyfr Gwaith Excel (.xlsx). Nid testun UTF-8 yw’r ffeil hon, felly gallai enwau gael eu camddarllen.
 list-file-no-table = Cadwch y rhestr fel .xlsx neu .csv. Nid oes tabl yn y ffeil hon.
 file-not-read = Rhowch gynnig arall arni. Ni anfonodd Slack y ffeil.
 setup-list-intro = { $doubts ->

@@ -11,6 +11,7 @@ document-refused-old-word = Open the file in Word and save it as a Word Document
 document-refused-encrypted = Save a copy without a password, or paste the text. This file is encrypted.
 document-refused-damaged = Save the file again as Word (.docx) or PDF, or paste the text. This copy is damaged.
 document-refused-empty = Choose another file, or paste the text. There is no text to read.
+document-refused-encoding = Save the document as Word (.docx), PDF or plain text with the encoding UTF-8, or paste the text. This file is not UTF-8 text.
 document-refused-type = Save the document as Word (.docx), PDF or plain text, or paste the text. Quorate can’t read this type of file.
 document-refused-complex = Save the terms of reference in a new file, or paste the text. This file needs too much time or memory to read.
 

@@ -210,6 +210,7 @@ setup-seats = Members
 setup-attendees = In attendance
 list-file-old = Save the workbook as .xlsx without a password, then upload it again.
 list-file-too-large = Upload a file of 2 MB or less.
+list-file-encoding = In your spreadsheet, choose Save As, and then CSV UTF-8 or Excel Workbook (.xlsx). This file is not UTF-8 text, so names could be misread.
 list-file-no-table = Save the list as .xlsx or .csv. No table was found in this file.
 file-not-read = Try again. Slack did not send the file.
 setup-list-intro = { $doubts ->

@@ -43,7 +43,9 @@ REFUSED = {
     "type: OpenDocument": lambda: zipped({"content.xml": "<a/>"}),
     "type: RTF": lambda: rb"{\rtf1 The quorum is four.}",
     "type: web page": lambda: b"<!DOCTYPE html><p>The quorum is four.</p>",
-    "type: binary": lambda: bytes(range(256)),
+    "type: binary": lambda: bytes(range(1, 128)),
+    "encoding: Windows-1252": lambda: RULE.encode("cp1252"),
+    "encoding: UTF-16": lambda: RULE.encode("utf-16"),
     "bytes: one too many": lambda: b"a" * (MAX_BYTES + 1),
     "pages: one too many": lambda: pdf(*[""] * (limits.MAX_PAGES + 1)),
     "pages: text": lambda: b"a\f" * (limits.MAX_PAGES + 1),
@@ -81,9 +83,9 @@ def test_every_refusal_and_caveat_has_its_message(language):
     [
         word(paragraph(RULE)),
         pdf(page(RULE)),
-        *(RULE.encode(each) for each in ("utf-8", "utf-8-sig", "utf-16", "cp1252")),
+        *(RULE.encode(each) for each in ("utf-8", "utf-8-sig")),
     ],
-    ids=["word", "pdf", "utf-8", "utf-8-sig", "utf-16", "cp1252"],
+    ids=["word", "pdf", "utf-8", "utf-8-sig"],
 )
 def test_the_name_does_not_decide_the_type(data):
     document = read_document(data, "terms.doc")

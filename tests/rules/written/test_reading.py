@@ -72,7 +72,7 @@ def test_size_has_an_end(tmp_path):
 def test_files_that_are_no_text(tmp_path):
     path = tmp_path / "latin.yaml"
     path.write_bytes(b"a: 1\nb: caf\x81\n")
-    with pytest.raises(ReadingError, match=r"latin.yaml:2: is not readable text: save it as UTF-8"):
+    with pytest.raises(ReadingError, match=r"latin.yaml:2: is not UTF-8 text"):
         read_file(path)
     with pytest.raises(ReadingError, match="cannot be read"):
         read_file(tmp_path)
