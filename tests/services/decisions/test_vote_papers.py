@@ -67,14 +67,15 @@ async def name_deputy(world, decision):
     await world.do(answer_nomination, AnswerNomination, COLLEAGUE, nomination=named.nomination, accept=True)
 
 
-@pytest.mark.parametrize(("reason", "others"), [("", {ATTENDEE, DENTIST}), ("Names staff", set())])
+@pytest.mark.parametrize(("reason", "others"), [("", {ATTENDEE, DENTIST, SIGNATORY}), ("Names staff", set())])
 async def test_a_confidential_votes_papers_are_kept_from_attendees_and_an_excluded_member(world, reason, others):
     decision = await world.opened(files=(QUOTE,), confidential=reason)
     await name_deputy(world, decision)
     conflict = (await declare(world, decision, DENTIST)).conflict
     accepted(await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=conflict, ruling=Ruling.WITHDRAW))
-    entitled = {PEOPLE["ahp"], COLLEAGUE, SECRETARY, SIGNATORY}
-    assert await list_readers(world, decision, {*entitled, ATTENDEE, DENTIST, GUEST, OTHER}) == entitled | others
+    entitled = {PEOPLE["ahp"], COLLEAGUE, SECRETARY}
+    everyone = {*entitled, ATTENDEE, DENTIST, SIGNATORY, GUEST, OTHER}
+    assert await list_readers(world, decision, everyone) == entitled | others
     assert (await world.brief(decision)).upload_count == (0 if reason else 1)
 
 
