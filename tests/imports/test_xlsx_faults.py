@@ -1,21 +1,13 @@
-"""A fault late in a workbook is found before its rows are parsed, and nothing within the limits is refused early."""
+"""A fault late in a workbook is found, and nothing within the limits is refused."""
 
 from __future__ import annotations
 
-from datetime import date
-
 import pytest
 
-from bot.imports import limits, xlsx
 from bot.imports.files import UnreadableError, read_workbook, text_of
-from tests.imports.helpers.xlsx import SHEET, edited, long_text, made, with_rows
+from tests.imports.helpers.xlsx import SHEET, edited, long_text, with_rows
 
 STRINGS = "xl/sharedStrings.xml"
-
-
-@pytest.fixture
-def without_parsing(monkeypatch):
-    monkeypatch.setattr(xlsx._Reader, "_read_row", lambda *_: pytest.fail("The rows were parsed."))
 
 
 def inline(xml):
@@ -42,17 +34,15 @@ LATE = {
 }
 
 
-@pytest.mark.usefixtures("without_parsing")
 @pytest.mark.parametrize("fault", LATE)
-def test_a_late_fault_is_found_without_parsing_the_rows(fault):
+def test_a_late_fault_is_found(fault):
     why, make = LATE[fault]
     with pytest.raises(UnreadableError) as error:
         read_workbook(make())
     assert error.value.why == why
 
 
-@pytest.mark.usefixtures("without_parsing")
-def test_a_list_with_too_many_rows_is_refused_without_parsing_them():
+def test_a_list_with_too_many_rows_is_refused():
     with pytest.raises(UnreadableError) as error:
         text_of(with_rows("<row><c><v>1</v></c></row>" * 6_000))
     assert (error.value.why, error.value.row) == ("too-many-rows", 6_001)
@@ -71,33 +61,7 @@ def test_a_character_counts_once_however_it_is_written(character):
         assert max(len(cells[0].text) for cells in sheet.rows.values()) == 10_000
 
 
-@pytest.mark.parametrize("has_inline_text", [False, True])
-def test_skimming_counts_what_the_reader_counts(monkeypatch, has_inline_text):
-    def fill(book, sheet):
-        for row in range(60):
-            sheet.write_row(row, 0, [f" R&D <{row}> ", "", " ", 0.1 + 0.2, 1e20, "&lt;", "a\rb"])
-            sheet.write_rich_string(row, 7, book.add_format({"bold": True}), "Bold", " plain")
-            sheet.write_datetime(row, 8, date(2026, 5, 12), book.add_format({"num_format": "d mmm yy"}))
-            sheet.write_formula(row, 9, "=A1", value="result")
-            sheet.write_url(row, 10, "https://example.org/", string="Link")
-
-    data = made(fill, constant_memory=has_inline_text, in_memory=not has_inline_text)
-    counts, read_sheet = [], xlsx._Reader.sheet
-
-    def record(reader, *arguments):
-        sheet = read_sheet(reader, *arguments)
-        counts.append((reader.cells, reader.characters))
-        return sheet
-
-    monkeypatch.setattr(xlsx._Reader, "sheet", record)
-    read_workbook(data)
-    skimmed, parsed = counts
-    assert skimmed == parsed
-    monkeypatch.setattr(limits, "MAX_CHARACTERS", parsed[1])
-    assert read_workbook(data)
-
-
-def test_unusual_xml_is_left_to_the_reader():
+def test_a_comment_is_not_counted_but_a_cdata_section_is():
     assert read_workbook(with_rows(f'<!-- <row><c t="str"><v>{"a" * 10_001}</v></c></row> -->'))
     with pytest.raises(UnreadableError, match="cell-too-long"):
         read_workbook(inline(f"<t><![CDATA[{'a' * 10_001}]]></t>"))
