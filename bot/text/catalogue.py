@@ -26,7 +26,7 @@ _VOWELS = frozenset("aeiouAEIOU")
 
 
 class CatalogueError(LookupError):
-    """A message is missing from the catalogue, or was not given one of its variables. Either is a bug."""
+    """A message is missing from the catalogue or repeated in it, or was not given one of its variables."""
 
 
 @lru_cache(maxsize=1)
@@ -113,10 +113,18 @@ class _References(Visitor):
 
 
 def _entries(text: str) -> dict[str, str]:
-    """Split Fluent source into each message's text, by name. If a name is repeated, the first wins."""
+    """Split Fluent source into each message's text, by name. Raises CatalogueError if a name is repeated."""
     matches = list(_ENTRY.finditer(text))
     ends = [match.start() for match in matches[1:]] + [len(text)]
-    return {match[1]: text[match.start() : end] for match, end in reversed(list(zip(matches, ends, strict=False)))}
+    entries: dict[str, str] = {}
+    for match, end in zip(matches, ends, strict=False):
+        if match[1] in entries:
+            raise CatalogueError(
+                f"The message {match[1]!r} is defined twice. If one release was unpacked over another, "
+                "put Quorate's source in an empty folder and install it from there."
+            )
+        entries[match[1]] = text[match.start() : end]
+    return entries
 
 
 @lru_cache(maxsize=16)

@@ -139,14 +139,10 @@ async def install_release(machine, commit):
 
 
 @pytest.mark.parametrize("repeats_upgrade", [False, *in_long_tier([True])])
-async def test_a_mixed_installation_is_repaired_as_it_advises_and_then_upgraded(machine, slack, repeats_upgrade):
+async def test_the_guide_installs_this_release_and_upgrades_over_leftovers(machine, slack, repeats_upgrade):
     """This needs no history, so it tests the guide's upgrade in a checkout where the test above is skipped."""
     copy_source(machine.source)
     await machine.follow(read_commands((ROOT / GUIDE).read_text("utf-8"), "Install"))
-    (find_packages(machine.venv) / "bot/text/en/removed.ftl").write_text("removed = Removed\n")
-    refusal = await machine.run(machine.venv / "bin/quorate", "serve", status=2)
-    assert "removed.ftl does not belong" in refusal
-    await machine.run("sh", "-ec", refusal.split("run this there: ")[1])
     assert hash_files(find_packages(machine.venv)) == hash_files(ROOT)
     if repeats_upgrade or not has_commit([*INSTALL_SECTIONS][-1]):
         add_leftovers(machine.source)

@@ -26,14 +26,13 @@ third = { first.none }
     .note = a note
 -term = { -other-term }
 -other-term = { A("owl") }
-first = the second of that name
 """
 
 
 def entries(resource):
     return {
         ("-" if isinstance(entry, ftl.Term) else "") + entry.id.name: entry
-        for entry in reversed(resource.body)
+        for entry in resource.body
         if isinstance(entry, (ftl.Message, ftl.Term))
     }
 
@@ -70,3 +69,8 @@ def test_a_value_of_any_length_is_said_in_full(length):
     made = Catalogue("en", "list = { $count ->\n    [one] { $items }\n   *[other] { CAP($items) }, { $items }.\n}\n")
     items = "x" * length
     assert made.format("list", {"count": 2, "items": items}) == f"X{items[1:]}, {items}."
+
+
+def test_a_message_that_is_defined_twice_is_refused():
+    with pytest.raises(loading.CatalogueError, match="'yes' is defined twice"):
+        Catalogue("en", "yes = Yes\nno = No\nyes = Aye\n")
