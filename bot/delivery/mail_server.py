@@ -3,14 +3,21 @@
 from __future__ import annotations
 
 import asyncio
-import smtplib
-import ssl
-import threading
-from base64 import b64encode
-from contextlib import suppress
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar
 from urllib.parse import unquote, urlsplit
+
+from aiosmtplib import (
+    SMTP,
+    SMTPAuthenticationError,
+    SMTPDataError,
+    SMTPException,
+    SMTPHeloError,
+    SMTPRecipientRefused,
+    SMTPResponseException,
+    SMTPServerDisconnected,
+)
+from aiosmtplib.auth import auth_login_encode, auth_plain_encode, auth_xoauth2_encode
 
 from bot.clock import Clock
 from bot.delivery.mail_policy import (
@@ -29,16 +36,16 @@ from bot.delivery.mail_rate_limit import MailRateLimit
 from bot.delivery.mail_tokens import MailTokens, TokenRefusedError
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Awaitable, Callable
     from email.message import EmailMessage
 
     from bot.settings import Settings
 
 WAIT_SECONDS = 20.0
 """The timeout for each reply from the server."""
-AUTHENTICATED, CHALLENGE, PERMANENT_FAILURE, LOGIN_REQUIRED = 235, 334, 500, 530
-FIRST_FAILURE = 400
+PERMANENT_FAILURE, LOGIN_REQUIRED = 500, 530
 PORTS = {"smtps": 465, "smtp+starttls": 587, "smtp": 25}
+T = TypeVar("T")
 
 
 class RefusedError(Exception):
@@ -47,10 +54,17 @@ class RefusedError(Exception):
     Without `why`, the reply is read as the answer to a recipient's address.
     """
 
-    def __init__(self, code: int, said: bytes | str, why: str = "") -> None:
+    def __init__(self, code: int, said: str, why: str = "") -> None:
         self.said = _to_one_line(said)
         self.why = why or classify_recipient_reply(code, self.said)
         super().__init__(f"{code} {self.said}")
+
+
+class NoStartTlsError(RefusedError):
+    """The server does not offer STARTTLS, so no login was tried."""
+
+    def __init__(self) -> None:
+        super().__init__(PERMANENT_FAILURE, "STARTTLS extension not supported by server.", LOGIN)
 
 
 class PausedError(Exception):
@@ -92,9 +106,7 @@ class MailServer:
 
     async def send_test(self, letter: EmailMessage) -> str:
         """Like `send`, but at once. A refusal pauses nothing, and is not logged."""
-        recipient, replies = letter["To"].addresses[0].addr_spec, list[str]()
-        await self._run_session(lambda smtp: replies.append(_submit(smtp, letter, self.sender, recipient)))
-        return replies[0]
+        return await self._run_session(lambda smtp: _submit(smtp, letter, self.sender))
 
     async def check_login(self) -> None:
         """Connect, log in and offer the sender, without sending anything.
@@ -113,19 +125,19 @@ class MailServer:
 
         Pass any error to `read_failure`. Retry with the same Message-ID, because the server may have taken the email.
         """
-        recipient, replies = letter["To"].addresses[0].addr_spec, list[str]()
+        recipient = _get_recipient(letter)
         self.check_pause(recipient)
         async with self._limit.take_turn(first=first):
             self.check_pause(recipient)  # The email ahead may have been refused.
             try:
-                await self._run_session(lambda smtp: replies.append(_submit(smtp, letter, self.sender, recipient)))
-            except (RefusedError, OSError) as error:
+                reply = await self._run_session(lambda smtp: _submit(smtp, letter, self.sender))
+            except (RefusedError, SMTPException, OSError) as error:
                 self._pauses.note_failure(recipient, read_failure(error, self.sender), self.clock.now())
                 raise
         self._pauses.note_success(recipient)
-        return replies[0]
+        return reply
 
-    async def _run_session(self, work: Callable[[smtplib.SMTP], None]) -> None:
+    async def _run_session(self, work: Callable[[SMTP], Awaitable[T]]) -> T:
         """Log in and do the work. A cached token may have been revoked, so its rejection earns one more try."""
         was_cached = self.tokens is not None and self.tokens.is_cached
         try:
@@ -133,40 +145,41 @@ class MailServer:
         except TokenRefusedError as error:
             raise RefusedError(error.status, error.reason, LOGIN) from None
         try:
-            await _run_in_thread(lambda: self._run_blocking(work, token))
+            return await self._connect(work, token)
         except RefusedError as error:
             if self.tokens is None or error.why != LOGIN:
                 raise
             self.tokens.forget()
             if not was_cached:
                 raise
-            await self._run_session(work)
+            return await self._run_session(work)
 
-    def _run_blocking(self, work: Callable[[smtplib.SMTP], None], token: str) -> None:
+    async def _connect(self, work: Callable[[SMTP], Awaitable[T]], token: str) -> T:
         parts = urlsplit(self.url)
         user, password = unquote(parts.username or ""), unquote(parts.password or "")
-        smtp = None
+        smtp = SMTP(
+            hostname=parts.hostname,
+            port=parts.port or PORTS[parts.scheme],
+            use_tls=parts.scheme == "smtps",
+            start_tls=False,
+            local_hostname=get_domain(self.sender),  # Google refuses the name that a container has.
+            timeout=WAIT_SECONDS,
+        )
         try:
-            smtp = _connect(
-                parts.scheme, parts.hostname or "", parts.port or PORTS[parts.scheme], get_domain(self.sender)
-            )
-            if token:
-                _authenticate(smtp, "XOAUTH2", token, f"user={user or self.sender}\1auth=Bearer {token}\1\1")
-            elif user:
-                _log_in_with_password(smtp, user, password)
-            work(smtp)
-        except smtplib.SMTPResponseException as error:
-            if error.smtp_code < PERMANENT_FAILURE:
+            async with smtp:
+                await _greet(smtp)
+                if parts.scheme == "smtp+starttls":
+                    await _start_tls(smtp)
+                if token:
+                    await _log_in(smtp, "XOAUTH2", user or self.sender, token)
+                elif user:
+                    await _log_in(smtp, _choose_mechanism(smtp), user, password)
+                return await work(smtp)
+        except SMTPResponseException as error:
+            if error.code < PERMANENT_FAILURE:
                 raise
-            is_login = isinstance(error, smtplib.SMTPAuthenticationError) or error.smtp_code == LOGIN_REQUIRED
-            raise RefusedError(error.smtp_code, error.smtp_error, LOGIN if is_login else SENDER) from error
-        except smtplib.SMTPNotSupportedError as error:
-            raise RefusedError(PERMANENT_FAILURE, str(error), LOGIN) from error
-        finally:
-            if smtp is not None:
-                with suppress(OSError):  # a failed QUIT does not undo an accepted email
-                    smtp.quit()
-                smtp.close()
+            is_login = isinstance(error, SMTPAuthenticationError) or error.code == LOGIN_REQUIRED
+            raise RefusedError(error.code, error.message, LOGIN if is_login else SENDER) from error
 
 
 def read_failure(error: Exception, sender: str = "") -> Failure:
@@ -176,134 +189,110 @@ def read_failure(error: Exception, sender: str = "") -> Failure:
             return error.failure
         case RefusedError():
             why = error.why
-        case smtplib.SMTPAuthenticationError():  # Even a temporary refusal can count towards locking the account.
+        case SMTPAuthenticationError():  # Even a temporary refusal can count towards locking the account.
             why = LOGIN
         case _:
-            why = LATE if isinstance(error, OSError) else FAULTY
+            why = LATE if isinstance(error, SMTPException | OSError) else FAULTY
     return Failure(why, hide_addresses(describe_failure(error), but=sender))
 
 
 def describe_failure(error: Exception) -> str:
     """Describe an error from `send` or `check_login` in one line that holds no secret."""
     match error:
-        case smtplib.SMTPResponseException():
-            return f"{error.smtp_code} {_to_one_line(error.smtp_error)}"
-        case RefusedError() | PausedError() | OSError():
+        case SMTPResponseException():
+            return f"{error.code} {_to_one_line(error.message)}"
+        case RefusedError() | PausedError() | SMTPException() | OSError():
             return _to_one_line(str(error)) or type(error).__name__
         case _:
             return type(error).__name__
 
 
-async def _run_in_thread(work: Callable[[], None]) -> None:
-    """Run blocking work in a daemon thread, so that it cannot delay shutdown."""
-    loop = asyncio.get_running_loop()
-    done: asyncio.Future[None] = loop.create_future()
-
-    def resolve(error: Exception | None) -> None:
-        if not done.done():
-            done.set_result(None) if error is None else done.set_exception(error)
-
-    def run() -> None:
-        error: Exception | None = None
-        try:
-            work()
-        except Exception as raised:  # noqa: BLE001  re-raised in the awaiting task
-            error = raised
-        with suppress(RuntimeError):  # the event loop has closed
-            loop.call_soon_threadsafe(resolve, error)
-
-    threading.Thread(target=run, name="mail", daemon=True).start()
-    await done
-
-
-def _connect(scheme: str, host: str, port: int, own_name: str) -> smtplib.SMTP:
-    """Connect and greet as `own_name`. In a container smtplib gives an IP address, which Google refuses."""
-    if scheme == "smtps":
-        context = ssl.create_default_context()
-        smtp: smtplib.SMTP = smtplib.SMTP_SSL(host, port, own_name, timeout=WAIT_SECONDS, context=context)
-    else:
-        smtp = smtplib.SMTP(host, port, own_name, timeout=WAIT_SECONDS)
+async def _greet(smtp: SMTP) -> None:
+    """Greet the server. If it refuses and hangs up, the library's own fallback to HELO would lose the reason."""
     try:
-        _greet(smtp)
-        if scheme == "smtp+starttls":
-            smtp.starttls(context=ssl.create_default_context())
-            _greet(smtp)
-    except BaseException:
-        smtp.close()
-        raise
-    return smtp
+        await smtp.ehlo()
+    except SMTPHeloError as refusal:
+        if refusal.code < PERMANENT_FAILURE:
+            raise
+        try:
+            await smtp.helo()
+        except SMTPServerDisconnected:
+            raise refusal from None
 
 
-def _greet(smtp: smtplib.SMTP) -> None:
-    """Greet the server. If it refuses and hangs up, smtplib's own fallback to HELO would lose the reason."""
-    code, reply = smtp.ehlo()
-    if code >= PERMANENT_FAILURE:
-        with suppress(smtplib.SMTPServerDisconnected):
-            code, reply = smtp.helo()
-    _check_reply(code, reply)
+async def _start_tls(smtp: SMTP) -> None:
+    if not smtp.supports_extension("starttls"):
+        raise NoStartTlsError
+    await smtp.starttls()
+    await _greet(smtp)
 
 
-def _log_in_with_password(smtp: smtplib.SMTP, user: str, password: str) -> None:
-    """Log in once. `SMTP.login` takes only ASCII, and repeats a wrong password for each mechanism."""
-    offered = _list_mechanisms(smtp)
-    if "PLAIN" in offered:
-        _authenticate(smtp, "PLAIN", password, f"\0{user}\0{password}")
-    elif "CRAM-MD5" in offered and "LOGIN" not in offered and f"{user}{password}".isascii():
-        smtp.login(user, password)
-    else:
-        _authenticate(smtp, "LOGIN", password, user, password)
+def _choose_mechanism(smtp: SMTP) -> str:
+    """Choose one way to send a password. `SMTP.login` would repeat a wrong one in each, which could lock an account."""
+    return next((name for name in ("PLAIN", "LOGIN", "CRAM-MD5") if name.lower() in smtp.server_auth_methods), "LOGIN")
 
 
-def _authenticate(smtp: smtplib.SMTP, mechanism: str, secret: str, *responses: str) -> None:
-    """Run one AUTH exchange in UTF-8 (RFC 4954). The secret is removed from any reply that repeats it."""
-    offered = _list_mechanisms(smtp)
+async def _log_in(smtp: SMTP, mechanism: str, user: str, secret: str) -> None:
+    """Log in once. The secret is removed from any reply that repeats it."""
+    offered = [name.upper() for name in smtp.server_auth_methods]
     if mechanism not in offered:
         reason = f"AUTH {mechanism} is not offered. Offered: {', '.join(offered) or 'none'}"
         raise RefusedError(PERMANENT_FAILURE, reason, LOGIN)
-    encoded = [b64encode(response.encode()).decode() for response in responses]
-    code, reply = smtp.docmd("AUTH", f"{mechanism} {encoded[0]}")
-    for response in (*encoded[1:], ""):  # XOAUTH2 sends its error as a challenge, and wants an empty line back
-        if code == CHALLENGE:
-            code, reply = smtp.docmd(response)
-    if code != AUTHENTICATED:
-        for hidden in filter(None, (*encoded, secret)):
-            reply = reply.replace(hidden.encode(), b"[secret]")
-        raise smtplib.SMTPAuthenticationError(code, reply)
-
-
-def _list_mechanisms(smtp: smtplib.SMTP) -> list[str]:
-    return smtp.esmtp_features.get("auth", "").upper().split()
-
-
-def _offer_sender(smtp: smtplib.SMTP, sender: str) -> None:
-    """Start an email from the sender to itself, because many servers judge a sender only once there is a recipient."""
-    _check_reply(*smtp.mail(sender))
-    code, reply = smtp.rcpt(sender)
-    if code >= PERMANENT_FAILURE and (error := RefusedError(code, reply)).why in {LOGIN, SENDER}:
-        raise error
-
-
-def _submit(smtp: smtplib.SMTP, letter: EmailMessage, sender: str, recipient: str) -> str:
-    """Submit the email and return the last reply. What a refusal means depends on the command that it answers."""
-    _check_reply(*smtp.mail(sender))
-    code, reply = smtp.rcpt(recipient)
-    if code >= FIRST_FAILURE and (error := RefusedError(code, reply)).why != LATE:
-        raise error
-    _check_reply(code, reply)
+    methods = {
+        "PLAIN": smtp.auth_plain,
+        "LOGIN": smtp.auth_login,
+        "CRAM-MD5": smtp.auth_crammd5,
+        "XOAUTH2": smtp.auth_xoauth2,
+    }
     try:
-        code, reply = smtp.data(letter.as_bytes(policy=letter.policy.clone(linesep="\r\n")))
-    except smtplib.SMTPDataError as refusal:
-        code, reply = refusal.smtp_code, _to_one_line(refusal.smtp_error).encode()
-    if code >= PERMANENT_FAILURE:
-        raise RefusedError(code, reply, classify_data_reply(_to_one_line(reply)))
-    _check_reply(code, reply)
-    return f"{code} {_to_one_line(reply)}"
+        await methods[mechanism](user, secret)
+    except SMTPAuthenticationError as refusal:
+        raise SMTPAuthenticationError(refusal.code, _hide_secret(refusal.message, user, secret)) from None
 
 
-def _check_reply(code: int, reply: bytes) -> None:
-    if code // 100 != 2:  # noqa: PLR2004  success
-        raise smtplib.SMTPResponseException(code, reply)
+def _hide_secret(reply: str, user: str, secret: str) -> str:
+    encoded = (auth_xoauth2_encode(user, secret), auth_plain_encode(user, secret), *auth_login_encode(user, secret))
+    for hidden in filter(None, (*(form.decode() for form in encoded), secret)):
+        reply = reply.replace(hidden, "[secret]")
+    return reply
 
 
-def _to_one_line(reply: bytes | str) -> str:
-    return " ".join((reply.decode(errors="replace") if isinstance(reply, bytes) else reply).split())
+async def _offer_sender(smtp: SMTP, sender: str) -> None:
+    """Start an email from the sender to itself, because many servers judge a sender only once there is a recipient."""
+    await smtp.mail(sender)
+    try:
+        await smtp.rcpt(sender)
+    except SMTPRecipientRefused as refusal:
+        error = RefusedError(refusal.code, refusal.message)
+        if refusal.code >= PERMANENT_FAILURE and error.why in {LOGIN, SENDER}:
+            raise error from None
+
+
+async def _submit(smtp: SMTP, letter: EmailMessage, sender: str) -> str:
+    """Submit the email and return the last reply. What a refusal means depends on the command that it answers."""
+    await smtp.mail(sender)
+    try:
+        await smtp.rcpt(_get_recipient(letter))
+    except SMTPRecipientRefused as refusal:
+        error = RefusedError(refusal.code, refusal.message)
+        if error.why == LATE:
+            raise
+        raise error from None
+    # An email with papers takes long enough to write out that it would hold up votes.
+    content = await asyncio.to_thread(letter.as_bytes, policy=letter.policy.clone(linesep="\r\n"))
+    try:
+        reply = await smtp.data(content)
+    except SMTPDataError as refusal:
+        if refusal.code < PERMANENT_FAILURE:
+            raise
+        raise RefusedError(refusal.code, refusal.message, classify_data_reply(_to_one_line(refusal.message))) from None
+    return f"{reply.code} {_to_one_line(reply.message)}"
+
+
+def _get_recipient(letter: EmailMessage) -> str:
+    return str(letter["To"].addresses[0].addr_spec)
+
+
+def _to_one_line(reply: str) -> str:
+    """The library keeps bytes that are not UTF-8 as surrogates, which could not be logged or stored."""
+    return " ".join(reply.encode(errors="surrogateescape").decode(errors="replace").split())

@@ -6,10 +6,11 @@ from collections.abc import Sequence
 from datetime import UTC
 from email.message import EmailMessage
 from email.utils import make_msgid
-from smtplib import SMTPNotSupportedError, SMTPResponseException
+
+from aiosmtplib import SMTPResponseException
 
 from bot.delivery.mail_policy import FULL, LOGIN, NO_ADDRESS, REFUSED, RELAY, SENDER, get_domain
-from bot.delivery.mail_server import MailServer, describe_failure, read_failure
+from bot.delivery.mail_server import MailServer, NoStartTlsError, describe_failure, read_failure
 from bot.doctor.remark import CannotCheckError, Grade, Remark, note, trouble, well
 from bot.page_links import can_serve_pages
 from bot.rules.parsing.addresses import email_typed, to_sendable
@@ -56,7 +57,7 @@ def _write_test_email(server: MailServer, recipient: str) -> EmailMessage:
 
 def _explain(error: Exception, server: MailServer) -> Remark:
     why, reply = read_failure(error).why, describe_failure(error).rstrip(".")
-    if why == LOGIN and isinstance(error.__cause__, SMTPNotSupportedError):
+    if isinstance(error, NoStartTlsError):
         advice = "Check the port in SMTP_URL, or turn on STARTTLS in the mail server. Port 465 needs smtps://."
         return trouble("The mail server does not offer STARTTLS, so no login was tried.", f"{advice} {GUIDE}")
     if why == LOGIN:

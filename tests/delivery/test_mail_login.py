@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import smtplib
 import traceback
 from dataclasses import dataclass, field
 from email.message import EmailMessage
 from urllib.parse import quote
 
+import aiosmtplib
 import pytest
 from aiohttp import web
 from aiohttp.test_utils import TestServer
@@ -98,9 +98,21 @@ async def test_a_rejected_password_is_final_quoted_and_tried_once(box, reply):
     assert (raised.value.why, describe_failure(raised.value), len(box.logins)) == ("login", reply, 1)
 
 
+async def test_a_reply_that_repeats_the_password_is_quoted_without_it(box):
+    box.replies["AUTH"] = "535 5.7.8 hunter2 AGNsZXJrAGh1bnRlcjI= aHVudGVyMg=="
+    with pytest.raises(RefusedError) as raised:
+        await with_password(box, "hunter2").check_login()
+    assert describe_failure(raised.value) == "535 5.7.8 [secret] [secret] [secret]"
+
+
+def test_a_reply_that_is_not_utf_8_can_be_stored():
+    reply = b"Zur\xfcck".decode(errors="surrogateescape")
+    assert describe_failure(aiosmtplib.SMTPResponseException(451, reply)) == "451 Zur\ufffdck"
+
+
 async def test_a_temporary_failure_of_the_login_is_not_final(box):
     box.replies["AUTH"] = "454 4.7.0 Try later"
-    with pytest.raises(smtplib.SMTPException) as raised:
+    with pytest.raises(aiosmtplib.SMTPException) as raised:
         await with_password(box, "hunter2").check_login()
     assert describe_failure(raised.value) == "454 4.7.0 Try later"
 
@@ -225,6 +237,6 @@ async def test_a_server_that_refuses_the_greeting_and_hangs_up_is_quoted():
         writer.close()
 
     async with await asyncio.start_server(refuse, "127.0.0.1", 0) as server:
-        with pytest.raises(smtplib.SMTPException) as raised:
+        with pytest.raises(aiosmtplib.SMTPException) as raised:
             await MailServer(f"smtp://127.0.0.1:{server.sockets[0].getsockname()[1]}", SENDER).check_login()
     assert describe_failure(raised.value) == "421 4.7.0 Try again later, closing connection. (EHLO)"
