@@ -13,7 +13,7 @@ from bot.interview.documents.limits import MAX_CHARACTERS, MAX_PAGES, Unreadable
 from bot.interview.documents.lines import join_lines
 from bot.interview.documents.margins import remove_margins
 from bot.interview.documents.paragraphs import Paragraph, clean_characters, squeeze
-from bot.interview.documents.pdf_drawing import ANGLED, Drawing, PageReader, get_entry
+from bot.interview.documents.pdf_drawing import ANGLED, Drawing, get_entry, read_drawings
 from bot.interview.documents.pdf_layout import has_two_columns, read_page
 from bot.interview.documents.pdf_marks import apply_marks
 from bot.interview.documents.pdf_text import lay_out, list_in_order
@@ -38,9 +38,8 @@ def read_pdf(data: bytes) -> tuple[list[Paragraph], list[Caveat], int]:
     if len(reader.pages) > MAX_PAGES:
         raise UnreadableDocumentError("pages")
     texts, marked, letters = [], defaultdict(list), 0
-    page_reader = PageReader()
-    for number, page in enumerate(reader.pages, 1):
-        text, codes = _read_page(page, page_reader.read(page))
+    for number, (page, drawing) in enumerate(zip(reader.pages, read_drawings(data), strict=True), 1):
+        text, codes = _read_page(page, drawing)
         letters += _count_letters(text)
         if letters > MAX_CHARACTERS:
             raise UnreadableDocumentError("characters")

@@ -1,35 +1,38 @@
-"""Follow a PDF page's drawing instructions, to find where each character and line is.
-
-pypdf's own text extraction gives no positions for characters, so it can't show which of them a line crosses out.
-"""
+"""Collect where each character and line of a PDF page is, as pdfminer follows its drawing instructions."""
 
 from __future__ import annotations
 
+import io
+import logging
 import math
-from collections.abc import Iterable
-from dataclasses import dataclass, field, replace
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
 from statistics import median
 from typing import Any
 
-from pypdf import PageObject
-from pypdf.generic import ContentStream
-from pypdf.generic._font import Font  # This is private, so pyproject.toml limits pypdf's version.
+from pdfminer.pdfdevice import PDFDevice
+from pdfminer.pdfdocument import PDFDocument
+from pdfminer.pdffont import PDFFont, PDFType3Font, PDFUnicodeNotDefined
+from pdfminer.pdfinterp import PDFPageInterpreter, PDFResourceManager, PDFTextState
+from pdfminer.pdfpage import PDFPage
+from pdfminer.pdfparser import PDFParser
+from pdfminer.pdftypes import PDFStream, int_value, resolve1
+from pdfminer.psparser import literal_name
+from pdfminer.utils import MATRIX_IDENTITY, apply_matrix_pt, get_bound, mult_matrix
 
-from bot.interview.documents.symbols import read_symbols
+from bot.interview.documents.symbols import PDF_ENCODINGS, read_symbols
 
-Matrix = tuple[float, ...]
 Point = tuple[float, float]
 ANGLED = 4
 """The `turn` of text that is neither level nor at a right angle."""
-_IDENTITY: Matrix = (1.0, 0.0, 0.0, 1.0, 0.0, 0.0)
-_MAX_FORM_DEPTH, _MAX_SKEW = 12, 0.1
+_MAX_SKEW = 0.1
 _MAX_LINE_THICKNESS, _MIN_BOX_SIDE, _MAX_BOX_SIDE, _CORNERS = 2.0, 6.0, 18.0, 4
 _MAX_LETTER_SPACING, _MIN_SPACED_OUT = 0.2, 4
 """Some programs part two words with a letter spacing above this share of the font size. More letters are one word."""
-_STROKES, _FILLS = {b"S", b"s", b"B", b"B*", b"b", b"b*"}, {b"f", b"F", b"f*"}
-_SETTINGS = {b"Tc": "letter_spacing", b"Tw": "word_spacing", b"Tz": "stretch", b"TL": "leading", b"Ts": "rise"}
-_SHOWS = {b"Tj", b"TJ", b"'", b'"'}
 _INVISIBLE_MODES = {3, 7}
+_SPACE = ord(" ")
+
+logging.getLogger("pdfminer").setLevel(logging.ERROR)  # It warns of harmless faults, which would fill a terminal.
 
 
 @dataclass(slots=True)
@@ -60,183 +63,140 @@ class Drawing:
     has_unreadable_text: bool = False
 
 
-class _Typeface:
-    def __init__(self, resource: Any) -> None:
-        self.font = Font.from_font_resource(resource)
-        self._characters: dict[str, tuple[str, float]] = {}
-        # A Type 3 font chooses its own units, so only its widths show how large it is.
-        widths = [width for width in self.font.character_widths.values() if width > 0]
-        self.scale = median(widths) / 500 if self.font.sub_type == "Type3" and widths else 1.0
-        self.space = min(max(self.font.space_width / 1000 / self.scale, 0.25), 0.6)
+def read_drawings(data: bytes) -> Iterator[Drawing]:
+    """Yield each page in its own coordinates, which its annotations use too."""
+    fonts = _Fonts()
+    for page in PDFPage.create_pages(PDFDocument(PDFParser(io.BytesIO(data)))):
+        device = _Device(fonts)
+        _Interpreter(fonts, device).render_contents(page.resources, page.contents)
+        yield device.drawing
 
-    def look_up(self, code: str) -> tuple[str, float]:
+
+class _Typeface:
+    def __init__(self, font: PDFFont, spec: Mapping[str, object]) -> None:
+        self.font, self.name = font, literal_name(resolve1(spec.get("BaseFont", "")))
+        self._characters: dict[int, tuple[str, float]] = {}
+        encoding = resolve1(spec.get("Encoding", self.name))
+        if isinstance(encoding, dict):
+            encoding = encoding.get("BaseEncoding", self.name)
+        self._corrections = {} if "ToUnicode" in spec else PDF_ENCODINGS.get(literal_name(encoding), {})
+        # A Type 3 font chooses its own units, so only its widths show how large it is.
+        widths = [width * font.hscale for width in font.widths.values() if isinstance(width, int | float) and width > 0]
+        self.scale = median(widths) * 2 if isinstance(font, PDFType3Font) and widths else 1.0
+        # A font that holds only the characters in use can have its space at any code.
+        characters = (self.look_up(code) for code in (_SPACE, *font.widths) if isinstance(code, int))
+        space = next((width for text, width in characters if text == " "), 0)
+        self.space = min(max(space / self.scale, 0.25), 0.6)
+
+    def look_up(self, code: int) -> tuple[str, float]:
         """Return a character code's text, and its width at size 1."""
         if code not in self._characters:
-            text = read_symbols("".join(self.font.get_unicode_characters(code)), self.font.name)
-            self._characters[code] = text, self.font.get_advance(code, font_size=1) / 1000
+            try:
+                text = self._corrections.get(code) or self.font.to_unichr(code)
+            except PDFUnicodeNotDefined:
+                text = "\ufffd"
+            self._characters[code] = read_symbols(text, self.name), self.font.char_width(code)
         return self._characters[code]
 
 
-@dataclass(slots=True)
-class _State:
-    matrix: Matrix = _IDENTITY
-    typeface: _Typeface | None = None
-    size: float = 0.0
-    letter_spacing: float = 0.0
-    word_spacing: float = 0.0
-    stretch: float = 100.0
-    leading: float = 0.0
-    rise: float = 0.0
-    is_invisible: bool = False
-
-
-class PageReader:
-    """Reads the pages of one file. Its fonts are parsed once, because a large one takes longer than a page."""
+class _Fonts(PDFResourceManager):
+    """Keeps a typeface for each font that can be read. One that can't loses only its own text."""
 
     def __init__(self) -> None:
-        self._typefaces: dict[int, tuple[Any, _Typeface]] = {}
-        self._drawing, self._state = Drawing(), _State()
-        self._text = self._line = _IDENTITY
-        self._path: list[list[Point]] = []
+        super().__init__()
+        self.typefaces: dict[PDFFont | None, _Typeface] = {}
 
-    def read(self, page: PageObject) -> Drawing:
-        self._drawing, self._state, self._path = Drawing(), _State(), []
-        if isinstance(contents := get_entry(page, "/Contents"), (dict, list)):
-            self._run(contents, get_entry(page, "/Resources"), page.pdf, ())
-        return self._drawing
+    def get_font(self, objid: object, spec: Mapping[str, object]) -> PDFFont:
+        try:
+            font = super().get_font(objid, spec)
+            # pdfminer asks with an empty `spec` for a font that the page does not define.
+            if spec and font not in self.typefaces:
+                self.typefaces[font] = _Typeface(font, spec)
+        except (AssertionError, AttributeError, LookupError, TypeError, ValueError):
+            return super().get_font(None, {})
+        return font
 
-    def _run(self, contents: Any, resources: Any, pdf: Any, forms: tuple[int, ...]) -> None:
-        saved: list[_State] = []
-        for operands, operator in ContentStream(contents, pdf, "bytes").operations:
-            try:
-                if operator == b"q":
-                    saved.append(replace(self._state))
-                elif operator == b"Q":
-                    self._state = saved.pop()
-                elif operator == b"cm":
-                    self._state.matrix = _multiply(operands, self._state.matrix)
-                elif operator == b"Do":
-                    self._draw_object(get_entry(resources, "/XObject", operands[0]), resources, pdf, forms)
-                elif operator == b"INLINE IMAGE":
-                    self._drawing.pictures.append(0)
-                elif operator in _SHOWS:
-                    self._show(operator, operands)
-                elif operator == b"BT" or operator.startswith(b"T"):
-                    self._set_text_state(operator, operands, resources)
-                else:
-                    self._draw_path(operator, operands)
-            except (AttributeError, LookupError, TypeError, ValueError):  # Viewers skip a faulty instruction too.
-                self._drawing.has_unreadable_text |= operator in _SHOWS or operator == b"Do"
 
-    def _draw_object(self, item: Any, resources: Any, pdf: Any, forms: tuple[int, ...]) -> None:
-        if get_entry(item, "/Subtype") == "/Image":
-            self._drawing.pictures.append(item["/Width"] * item["/Height"])
-        elif len(forms) >= _MAX_FORM_DEPTH:
-            self._drawing.has_unreadable_text = True
-        elif item is not None and id(item) not in forms:
-            outer = self._state
-            self._state = replace(outer, matrix=_multiply(get_entry(item, "/Matrix") or _IDENTITY, outer.matrix))
-            try:
-                self._run(item, get_entry(item, "/Resources") or resources, pdf, (*forms, id(item)))
-            finally:
-                self._state = outer
+class _Interpreter(PDFPageInterpreter):
+    """Corrects the instructions for which pdfminer would misplace text, or drop it silently."""
 
-    def _set_text_state(self, operator: bytes, operands: list[Any], resources: Any) -> None:
-        state = self._state
-        if operator in {b"BT", b"Tm"}:
-            self._text = self._line = _multiply(operands if operator == b"Tm" else _IDENTITY, _IDENTITY)
-        elif operator in {b"Td", b"TD"}:
-            self._start_line(float(operands[0]), float(operands[1]))
-            state.leading = -float(operands[1]) if operator == b"TD" else state.leading
-        elif operator == b"T*":
-            self._start_line(0, -state.leading)
-        elif operator == b"Tr":
-            state.is_invisible = operands[0] in _INVISIBLE_MODES
-        elif operator == b"Tf":
-            state.typeface, state.size = None, float(operands[1])
-            resource = get_entry(resources, "/Font", operands[0])
-            if id(resource) not in self._typefaces:
-                self._typefaces[id(resource)] = resource, _Typeface(resource)
-            state.typeface = self._typefaces[id(resource)][1]
-        elif operator in _SETTINGS:
-            setattr(state, _SETTINGS[operator], float(operands[0]))
+    device: _Device
 
-    def _start_line(self, across: float, up: float) -> None:
-        self._text = self._line = _multiply((1, 0, 0, 1, across, up), self._line)
+    def do_TJ(self, seq: Any) -> None:  # noqa: N802  pdfminer names a method after its instruction
+        if self.textstate.font in self.device.typefaces and isinstance(seq, list):
+            super().do_TJ(seq)
+        else:
+            self.device.drawing.has_unreadable_text = True
 
-    def _show(self, operator: bytes, operands: list[Any]) -> None:
-        state = self._state
-        if operator == b'"':
-            state.word_spacing, state.letter_spacing = float(operands[0]), float(operands[1])
-        if operator in {b"'", b'"'}:
-            self._start_line(0, -state.leading)
-        items = operands[0] if operator == b"TJ" else operands[-1:]
-        if state.typeface is None or not state.typeface.font.interpretable:
-            self._drawing.has_unreadable_text = True
-        elif state.size:
-            self._text = _multiply((1, 0, 0, 1, self._add_glyphs(items, state.typeface), 0), self._text)
+    def do__w(self, aw: Any, ac: Any, s: Any) -> None:
+        self.do_T_a()  # The instruction `"` starts a new line.
+        super().do__w(aw, ac, s)
 
-    def _add_glyphs(self, items: Iterable[Any], typeface: _Typeface) -> float:
-        """Add strings, and the adjustments between them. Return how far they move the text position."""
-        state, font = self._state, typeface.font
-        width = state.size * state.stretch / 100
-        a, b, c, d, x, y = _multiply((width, 0, 0, state.size, 0, state.rise), _multiply(self._text, state.matrix))
+    def do_Do(self, xobjid_arg: Any) -> None:  # noqa: N802
+        super().do_Do(xobjid_arg)
+        self.device.set_ctm(self.ctm)  # Otherwise a form's matrix applies to the rest of the page.
+
+
+class _Device(PDFDevice):
+    def __init__(self, fonts: _Fonts) -> None:
+        super().__init__(fonts)
+        self.typefaces, self.drawing = fonts.typefaces, Drawing()
+
+    def render_string(self, textstate: PDFTextState, seq: Any, *_colours: Any) -> None:
+        """Place each character. pdfminer's own method loses the letter spacing after a string, and is slower."""
+        if not textstate.fontsize:
+            return
+        typeface, is_invisible = self.typefaces[textstate.font], textstate.render in _INVISIBLE_MODES
+        width, (start, _) = textstate.fontsize * textstate.scaling / 100, textstate.linematrix
+        matrix = mult_matrix(textstate.matrix, self.ctm or MATRIX_IDENTITY)
+        a, b, c, d, x, y = mult_matrix((width, 0, 0, textstate.fontsize, start, textstate.rise), matrix)
         quarters = math.atan2(b, a) / (math.pi / 2)
         turn = round(quarters) % 4 if abs(quarters - round(quarters)) < _MAX_SKEW else ANGLED
         (x, y), (across, up) = turn_point((x, y), turn), turn_point((a, b), turn)
         size = abs(a * d - b * c) / (math.hypot(a, b) or 1) * typeface.scale
-        letter, word = state.letter_spacing / state.size, state.word_spacing / state.size
+        letter = textstate.charspace / textstate.fontsize
+        word = 0 if typeface.font.is_multibyte() else textstate.wordspace / textstate.fontsize
         position, space = 0.0, typeface.space * size
-        for item in items:
+        for item in seq:
             if not isinstance(item, bytes):
-                position -= float(item) / 1000
+                position -= item / 1000 if isinstance(item, int | float) else 0
                 continue
-            codes = font.decode(item)
-            is_spaced_out = letter < 1 and (len(codes) >= _MIN_SPACED_OUT or state.is_invisible)
+            codes = list(typeface.font.decode(item))
+            is_spaced_out = letter < 1 and (len(codes) >= _MIN_SPACED_OUT or is_invisible)
             overhang = letter if letter <= _MAX_LETTER_SPACING or is_spaced_out else 0
             for code in codes:
                 text, advance = typeface.look_up(code)
                 left, right = x + position * across, x + (position + advance + overhang) * across
                 if size:
-                    glyph = Glyph(text, left, right, y + position * up, size, space, turn, state.is_invisible)
-                    self._drawing.glyphs.append(glyph)
-                position += advance
-                if letter or word:
-                    position += font.get_spacing(code, character_spacing=letter, word_spacing=word)
-        return position * width
+                    glyph = Glyph(text, left, right, y + position * up, size, space, turn, is_invisible)
+                    self.drawing.glyphs.append(glyph)
+                position += advance + letter + (word if code == _SPACE else 0)
+        textstate.linematrix = (start + position * width, 0)
 
-    def _draw_path(self, operator: bytes, operands: list[Any]) -> None:
-        if operator == b"m":
-            self._path.append([self._place(*operands)])
-        elif operator in {b"l", b"c", b"v", b"y"}:
-            self._path[-1].append(self._place(*operands[-2:]))
-        elif operator == b"re":
-            x, y, width, height = map(float, operands)
-            corners = ((x, y), (x + width, y), (x + width, y + height), (x, y + height))
-            self._path.append([self._place(*corner) for corner in corners])
-        elif operator in _STROKES or operator in _FILLS:
-            for points in self._path:
-                self._add_shape(points, is_outline=operator in _STROKES)
-            self._path = []
-        elif operator == b"n":
-            self._path = []
+    def render_image(self, _name: str, stream: PDFStream) -> None:
+        self.drawing.pictures.append(int_value(stream.get("Width", 0)) * int_value(stream.get("Height", 0)))
+
+    def paint_path(self, _state: Any, stroke: bool, _fill: bool, _evenodd: bool, path: Any) -> None:  # noqa: FBT001
+        shapes: list[list[Point]] = []
+        for operator, *operands in path:
+            if operator == "m":
+                shapes.append([])
+            if shapes and operands:
+                shapes[-1].append(apply_matrix_pt(self.ctm or MATRIX_IDENTITY, (operands[-2], operands[-1])))
+        for points in shapes:
+            self._add_shape(points, is_outline=stroke)
 
     def _add_shape(self, points: list[Point], *, is_outline: bool) -> None:
         """A line may be drawn as a stroke or as a thin rectangle."""
-        self._drawing.shapes += 1
-        xs, ys = zip(*points, strict=True)
-        left, right, bottom, top = min(xs), max(xs), min(ys), max(ys)
+        self.drawing.shapes += 1
+        left, bottom, right, top = get_bound(points)
         x, y, (short, long) = (left + right) / 2, (bottom + top) / 2, sorted((right - left, top - bottom))
         if short <= _MAX_LINE_THICKNESS:
             if long > short * 2:
                 is_level = right - left > top - bottom
-                self._drawing.lines.append(((left, y), (right, y)) if is_level else ((x, bottom), (x, top)))
+                self.drawing.lines.append(((left, y), (right, y)) if is_level else ((x, bottom), (x, top)))
         elif is_outline and len(points) >= _CORNERS and max(_MIN_BOX_SIDE, long - 1) <= short <= _MAX_BOX_SIDE:
-            self._drawing.boxes.append((x, y))
-
-    def _place(self, x: float, y: float) -> Point:
-        a, b, c, d, e, f = self._state.matrix
-        return a * x + c * y + e, b * x + d * y + f
+            self.drawing.boxes.append((x, y))
 
 
 def get_entry(parent: Any, *keys: str) -> Any:
@@ -250,9 +210,3 @@ def turn_point(point: Point, turn: int) -> Point:
     """Return where a point is when the page is turned to make text with this `turn` level."""
     x, y = point
     return ((x, y), (y, -x), (-x, -y), (-y, x), (x, y))[turn]
-
-
-def _multiply(first: Iterable[Any], second: Matrix) -> Matrix:
-    a, b, c, d, e, f = map(float, first)
-    g, h, i, j, k, m = second
-    return a * g + b * i, a * h + b * j, c * g + d * i, c * h + d * j, e * g + f * i + k, e * h + f * j + m

@@ -43,7 +43,7 @@ def read_document(data: bytes, name: str) -> Document:
     is_word = data.startswith(b"PK\x03\x04")
     if not is_word and not _PDF.search(data[:1024]):
         return read_text(_decode(data), name)
-    from bot.interview.documents.pdf import read_pdf  # noqa: PLC0415 - the application itself never needs pypdf
+    from bot.interview.documents.pdf import read_pdf  # noqa: PLC0415 - the application itself never reads a PDF
 
     try:
         content = (*read_word(data), 0) if is_word else read_pdf(data)

@@ -15,6 +15,13 @@ _FONTS = {
     "wingdings": {0x6F: "☐", 0x70: "☐", 0x71: "☐", 0x72: "☐", 0xA8: "☐", 0xFE: "☑", 0x78: "☒", 0xFD: "☒"}
     | {0xFC: "✓", 0xFB: "✗"},
 }
+PDF_ENCODINGS = {
+    "WinAnsiEncoding": {0x7F: "•", 0xAD: "\xad"},
+    "Symbol": {0xA3: "≤", 0xB3: "≥"},
+    "ZapfDingbats": {code: chr(0x26E0 + code) for code in range(0x21, 0x7F)}
+    | {0x25: "☎", 0x2A: "☛", 0x2B: "☞", 0x48: "★", 0x6C: "●", 0x6E: "■", 0x73: "▲", 0x74: "▼", 0x75: "◆", 0x77: "◗"},
+}
+"""The codes of PDF's own encodings that pdfminer misreads. It would take a tick in ZapfDingbats for a 4."""
 _PRIVATE_USE = 0xF000
 _RAISED = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
 

@@ -215,10 +215,10 @@ def test_an_a_that_starts_a_line_is_an_item_only_if_b_follows():
 
 
 def test_a_font_is_parsed_once_for_the_whole_file(monkeypatch):
-    parsed, parse = [], pdf_drawing.Font.from_font_resource
-    monkeypatch.setattr(pdf_drawing.Font, "from_font_resource", lambda font: parsed.append(font) or parse(font))
+    parsed, parse = [], pdf_drawing._Typeface
+    monkeypatch.setattr(pdf_drawing, "_Typeface", lambda *font: parsed.append(parse(*font)) or parsed[-1])
     read_document(pdf(*(page(f"{number}. {RULE}", "It is final.") for number in range(1, 4))), "")
-    assert len(parsed) == 1
+    assert [typeface.name for typeface in parsed].count("Helvetica") == 1
 
 
 @pytest.mark.parametrize("language", languages())
@@ -233,3 +233,27 @@ def test_a_faulty_instruction_is_skipped_and_lost_text_is_reported():
         [RULE] * 5,
         {"garbled": PAGE_ONE},
     )
+
+
+def test_a_broken_font_loses_only_its_own_text():
+    content = typed(f"{RULE} " * 5) + "BT /Broken 10 Tf (Ties are lost.) Tj ET"
+    assert read(content) == ([RULE] * 5, {"garbled": PAGE_ONE})
+
+
+def test_a_tick_in_zapf_dingbats_is_not_read_as_a_4():
+    assert read("BT /M 10 Tf 100 700 Td (The quorum is 3 ) Tj /Z 10 Tf (4) Tj ET") == (["The quorum is 3 ✔"], {})
+
+
+def test_the_instruction_that_sets_spacing_also_starts_a_line():
+    content = 'BT /M 10 Tf 14 TL 100 700 Td (The quorum is 3) Tj 0 0 (4 weeks apart.) " ET'
+    assert "34" not in str(read(content))
+
+
+def test_a_form_does_not_move_what_is_drawn_after_it():
+    content = CHANGED + "/Form Do 184 703 m 190 703 l S"
+    assert read(content, form="1 0 0 1 6 0 cm")[0] == ["The quorum is 4 members."]
+
+
+def test_letter_spacing_carries_on_after_a_string():
+    spaced = "BT /M 10 Tf 1 Tc 100 700 Td " + "".join(f"({letter}) Tj " for letter in "The quorum is 34 members.")
+    assert read(spaced + "ET 198 703 m 204 703 l S")[0] == ["The quorum is 4 members."]

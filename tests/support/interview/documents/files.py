@@ -114,8 +114,10 @@ def pdf(*pages, form="", password=None, annotations=()):
         F=_dictionary(Type="/Font", Subtype="/Type1", BaseFont="/Helvetica", Encoding="/WinAnsiEncoding"),
         M=_dictionary(Type="/Font", Subtype="/Type1", BaseFont="/Courier", Encoding="/WinAnsiEncoding"),
         W=_dictionary(Type="/Font", Subtype="/TrueType", BaseFont="/AB+Wingdings-Regular", Encoding="/WinAnsiEncoding"),
+        Z=_dictionary(Type="/Font", Subtype="/Type1", BaseFont="/ZapfDingbats"),
+        Broken=_dictionary(Type="/Font", Subtype="/Type0"),
     )
-    fonts = writer._add_object(fonts)
+    fonts = writer._add_object(_dictionary(**{name[1:]: writer._add_object(font) for name, font in fonts.items()}))
     for content in pages:
         objects, size = {}, NumberObject(1)
         if "/Picture Do" in content:
