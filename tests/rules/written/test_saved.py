@@ -76,7 +76,9 @@ def test_quotes_within_words_stay_and_true_is_true_in_capitals():
 
 def test_a_value_that_may_have_several_types_has_one_problem(tmp_path):
     path = tmp_path / "cases.yaml"
-    path.write_text("terms: council\ncases:\n- {name: A tie, decision: {class: ordinary}, casting: FOR, expect: {result: carried}}\n")
+    path.write_text(
+        "terms: council\ncases:\n- {name: A tie, decision: {class: ordinary}, casting: FOR, expect: {result: carried}}\n"
+    )
     with pytest.raises(ReadingError) as refused:
         run_cases(path)
     (problem,) = (line for line in refused.value.lines() if "casting" in line.removeprefix(str(path)))
