@@ -27,6 +27,7 @@ from bot.handlers.core.linked_accounts import replace_accounts
 from bot.handlers.core.lost_buttons import guard_lost_buttons
 from bot.handlers.core.menus import clear_used_selects, list_used_selects
 from bot.handlers.core.naming import make_fallback_handler
+from bot.handlers.core.out_of_date import answer_out_of_date, needs_no_handler
 from bot.handlers.core.to_slack import ACTING, prepare_for_slack
 from bot.handlers.core.workspaces import answer_not_installed, is_installed, resolve_workspace
 from bot.handlers.decisions import looking_up
@@ -103,11 +104,15 @@ def _add_listeners(app: AsyncApp, desk: HandlerContext) -> None:
 
 
 def find_action_handler(interaction: Interaction) -> Handler | None:
-    return guard_lost_buttons(interaction, console.wrap_handler(interaction, ACTIONS.get(interaction.name)))
+    if interaction.name not in ACTIONS:
+        return None if needs_no_handler(interaction) else answer_out_of_date
+    return guard_lost_buttons(interaction, console.wrap_handler(interaction, ACTIONS[interaction.name]))
 
 
 def find_view_handler(interaction: Interaction) -> Handler | None:
-    return console.wrap_handler(interaction, VIEWS.get(interaction.name))
+    if interaction.name not in VIEWS:
+        return answer_out_of_date
+    return console.wrap_handler(interaction, VIEWS[interaction.name])
 
 
 def find_close_handler(interaction: Interaction) -> Handler | None:

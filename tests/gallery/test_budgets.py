@@ -6,8 +6,9 @@ import re
 
 import pytest
 
-from bot.handlers import VIEWS
+from bot.handlers import ACTIONS, VIEWS
 from bot.handlers.core.documented import drop_undocumented
+from bot.views.components.blocks import LINK_BUTTONS
 from bot.views.components.form import MORE
 from bot.views.console.write_up import ROW
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
@@ -217,3 +218,11 @@ async def test_whatever_slack_adds_to_a_modal_is_dropped_and_nothing_else(screen
         if screen.surface == "modal":
             cleaned = drop_undocumented({"blocks": _add_unknown_property(screen.blocks)})
             assert cleaned["blocks"] == screen.blocks, screen.name
+
+
+def test_no_screen_has_a_button_or_form_that_would_be_called_out_of_date(screens):
+    elements = [element for screen in screens for element in controls(screen.blocks)]
+    names = {element["action_id"].partition("~")[0] for element in elements if "url" not in element}
+    assert names - {"menu"} <= ACTIONS.keys()
+    assert {element["action_id"] for element in elements if "url" in element} == set(LINK_BUTTONS)
+    assert {screen.kind for screen in screens if screen.submit} <= VIEWS.keys()

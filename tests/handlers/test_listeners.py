@@ -101,9 +101,11 @@ async def test_nothing_is_acknowledged_before_its_handler_has_finished(desk, mon
     assert (await response).status == 200
 
 
-@pytest.mark.parametrize("table", ["ACTIONS", "VIEWS", "EVENTS"])
-async def test_a_name_with_no_handler_is_acknowledged(desk, table):
-    assert (await dispatch(create_bolt_app(desk), PAYLOADS[table])).status == 200
+@pytest.mark.parametrize(
+    "payload", [EVENT, tap("U0GP", "open-home", "home", at=1), tap("U0GP", "open-web", "web", at=1)]
+)
+async def test_an_unknown_event_or_a_link_is_only_acknowledged(desk, payload):
+    assert (await dispatch(create_bolt_app(desk), payload)).status == 200
 
 
 @pytest.mark.parametrize(

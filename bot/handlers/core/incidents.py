@@ -25,6 +25,7 @@ log = structlog.get_logger(__name__)
 
 
 VERBS = frozenset({verb for verbs in GROUPS.values() for verb in verbs})
+_TITLE = "title-incident"
 
 
 class NotRecordedError(Exception):
@@ -50,11 +51,11 @@ async def report_incident(desk: HandlerContext, tap: Interaction, error: Excepti
         text = _log_incident(tap, error, number, catalogue, recorded=recorded)
     match tap.act.via:
         case "form":
-            return _show_in_form(tap, text, catalogue, recorded=recorded)
+            return show_in_form(tap, text, catalogue, _TITLE, recorded=recorded)
         case "command":
             return text
         case "button":
-            await _show_after_button(desk, tap, text, catalogue)
+            await show_after_button(desk, tap, text, catalogue, _TITLE)
             if not recorded:
                 raise NotRecordedError(number)
         case "event" if tap.name == "app_home_opened":
@@ -97,18 +98,18 @@ async def _load_catalogue(desk: HandlerContext, tap: Interaction) -> Words:
         return words()
 
 
-def _show_in_form(tap: Interaction, text: str, catalogue: Words, *, recorded: bool) -> Answer:
+def show_in_form(tap: Interaction, text: str, catalogue: Words, title: str, *, recorded: bool) -> Answer:
     """Put the error on the first field, which keeps the input. With no field, or once stored, replace the form."""
     fields = (str(block.get("block_id", "")) for block in tap.view.get("blocks") or () if block.get("type") == "input")
     field = next(fields, "")
     if field and not recorded:
         return {"response_action": "errors", "errors": {field: text}}
-    return {"response_action": "update", "view": page_with(text, catalogue)}
+    return {"response_action": "update", "view": page_with(text, catalogue, title)}
 
 
-async def _show_after_button(desk: HandlerContext, tap: Interaction, text: str, catalogue: Words) -> None:
+async def show_after_button(desk: HandlerContext, tap: Interaction, text: str, catalogue: Words, title: str) -> None:
     """Use an ephemeral message in a channel, and a modal elsewhere. If that fails, send a direct message."""
-    if tap.channel or not await _try_call(desk, desk.open_modal(tap, page_with(text, catalogue))):
+    if tap.channel or not await _try_call(desk, desk.open_modal(tap, page_with(text, catalogue, title))):
         await desk.send_ephemeral(tap, text, or_direct=True)
 
 

@@ -29,6 +29,8 @@ TOP_TEXT = 3500
 """In UTF-8 bytes, of which `chat.update` takes 4,000."""
 PARAGRAPH = 2900
 FOOTER = "footer"
+OPEN_HOME, OPEN_WEB = LINK_BUTTONS = "open-home", "open-web"
+"""The action IDs of buttons that only open a link. Slack reports a press on them like any other."""
 MENU = "menu"
 """The action ID of every menu of commands. Each option's value is the action ID and value of a button."""
 MODAL_WORD = 24

@@ -9,7 +9,7 @@ from bot.rules.parsing.commands import COMMAND_BY_PHRASE, command_typed, find_ca
 from bot.services.people.in_body import Standing
 from bot.text import cut, own
 from bot.text.welsh import WELSH
-from bot.views.components.blocks import Block, Message, actions, button, markup, message, note, section
+from bot.views.components.blocks import OPEN_HOME, Block, Message, actions, button, markup, message, note, section
 from bot.views.components.typed_words import MAX_VALUE
 
 if TYPE_CHECKING:
@@ -175,7 +175,6 @@ _CHAIRS = frozenset({"chair's", "chairs"})
 
 CHOSEN = "decision.chosen"
 """The action ID of a button that runs the command in its value."""
-OPEN_HOME = "open-home"
 _COMMANDS = frozenset({*(verb for verbs in GROUPS.values() for verb in verbs), *ALIASES, *IN_WELSH})
 _HEADINGS = dict.fromkeys(("stand-in", "declare"), "help-group-vote")
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import own, person, strong
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, Message, actions, button, menu, note, row_button, section
+from bot.views.components.blocks import OPEN_WEB, Block, Message, actions, button, menu, note, row_button, section
 from bot.views.components.message_data import Data, text_of
 from storage.facts.addresses import Address
 
@@ -83,7 +83,7 @@ def render_next_step(email: str, words: Words) -> Block:
 
 def render_web_code(url: str, code: str, words: Words) -> Message:
     """Render the answer to `/quorate web`. The code stays out of the text, which notifications show."""
-    link = {**button("open-web", words.say("button-open-web"), "web"), "url": url}
+    link = {**button(OPEN_WEB, words.say("button-open-web"), "web"), "url": url}
     lines = section(words.say("web-code-how", url=url), strong(code), words.say("web-code-secret"))
     return Message(words.say("web-code-how", url=url), [lines, actions("web", link)])
 
