@@ -177,6 +177,16 @@ class Transaction(
         """
         self._changes.add({"decision": decision, "meeting": meeting})
 
+    def update_decision(self, decision: str, **changes: Any) -> None:
+        if "confidential" in changes:
+            self._changes.confidences.add(decision)
+        super().update_decision(decision, **changes)
+
+    def update_item(self, item: str, **changes: Any) -> None:
+        if "confidential" in changes:
+            self._changes.confidences.add(item)
+        super().update_item(item, **changes)
+
     def limit_redraws(self, *recipients: str, last_receipt: str = "") -> None:
         """Say that the change is one member's own response, which only their messages and these recipients' show.
 
@@ -323,6 +333,7 @@ class Transaction(
         for table, row in self._tracker.list_changed():
             changes.add_row(table, row)
         changes.people.update(filter(None, (self.act.person, *self._limited_to)))
+        redraws.mark_quoting(self._link, self.team, changes)
         if self._limited_to and len(events) == 1 and not changes.keys:
             redraws.mark_own(self._link, self.team, changes, self._last_receipt)
             return []

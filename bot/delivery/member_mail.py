@@ -15,11 +15,11 @@ from typing import TYPE_CHECKING
 
 import structlog
 
-from bot.delivery.facts import load_message_data
 from bot.delivery.files import issue, make_file
 from bot.delivery.mail_policy import FAULTY, FULL, LOGIN, NO_ADDRESS, REFUSED, RELAY, SENDER, Failure, plan_retry
 from bot.delivery.mail_server import RefusedError, read_failure
 from bot.delivery.sending import TooLateError
+from bot.message_loading import load_message_data
 from bot.page_links import can_serve_pages, get_message_path
 from bot.rules.facts.findings import Refusal
 from bot.rules.parsing.addresses import to_sendable

@@ -16,8 +16,7 @@ from slack_sdk.web.async_client import AsyncWebClient
 from bot.clock import Clock
 from bot.delivery.audiences import Audiences
 from bot.delivery.card_links import CardLinks
-from bot.delivery.edit_priority import add_hidden_parts, choose_priority, has_same_content
-from bot.delivery.facts import SharedRead, has_subject, load_message_data, share_reads
+from bot.delivery.edit_priority import add_hidden_parts, choose_priority, has_same_content, may_show_confidential
 from bot.delivery.gate import Gate
 from bot.delivery.guests import GUEST_KINDS, invite_or_remove_guest
 from bot.delivery.mailing import Mail
@@ -35,6 +34,7 @@ from bot.delivery.retries import RetryPolicy
 from bot.delivery.sending import Lease, Sender, TooLateError, hash_message
 from bot.delivery.slack_answers import is_edit_rate_limited, seconds_to_wait
 from bot.delivery.uploading import SEEN_SECONDS, NotDrawnError, SeenLaterError, Uploads
+from bot.message_loading import SharedRead, has_subject, load_message_data, share_reads
 from bot.services.bodies.audience import Audience
 from bot.services.common.files import FILE
 from bot.services.minutes.copies import LETTER
@@ -57,6 +57,7 @@ from bot.tenant import TEAM
 from bot.text import tongues
 from bot.views.bodies.erasing import render_cleared
 from bot.views.components.blocks import Message
+from bot.views.confidential_messages import render_finished, render_to_keep
 from bot.views.decisions.withheld import render_withheld
 from bot.views.duties.digest import list_offered_tasks
 from bot.views.messages import render
@@ -376,7 +377,7 @@ class Delivery:
         link, thread = await self.card_links.find_link(parcel), await self.card_links.find_thread(parcel)
         about, language = await load_message_data(self.store, parcel, language=audience.language, shared=shared)
         if about is None and parcel.redraw == Redraw.OTHERS and has_subject(parcel):
-            return None  # Its reader can no longer see its subject.
+            return await self._render_unseen(parcel, language)
         if isinstance(about, DigestBrief) and about.overtaken and not parcel.sent_ts:
             about = await self._carry_over_digest(parcel, about)
         languages = tuple(words.at(self.clock.now()).for_zones(audience.zones) for words in tongues(language))
@@ -384,16 +385,29 @@ class Delivery:
         if is_in_channel and (withheld := render_withheld(parcel.kind, about, languages)):
             return _Rendered(withheld, WITHHELD, {})
         data = {name: value for name, value in parcel.data.items() if name != AFTER_ERASURE}
-        message = render(parcel.kind, about, data, languages, again=bool(parcel.sent_ts))
+        if parcel.to[0] in "CG":
+            message = render(parcel.kind, about, data, languages, again=bool(parcel.sent_ts))
+        else:
+            message = render_to_keep(replace(parcel, data=data), about, languages)
         if message is not None:
             message = finish_message(parcel.kind, about, message, link, languages)
         elif parcel.sent_ts and AFTER_ERASURE in parcel.data:
             message = render_cleared(languages)
+        elif may_show_confidential(parcel, about):
+            message = render_finished(languages)
         if message is None:
             return None
         tasks = list_offered_tasks(about) if isinstance(about, DigestBrief) else ()
         new_hash = add_hidden_parts(hash_message(message), parcel, about)
         return _Rendered(message, new_hash, occasion(parcel, about) if self.reasons else {}, thread, tasks)
+
+    async def _render_unseen(self, parcel: OutboxMessage, language: str) -> _Rendered | None:
+        """Leave a message whose reader can no longer see its subject, unless that has become confidential."""
+        about, _ = await load_message_data(self.store, replace(parcel, redraw=Redraw.OWN), language=language)
+        if not may_show_confidential(parcel, about):
+            return None
+        message = render_finished(tongues(language))
+        return _Rendered(message, add_hidden_parts(hash_message(message), parcel, about), {})
 
     async def _send(self, parcel: OutboxMessage, rendered: _Rendered, pace: float, lease: Lease) -> None:
         if parcel.redraw:

@@ -32,9 +32,10 @@ from bot.handlers.core.to_slack import ACTING, prepare_for_slack
 from bot.handlers.core.workspaces import answer_not_installed, is_installed, resolve_workspace
 from bot.handlers.decisions import looking_up
 from bot.handlers.meetings import console
-from bot.handlers.personal import tasks
+from bot.handlers.personal import confidential_messages, tasks
 from bot.oauth.accounts import AbsentError
 from bot.tenant import TEAM
+from bot.views.components.message_window import WINDOW
 
 log = structlog.get_logger(__name__)
 
@@ -213,6 +214,8 @@ async def run_handler(
 def _refresh_modal(desk: HandlerContext, interaction: Interaction) -> None:
     if tasks.shows_tasks(interaction) and desk.modal_is_stale(interaction):
         desk.run_in_background(_refresh(tasks.refresh_tasks, desk, interaction))
+    elif interaction.view.get("callback_id") == WINDOW and desk.modal_is_stale(interaction):
+        desk.run_in_background(_refresh(confidential_messages.refresh_window, desk, interaction))
     elif list_used_selects(interaction) and not desk.has_updated_modal(interaction):
         desk.run_in_background(_refresh(clear_used_selects, desk, interaction))
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from itertools import zip_longest
 from typing import TYPE_CHECKING
 
-from bot.delivery.facts import KINDS_WITH_OWN_READER, load_message_data
+from bot.message_loading import KINDS_WITH_OWN_READER, load_message_data
 from bot.portal.blocks import REFUSED
 from bot.portal.page import Page, list_controls
 from bot.rules.facts.record import Choice
@@ -33,7 +33,7 @@ from bot.views.votes.receipts import render_own_vote
 if TYPE_CHECKING:
     from collections.abc import Container, Sequence
 
-    from bot.delivery.facts import About
+    from bot.message_loading import About
     from bot.services.read_models.decision import DecisionBrief
     from bot.text import Words
     from bot.views.components.blocks import Block

@@ -19,6 +19,7 @@ from bot.services.decisions.vote_reminders import OPENED
 from bot.services.duties.duty import OF_THE_TERMS
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.meeting import MeetingBrief
+from bot.services.read_models.stored_words import CurrentData
 from bot.services.record.decision_status import SUPERSEDED, MayAct, State
 from bot.services.reminders.calendar_invitations import INVITING
 from bot.services.reminders.digests import DigestBrief
@@ -50,7 +51,7 @@ if TYPE_CHECKING:
     from bot.text import Words
     from bot.views.components.message_data import Data
 
-    Subject = DecisionBrief | MeetingBrief | Seated | ItemRequest | DigestBrief | None
+    Subject = DecisionBrief | MeetingBrief | Seated | ItemRequest | CurrentData | DigestBrief | None
 
 IN_FULL = frozenset({
     "reminder", "vote-asked", "vote-opened", "nudge", "receipt", "recorded-receipt", "proxy-receipt", "ballot-void",
@@ -177,10 +178,7 @@ def write_text(kind: str, about: Subject, data: Data, words: Words) -> str | Non
     """Return what an email may say of a message, with Slack's mentions and escapes. None means nothing to send."""
     if kind == "file":
         return words.say("email-file") if data.get("unasked") else None
-    if kind == "agenda" and isinstance(about, MeetingBrief):
-        about = redact_for_email(about)
-    if isinstance(about, DigestBrief):
-        about = replace(about, lines=tuple(_hide_private_task(line, words) for line in about.lines), settled=())
+    about, data = _hide_private(kind, about, data, words)
     if kind == "receipt" and isinstance(about, DecisionBrief) and about.reader and about.reader.my_ballot:
         data = {**data, "ballot": about.reader.my_ballot[1]}  # The same vote may have been repeated since.
     if kind in NOT_MAILED or (message := render(kind, about, {**data, "numbered": True}, (words,))) is None:
@@ -199,6 +197,16 @@ def write_text(kind: str, about: Subject, data: Data, words: Words) -> str | Non
         text = text.replace(words.say(f"{kind}-notified"), words.say(f"email-{kind}-changed"), 1)
     is_reminder = kind in {"reminder", "proxy-reminder"} and data.get("slot", OPENED) not in FIRST_REQUESTS
     return f"{words.say('email-reminder')}: {text}" if is_reminder else text
+
+
+def _hide_private(kind: str, about: Subject, data: Data, words: Words) -> tuple[Subject, Data]:
+    if isinstance(about, CurrentData):
+        return None, about.public
+    if kind == "agenda" and isinstance(about, MeetingBrief):
+        return redact_for_email(about), data
+    if isinstance(about, DigestBrief):
+        return replace(about, lines=tuple(_hide_private_task(line, words) for line in about.lines), settled=()), data
+    return about, data
 
 
 def _describe_own_proposal(kind: str, text: str, data: Data, words: Words, *, is_confidential: bool) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any
 
+from bot.services.read_models.stored_words import CurrentData
 from bot.views.bodies import by_email, changes, channels, handovers, matters, publication, renewal, restored
 from bot.views.bodies.budgets import render_changed_balances
 from bot.views.components.blocks import Message
@@ -89,6 +90,8 @@ if TYPE_CHECKING:
     from bot.services.reminders.digests import DigestBrief
     from bot.text import Words
 
+    Subject = DecisionBrief | MeetingBrief | Seated | ItemRequest | CurrentData | DigestBrief
+
 Render = Callable[[Any, Mapping[str, object], "Words"], "Message | None"]
 """A renderer takes the recipient's brief (if any), the message's data and `Words`. None means nothing to send."""
 
@@ -171,12 +174,13 @@ def _require_decision(renderer: Callable[[DecisionBrief, Mapping[str, object], W
     """Wrap the renderer of a message about a decision, so that it renders nothing if the decision is missing.
 
     Whatever a message once said about a chair's action, it says only that it is withdrawn once it has been.
+    Someone who may not read the decision is not given the reason that a message stored, which no redaction has seen.
     """
 
     def render_unless_withdrawn(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Message | None:
         if brief.withdrawal is not None and not brief.also_to_ratify:
             return render_withdrawn(brief, brief.withdrawal, words)
-        return renderer(brief, data, words)
+        return renderer(brief, {**data, "reason": ""} if brief.withheld else data, words)
 
     return _skip_missing(render_unless_withdrawn)
 
@@ -361,7 +365,7 @@ RENDER_EXPIRED = dict.fromkeys(
 
 def render(
     kind: str,
-    brief: DecisionBrief | MeetingBrief | Seated | ItemRequest | DigestBrief | None,
+    brief: Subject | None,
     data: Mapping[str, object],
     tongues: tuple[Words, ...],
     *,
@@ -373,6 +377,8 @@ def render(
     note that says so.
     """
     renderer = AT_MEETINGS.get(kind) or RENDER_DAILY.get(kind) or RENDER[kind]
+    if isinstance(brief, CurrentData):
+        return render(kind, None, brief.data, tongues, again=again)
     if not again:
         data = omit_repeated(data)
     if is_repeated(kind, brief, data):

@@ -1,8 +1,8 @@
-"""Keep private words out of Slack's notifications: how someone voted, what an interest is, and confidential business.
+"""Keep private words out of Slack's notifications: how someone voted, and what an interest is.
 
 A phone shows a message's `text`. A desktop shows the top-level `text` of its blocks, which only sections and headers
 have, and falls back to the message's `text` if there are none. So a message is sent as rich text, unless it is known
-to have no private words.
+to have no private words. Confidential words are in no part of a message: see `confidential_messages`.
 """
 
 from __future__ import annotations
@@ -13,7 +13,6 @@ from itertools import count, groupby
 from typing import TYPE_CHECKING
 
 from bot.services.read_models.decision import DecisionBrief
-from bot.services.read_models.meeting import MeetingBrief
 from bot.text import as_text, own
 from bot.views.components.blocks import (
     BLOCKS_IN_MESSAGE,
@@ -27,7 +26,6 @@ from bot.views.components.blocks import (
     weight,
 )
 from bot.views.components.card_link import add_card_link
-from bot.views.meetings.confidences import redact_for_notification
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -46,7 +44,7 @@ PUBLIC_KINDS = frozenset({
     "minutes-corrected", "minutes-redrafted", "minutes-approved", "minutes-released", "copies-refused", "action-given",
     "minutes-file-question",
 })  # fmt: skip
-"""The kinds that keep their headers, because they have no private words unless their subject is confidential."""
+"""The kinds that keep their headers, because they have no private words."""
 HEADING = "heading"
 """Starts the block ID of a header that was converted."""
 _ROWS_PER_GROUP = (1, 2, 5, 25)
@@ -61,31 +59,20 @@ def finish_message(kind: str, about: object, message: Message, card_url: str, la
     is_list = isinstance(about, DecisionBrief) and bool(about.also_to_ratify)
     if not is_list:
         message = add_card_link(message, card_url, languages)
-    return guard_notification(kind, about, message, languages)
+    return guard_notification(kind, message)
 
 
-def guard_notification(kind: str, about: object, message: Message, languages: Sequence[Words]) -> Message:
-    """Return an outbox message as it is sent to Slack. `about` is the brief that it was rendered from."""
-    if kind in PUBLIC_KINDS and not _shows_confidential(about):
-        return message
-    if isinstance(about, DecisionBrief) and _is_confidential(about) and _quotes(message.text, about, languages):
+def guard_notification(kind: str, message: Message) -> Message:
+    """Keep how someone voted, and what an interest is, out of sections and headers."""
+    return message if kind in PUBLIC_KINDS else as_rich_text(message)
+
+
+def write_notification(about: object, message: Message, languages: Sequence[Words]) -> str:
+    """Return the `text` of a message about confidential business, unless its view has quoted the decision."""
+    if isinstance(about, DecisionBrief) and _quotes(message.text, about, languages):
         lines = [words.say("colon", label=words.say("card-confidential-title"), said=about.ref) for words in languages]
-        message = Message(top_text(lines), message.blocks)
-    return as_rich_text(message)
-
-
-def _shows_confidential(about: object) -> bool:
-    match about:
-        case DecisionBrief():
-            return any(map(_is_confidential, (about, *about.also_to_ratify)))
-        case MeetingBrief():
-            waiting = (wait.decision.confidential is not None for wait in about.around.hanging)
-            return any(waiting) or redact_for_notification(about) is not None
-    return False
-
-
-def _is_confidential(brief: DecisionBrief) -> bool:
-    return brief.confidential is not None and not brief.withheld
+        return top_text(lines)
+    return message.text
 
 
 def _quotes(text: str, brief: DecisionBrief, languages: Sequence[Words]) -> bool:

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from sqlalchemy import Boolean, bindparam, case, func, literal_column, or_, select, text, union, union_all, update
+from sqlalchemy import Boolean, and_, bindparam, case, func, literal_column, or_, select, text, union, union_all, update
 
 from storage import tables as t
 from storage.database.batch_reads import among, listed
@@ -17,10 +17,11 @@ from storage.database.connection import DbConnection, Prepared
 from storage.facts.acts import OutboxMessage, Redraw
 from storage.queries.outbox import IS_SENT_OR_WAITING, IS_UNCLAIMED, TABLE, build_redraw_values
 
+NOT_EDITABLE = frozenset({"file", "minutes-copy", "guest-in", "guest-out"})
 HISTORY = frozenset(
     {
         *("refusal", "private-answer"),  # the answer to one press
-        *("file", "minutes-copy", "guest-in", "guest-out"),  # not messages that can be edited
+        *NOT_EDITABLE,
         *("money-said", "vote-opened", "restore-deadline", "entry-refused"),  # news that later facts would make false
     }
 )
@@ -33,6 +34,13 @@ LINKED_TO_CARD = frozenset(
     }
 )
 """The results and requests that link to their decision's card, and so follow it to wherever it is posted."""
+WITH_STORED_WORDS = frozenset(
+    {
+        *("item-ruled", "earlier-ruling", "abstention-asked", "matter-question", "matter-marked", "task-reminder"),
+        *("proposal-made", "proposal-sent", "proposal-answered", "petition", "petition-due"),
+    }
+)
+"""The kinds that quote business from their own data. They follow only a change in what is confidential."""
 SUMMARY = "write-up-summary"
 """A meeting's results so far. Spending waits for it, so what said so is redrawn once it is sent."""
 MAX_RECEIPTS = 300
@@ -219,6 +227,30 @@ _MARK_ANNOUNCED = (
 )
 
 
+def _prepare_mark_quoting() -> Prepared:
+    decisions = (_decisions.team == _team, among(_decisions.id, "by_subjects"))
+    bodies = union_all(
+        select(_decisions.body).where(*decisions),
+        select(_items.body).where(_items.team == _team, among(_items.id, "by_subjects")),
+    )
+    made_confidential = select(_decisions.id).where(*decisions, _decisions.confidential.is_not(None))
+    is_quoting = or_(
+        and_(_o.body.in_(bodies), _is_one_of(WITH_STORED_WORDS)),
+        and_(_o.decision.in_(made_confidential), ~_is_one_of(NOT_EDITABLE)),
+    )
+    is_private = text("""substr("to", 1, 1) NOT IN ('C', 'G')""")
+    others: Any = literal_column(str(Redraw.OTHERS.value))
+    marked = update(TABLE).where(_o.team == _team, is_quoting, is_private, IS_SENT_OR_WAITING)
+    return Prepared(marked.values(build_redraw_values(others)))
+
+
+def _is_one_of(kinds: frozenset[str]) -> Any:
+    return _o.kind.in_([literal_column(repr(kind)) for kind in sorted(kinds)])
+
+
+_MARK_QUOTING = _prepare_mark_quoting()
+
+
 @dataclass(slots=True)
 class Changes:
     """The subjects that a transaction has changed, the people whom the change is about, and single messages by key."""
@@ -230,6 +262,8 @@ class Changes:
     keys: set[str] = field(default_factory=set)
     matter_bodies: set[str] = field(default_factory=set)
     """The committees with a change in `MATTER_TABLES`."""
+    confidences: set[str] = field(default_factory=set)
+    """The decisions and agenda items that were made confidential or open."""
 
     def add(self, facts: Mapping[str, Any]) -> None:
         """Note the decision, meeting and people that an audit event's data or a row refers to."""
@@ -265,6 +299,12 @@ def mark_all(link: DbConnection, team: str, changes: Changes) -> list[str]:
     values |= {"by_bodies": changes.matter_bodies, "by_people": changes.people}
     _mark(link, _MARK_ALL, team, **{name: listed(sorted(ids)) for name, ids in values.items()})
     return sorted(subjects["closed"])
+
+
+def mark_quoting(link: DbConnection, team: str, changes: Changes) -> None:
+    """Mark every direct message that may quote business whose confidentiality has changed, even if it is history."""
+    if changes.confidences:
+        _mark(link, _MARK_QUOTING, team, by_subjects=listed(sorted(changes.confidences)))
 
 
 def mark_own(link: DbConnection, team: str, changes: Changes, last_receipt: str = "") -> None:

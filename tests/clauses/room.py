@@ -10,6 +10,7 @@ import aiohttp
 
 from bot.services.common.write_ups import find_held_batch
 from bot.slack_simulator.errors import DeskError
+from bot.views.components.message_window import WINDOW
 from tests.support.stories.agenda_check import submit_and_accept
 from tests.support.stories.console import Console
 from tests.support.stories.forms import read_store, submit_pages
@@ -44,8 +45,7 @@ class Room:
 
     def window(self, who: str) -> str:
         """Return the text of the user's open modal, or an empty string if there is none."""
-        view = self.slack.view(f"U0{who}")
-        return "\n".join(read(view["blocks"])) if view else ""
+        return self.workspace.window(f"U0{who}")
 
     def console(self, who: str) -> Console:
         """Return a driver for the user's "Run meeting" screen."""
@@ -114,6 +114,18 @@ class Room:
     async def told(self, who: str, words: str) -> str:
         """Wait for a direct message to the user that contains `words`, and return its text."""
         return shown(await self.workspace.told(f"U0{who}", words))
+
+    async def reads(self, who: str, words: str) -> str:
+        """Open the confidential message that has `words`, close it again, and return its text."""
+        text = await self.workspace.told_in_confidence(f"U0{who}", words)
+        await self.leaves(who)
+        return text
+
+    async def taps_in_confidence(self, who: str, action: str, *, on: str) -> None:
+        """Open the confidential message that has this text and button, press the button, and close the window."""
+        await self.workspace.answer_in_confidence(f"U0{who}", on, action)
+        if (self.slack.view(f"U0{who}") or {}).get("callback_id") == WINDOW:
+            await self.leaves(who)
 
     async def confirmation(self, who: str, words: str) -> str:
         """Wait for the private message that follows a form once it has closed."""

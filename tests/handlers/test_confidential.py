@@ -105,7 +105,7 @@ async def called(room):
     await room.types("PHARMACY", "/quorate declare item")
     kin = {"kind": "personal", "nature": "My sister holds one of them."}
     await room.sends("PHARMACY", item=room.choice("PHARMACY", ZEBRA), **kin)
-    await room.taps("LEAD", "item.rule.withdraw", on="My sister")
+    await room.taps_in_confidence("LEAD", "item.rule.withdraw", on="My sister")
     await room.types("LEAD", "/quorate agenda")
     await room.taps("LEAD", "agenda.agree")
     await room.taps("DEVELOPMENTMANAGER", "agenda.agree", on="Agree the agenda")
@@ -126,13 +126,13 @@ async def held(room):
         title=f"{ZEBRA} pay", text=f"That {ZEBRA} is paid.", consensus="vote", **money
     )
     for who in HERE:
-        await room.taps(who, "vote.for", on=f"{ZEBRA} pay")
+        await room.taps_in_confidence(who, "vote.for", on=f"{ZEBRA} pay")
     await room.said("All 9 have voted")
 
 
 async def test_nobody_but_the_members_reads_a_confidential_item_before_the_meeting(room):
     await called(room)
-    assert f"https://example.org/{ZEBRA}" in await room.told("NURSING", "Agenda agreed")
+    assert f"https://example.org/{ZEBRA}" in await room.reads("NURSING", "Agenda agreed")
     assert ZEBRA in await room.types("NURSING", "/quorate agenda")
     await room.leaves()
     assert await leaks(room) == {}
@@ -149,8 +149,8 @@ async def test_nor_what_is_decided_on_it_nor_its_minutes(room):
     result = await room.said("⏳ Carried, not yet final")
     assert "A confidential matter" in result
     assert "77,000" not in result
-    assert f"That {ZEBRA} is paid." in await room.told("NURSING", "Confidential vote")
-    await room.taps("SIGNATORY", "signature.sign", on=f"{ZEBRA} pay")
+    assert f"That {ZEBRA} is paid." in await room.reads("NURSING", "Confidential vote")
+    await room.taps_in_confidence("SIGNATORY", "signature.sign", on=f"{ZEBRA} pay")
     await room.types("LEAD", "/quorate run")
     await room.taps("LEAD", "meeting.action")
     await room.sends("LEAD", words=f"Tell {ZEBRA}", owner="U0NURSING")
@@ -196,7 +196,7 @@ async def test_a_remote_decision_is_kept_among_the_members_too(room):
     deadline = {"date": room.day(2).isoformat(), "time": "12:00"}
     await room.sends("LEAD", title=f"{ZEBRA} rota", text=f"That {ZEBRA} changes.", confidential=WHY, **deadline)
     for who in NINE:
-        await room.taps(who, "vote.for", on=f"{ZEBRA} rota")
+        await room.taps_in_confidence(who, "vote.for", on=f"{ZEBRA} rota")
     told = await room.said("9 of 12 have voted")
     assert "Confidential vote" in told
     assert f"Confidential: {WHY} Members have the details privately." in told

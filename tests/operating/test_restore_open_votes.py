@@ -14,7 +14,7 @@ from tests.operating.helpers.restore_changes import open_world, read_notices
 from tests.support.databases import new_database
 from tests.support.operating.restoring import Database
 from tests.support.outside.post_room import PostRoom
-from tests.support.outside.repeated_requests import list_with, queue_reminder
+from tests.support.outside.repeated_requests import list_opened_with, list_with, queue_reminder
 from tests.support.services.conflicts.received_interests import NATURE, record
 from tests.support.services.decisions.vote_papers import DENTIST, GP, LEAD, QUOTE, list_papers
 from tests.support.services.minutes.smtp_server import open_post_box
@@ -70,7 +70,7 @@ async def test_no_request_still_confirms_a_lost_proxy_vote(tmp_path, monkeypatch
                 await room.deliver()
             code = accepted(await world.do(cast_for_proxy, CastForProxy, GP, proxy=proxy, choice=Choice.FOR)).vote
             await room.deliver()
-            assert sum(list_with(room, GP, code)) == 1
+            assert sum(await list_opened_with(room, GP, code)) == 1
 
         await database.restore()
 
@@ -78,5 +78,5 @@ async def test_no_request_still_confirms_a_lost_proxy_vote(tmp_path, monkeypatch
             room.world.now = max(row["ready_at"] for row in database.rows("outbox", "ready_at"))
             room.restart()
             await room.deliver()
-    assert not any(list_with(room, GP, code))
+            assert not any(await list_opened_with(room, GP, code))
     assert any(list_with(room, GP, "Check your votes"))

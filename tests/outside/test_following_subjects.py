@@ -64,6 +64,10 @@ def list_showing(room, words, *readers):
     return [shown for reader in readers for shown in room.slack.list_contents(reader) if words in shown]
 
 
+async def list_opening(room, words, reader):
+    return [shown for shown in await room.open_messages(reader) if words in shown]
+
+
 async def test_requests_and_receipts_follow_an_edited_title(room):
     decision = await carry(room, title="Wuond clinic")
     posted, showing = len(room.slack.posted), len(list_showing(room, "Wuond clinic"))
@@ -192,7 +196,7 @@ async def send_agenda_to_each_member(room):
     for seat in ("lead", "development-manager"):
         await agree(room.world, meeting, seat)
     await room.deliver(minutes=1)
-    assert list_showing(room, "A complaint", GP)
+    assert await list_opening(room, "A complaint", GP)
     return meeting
 
 
@@ -207,10 +211,10 @@ async def agree_late_item(room, meeting, title):
 async def test_someone_who_has_left_sees_nothing_that_is_added_later(room):
     meeting = await send_agenda_to_each_member(room)
     await act(room, end_appointment, EndAppointment, SECRETARY, body=room.world.body, place="seat:gp", agreed="Retired")
-    assert list_showing(room, "A complaint", GP) == []
+    assert await list_opening(room, "A complaint", GP) == []
     await agree_late_item(room, meeting, "Zebra")
-    assert "Zebra" in list_showing(room, "A complaint", PEOPLE["nursing"])[0]
-    assert list_showing(room, "Zebra", GP) == []
+    assert "Zebra" in (await list_opening(room, "A complaint", PEOPLE["nursing"]))[0]
+    assert await list_opening(room, "Zebra", GP) == []
 
 
 async def test_an_item_that_is_made_confidential_leaves_the_channel_and_stays_out(room):
@@ -230,8 +234,8 @@ async def test_a_member_who_is_ruled_out_does_not_see_a_confidential_title_chang
     )
     await act(room, rule_on_conflict, RuleOnConflict, LEAD, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
     await act(room, edit_title, EditTitle, LEAD, decision=decision, title="Zebra")
-    assert list_showing(room, "Zebra", PEOPLE["nursing"])
-    assert list_showing(room, "Zebra", GP, CHANNEL) == []
+    assert await list_opening(room, "Zebra", PEOPLE["nursing"])
+    assert await list_opening(room, "Zebra", GP) == list_showing(room, "Zebra") == []
 
 
 async def test_erased_words_do_not_come_back(room):

@@ -30,7 +30,7 @@ from storage.facts.acts import REPEATED
 from storage.facts.record_corrections import HowDecided, ResultChange
 from storage.queries import repeated_requests
 from tests.support.outside.post_room import open_post_room
-from tests.support.outside.repeated_requests import list_with, queue_reminder
+from tests.support.outside.repeated_requests import list_opened_with, list_with, queue_reminder
 from tests.support.services.agenda.editing import send
 from tests.support.services.agenda.papers import adds
 from tests.support.services.agenda.uploads import upload
@@ -179,11 +179,12 @@ async def test_a_confidential_copy_keeps_its_text_and_gives_way_until_its_reader
     await room.deliver()
     await write(world, lambda tx: send_confidential_copies(tx, tx.decision(decision)))
     await room.deliver()
-    assert list_with(room, GP, "vote.for") == [False, True]
-    assert list_with(room, GP, "hire a locum") == list_with(room, GP, "conflict.declare") == [True, True]
+    assert await list_opened_with(room, GP, "vote.for") == [False, True]
+    for words in ("hire a locum", "conflict.declare"):
+        assert await list_opened_with(room, GP, words) == [True, True]
     await world.vote(decision, GP, Choice.FOR)
     await room.deliver()
-    assert list_with(room, GP, "vote.for")[0]
+    assert (await list_opened_with(room, GP, "vote.for"))[0]
 
 
 async def test_a_signature_that_was_requested_twice_is_confirmed_once(room):

@@ -44,7 +44,7 @@ async def test_a_request_to_sign_has_the_links_to_papers(room, by_email, confide
     notification = text_of(emails[-1]) if by_email else room.slack.list_texts(SIGNATORY)[-1]
     assert ("Roofer" in notification) != bool(confidential)
     if not by_email:
-        assert "https://example.org/quote" in room.slack.list_contents(SIGNATORY)[-1]
+        assert "https://example.org/quote" in (await room.open_messages(SIGNATORY))[-1]
 
 
 async def test_a_decline_keeps_the_papers_and_urges_no_new_vote(room):

@@ -44,6 +44,7 @@ ONLY_READS = (
     ".needed",
     ".explain",
     ".publication",
+    "message.open",
     "practice.begin",
     "practice.for",
 )

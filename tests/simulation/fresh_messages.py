@@ -11,11 +11,12 @@ from unittest.mock import patch
 
 from bot.delivery import outbox
 from bot.delivery.audiences import Audiences
-from bot.delivery.facts import load_message_data
 from bot.delivery.sending import Sender
+from bot.message_loading import load_message_data
 from bot.services.people.seated import SeatedQuery
 from bot.text import tongues
 from bot.views.components.blocks import Message
+from bot.views.confidential_messages import render_to_keep
 from bot.views.decisions.withheld import render_withheld
 from bot.views.messages import render
 from bot.views.notifications import finish_message
@@ -83,9 +84,14 @@ class FreshMessages:
         if language != self._languages.get(parcel.key, language):
             return None  # Choosing a language does not translate earlier messages.
         languages = tuple(words.at(now).for_zones(audience.zones) for words in tongues(language))
-        withheld = render_withheld(parcel.kind, about, languages) if parcel.to[0] in "CG" else None
-        if withheld or (message := render(parcel.kind, about, parcel.data, languages, again=True)) is None:
+        if parcel.to[0] not in "CG":
+            message = render_to_keep(parcel, about, languages)
+        elif withheld := render_withheld(parcel.kind, about, languages):
             return withheld
+        else:
+            message = render(parcel.kind, about, parcel.data, languages, again=True)
+        if message is None:
+            return None
         link = await self._steps.workspace.demo.bot.delivery.card_links.find_link(parcel)
         return finish_message(parcel.kind, about, message, link, languages)
 

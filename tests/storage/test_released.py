@@ -63,6 +63,8 @@ def test_every_row_of_every_table_is_kept_by_todays_revisions_and_by_a_later_one
     store = open_store(kept)
     database = store._engine.database
     columns = columns_of(database)
+    queueing = {'"state"', '"redraw"', '"version"', '"attempts"', '"why"'}  # An upgrade can redraw a message.
+    columns["outbox"] = [name for name in columns["outbox"] if name not in queueing]
     before = contents(database, columns)
     store.migrate()
     assert store.schema_is_current()

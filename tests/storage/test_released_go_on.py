@@ -15,9 +15,9 @@ from sqlalchemy import select
 from structlog.testing import capture_logs
 
 from bot import jobs
-from bot.delivery.facts import load_message_data
 from bot.delivery.files import make_file
 from bot.delivery.guests import GUEST_KINDS
+from bot.message_loading import load_message_data
 from bot.oauth.accounts import AbsentError
 from bot.oauth.sdk_stores import KeptStates
 from bot.oauth.vault import Tokens

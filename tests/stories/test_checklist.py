@@ -67,6 +67,18 @@ class Person(Console):
         action, value, _ = find_control(matches[-1], label)
         await self.slack.press(self.user, channel, matches[-1]["ts"], value.partition("|")[0] if value else action)
 
+    async def tap_in_confidence(self, label):
+        """Open the newest confidential message that has this control, and tap it."""
+        await self.workspace.move(seconds=1, settle=True)
+        for message in reversed(self.slack.dms(self.user)):
+            if find_control(message, quoted("Read in confidence")):
+                await self.workspace.open_message(self.user, message)
+                if control := find_control(self.view, label):
+                    await self.slack.press_view(self.user, control[0], control[1], block_id=control[2])
+                    return
+                await self.slack.dismiss(self.user)
+        raise AssertionError(label)
+
     async def send(self, label, **values):
         assert self.submit_label == quoted(label), self.text
         return await self.submit(**values)
@@ -76,9 +88,9 @@ class Person(Console):
         return shown(next(filter(is_card, self.slack.messages(GENERAL, self.user))))
 
     async def open_papers(self):
-        await self.tap_message("Papers (1)")
+        await self.tap_in_confidence("Papers (1)")
         await self.workspace.until(lambda: "Quote" in self.text, "the paper")
-        await self.slack.close(self.user)
+        await self.slack.dismiss(self.user)
 
 
 async def set_up(workspace, lead, secretary):
@@ -117,14 +129,18 @@ async def decide(workspace, lead, secretary, signatory):
     await workspace.told(SECRETARY, quoted("View the card and its thread"))
     await lead.tap_message(quoted("Declare an interest"), GENERAL)
     await lead.submit(kind="personal", nature="My cousin sells paint.")
-    await secretary.tap_message(quoted("Can vote"))
+    await secretary.tap_in_confidence(quoted("Can vote"))
+    await secretary.slack.dismiss(SECRETARY)
     for voter in (lead, secretary):
-        await voter.tap_message(quoted("For"))
+        await voter.tap_in_confidence(quoted("For"))
+        await workspace.until(lambda voter=voter: "You voted For" in voter.text, "the vote in its window")
+        await voter.slack.dismiss(voter.user)
     await workspace.move(seconds=5 * 60, settle=True)
     assert quoted("Carried, not yet final") in await lead.read_card()
     await signatory.open_papers()
-    await signatory.tap_message(quoted("Sign"))
-    await workspace.told(LEAD, "Signed by")
+    await signatory.tap_in_confidence(quoted("Sign"))
+    await workspace.told_in_confidence(LEAD, "Signed by")
+    await lead.slack.dismiss(LEAD)
 
 
 async def start_meeting(workspace, lead):

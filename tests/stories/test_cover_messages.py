@@ -291,21 +291,23 @@ async def test_the_three_forms_start_on_the_same_committee(away):
 
 async def test_no_private_copy_of_a_confidential_vote_keeps_its_buttons_after_the_close(away):
     await opens(away.workspace, CHANNEL, confidential="It names staff.")
-    copies = {user: await away.workspace.told(user, "That we open a second clinic.") for user in ("U0GP", MEMBER)}
-    assert "have voted" not in shown(copies["U0GP"]), "this copy is not updated on each vote"
+    workspace, slack = away.workspace, away.slack
+    copies = {user: await workspace.told(user, "Confidential vote") for user in ("U0GP", MEMBER)}
+    assert "have voted" not in await workspace.open_message("U0GP", copies["U0GP"]), "it has no turnout"
+    await slack.dismiss("U0GP")
 
     def get_copy(user):
-        return next(message for message in away.slack.dms(user) if message["ts"] == copies[user]["ts"])
+        return next(message for message in slack.dms(user) if message["ts"] == copies[user]["ts"])
 
-    await away.slack.press(MEMBER, away.slack.dm_channel(MEMBER), copies[MEMBER]["ts"], "conflict.declare")
+    await workspace.answer_in_confidence(MEMBER, "That we open a second clinic.", "conflict.declare")
     fields = away.fields(MEMBER)
-    await away.slack.submit(MEMBER, {fields["kind"]["block_id"]: "personal", fields["nature"]["block_id"]: "My sister"})
-    await tap(away, CHAIR, {"conflict.rule.withdraw"})
-    await away.workspace.until(lambda: "second clinic" not in str(get_copy(MEMBER)), "the copy to be withheld")
-    await away.workspace.advance(timedelta(days=4))
-    await away.workspace.until(
-        lambda: all(away.slack.actions(get_copy(user)) == ["decision.explain"] for user in copies), "closed copies"
-    )
+    await slack.submit(MEMBER, {fields["kind"]["block_id"]: "personal", fields["nature"]["block_id"]: "My sister"})
+    await workspace.answer_in_confidence(CHAIR, "My sister", "conflict.rule.withdraw")
+    await workspace.until(lambda: "message.open" not in slack.actions(get_copy(MEMBER)), "the copy to be withheld")
+    await workspace.advance(timedelta(days=4))
+    await workspace.until(lambda: slack.actions(get_copy(MEMBER)) == ["decision.explain"], "the closed copy")
+    await workspace.open_message("U0GP", copies["U0GP"])
+    assert slack.actions(slack.view("U0GP")) == ["decision.explain"]
 
 
 @pytest.mark.parametrize("cover", ["deputy", "proxy"])

@@ -202,7 +202,7 @@ async def test_an_interest_in_a_confidential_vote_stays_out_of_the_register(work
     await choose(workspace, MEMBER, "register", "Add this")
     await submit(workspace, MEMBER, **INTEREST, about=find_option(workspace, MEMBER, "about", "Tender"))
     await wait_for_confirmation(workspace, MEMBER, "not added to the register")
-    await workspace.told(LEAD, NATURE)
+    await workspace.told_in_confidence(LEAD, NATURE)
     assert await list_register(workspace) == []
     await open_form(workspace, f"declare cluster-{YEAR}-2")
     assert "register" not in list_fields(workspace, MEMBER)

@@ -187,11 +187,11 @@ async def test_a_denied_nomination_leaves_the_meeting_without_a_quorum(story):
 async def test_a_confidential_draft_stays_confidential_when_one_tap_starts_it(story):
     await draft_vote(story, confidential="It names a member of staff")
     (request,) = find_messages(story, LEAD, "Will you start this vote?")
-    assert "Confidential: It names a member of staff" in shown(request)
-    await story.press(LEAD, "proposal.take")
+    assert "Confidential: It names a member of staff" in await story.workspace.open_message(LEAD, request)
+    await story.do(story.slack.press_view(LEAD, "proposal.take"))
     assert not find_messages(story, GP, "fridge", CHANNEL)
-    assert find_messages(story, GP, FRIDGE["text"])
-    assert not [sent for person in (LEAD, SECRETARY) for sent in story.slack.dms(person) if "fridge" in sent["text"]]
+    assert FRIDGE["text"] in await story.workspace.open_message(GP, story.slack.dms(GP)[-1])
+    assert not [person for person in (LEAD, SECRETARY, GP) if "fridge" in str(story.slack.dms(person))]
 
 
 @with_story

@@ -8,13 +8,17 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.facts.record import Choice
+from bot.services.common.redaction import redact
 from bot.services.read_models.write_up_receipt import OwnEntry
 from bot.slack_simulator.blocks.surfaces import check_message
 from bot.text import words
 from bot.text.marks import live_date, person, stress, strong
 from bot.views.components.blocks import Message, button, header, menu, message, section
+from bot.views.components.message_window import OPEN_MESSAGE
+from bot.views.confidential_messages import ANSWERS, render_to_keep
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY, render
 from bot.views.notifications import PUBLIC_KINDS, as_rich_text, guard_notification
+from storage.facts import OutboxMessage
 from tests.gallery.screens import list_samples
 from tests.support.views import briefs as b
 from tests.support.views import every
@@ -23,7 +27,7 @@ from tests.support.views.meetings.meeting_briefs import brief as meetings_brief
 from tests.support.views.reading import buttons, controls, read
 
 SECRET, NATURE = "Hafan settlement", "Owns the supplier"
-ENGLISH = (words(),)
+ENGLISH, DATA_X = (words(),), every.data("x")
 LANGUAGES = pytest.mark.parametrize("languages", [ENGLISH, (words("cy"), words("en"))], ids=["en", "both"])
 
 
@@ -33,8 +37,21 @@ def read_notification(sent: Message) -> str:
 
 
 def send_all(kinds, about, get_data, languages=ENGLISH) -> dict[str, Message]:
-    rendered = {kind: render(kind, about, get_data(kind), languages, again=True) for kind in kinds}
-    return {kind: guard_notification(kind, about, shown, languages) for kind, shown in rendered.items() if shown}
+    parcels = (
+        OutboxMessage(team="T0", id="M0", key="", kind=kind, body="B0", to="U0GP", data=get_data(kind), sent_ts="1")
+        for kind in kinds
+    )
+    rendered = {parcel.kind: render_to_keep(parcel, about, languages) for parcel in parcels}
+    return {kind: guard_notification(kind, shown) for kind, shown in rendered.items() if shown}
+
+
+def list_keeping(sent, *secrets) -> list[str]:
+    """Return the kinds that have a secret anywhere, even in a button's label for screen readers."""
+    return [kind for kind, shown in sent.items() if any(secret in str(shown) for secret in secrets)]
+
+
+def list_opening(sent) -> list[str]:
+    return [kind for kind, shown in sent.items() if OPEN_MESSAGE in str(shown.blocks)]
 
 
 def send_about_decision(brief, languages=ENGLISH, **changes) -> dict[str, Message]:
@@ -52,16 +69,40 @@ def count_showing(sent, secret) -> int:
 
 @LANGUAGES
 @pytest.mark.parametrize("state", range(3), ids=["open", "closed", "withdrawn"])
-def test_a_confidential_decision_is_shown_but_not_notified(state, languages):
+def test_a_confidential_decision_is_in_no_message(state, languages):
     brief = replace(every.decisions("x")[state], confidential="Staffing", title=SECRET, text=f"Pay the {SECRET}")
     sent = send_about_decision(brief, languages)
-    assert count_showing(sent, SECRET) > 30
-    assert list_leaks(sent, SECRET, "12,500") == []
+    assert len(list_opening(sent)) > 30
+    assert list_keeping(sent, SECRET, "12,500") == []
+
+
+@pytest.mark.parametrize("state", range(3), ids=["open", "closed", "withdrawn"])
+@pytest.mark.parametrize("is_withheld", [False, True], ids=["member", "barred"])
+def test_nothing_typed_about_a_confidential_decision_is_in_a_message(state, is_withheld):
+    plain, typed = every.decisions("x")[state], every.decisions(SECRET)[state]
+    public = {name: getattr(plain, name) for name in ("body", "terms", "names", "seats", "class_title", "attendees")}
+    brief = replace(typed, **public, confidential="Staffing")
+    brief = replace(redact(brief), withheld=True) if is_withheld else brief
+    with_decision = [
+        kind for kind in RENDER if kind not in ANSWERS and render(kind, None, DATA_X.get(kind, {}), ENGLISH) is None
+    ]
+    sent = send_all(with_decision, brief, lambda kind: every.data(SECRET).get(kind, {}))
+    assert len(sent) > 30
+    assert list_keeping(sent, SECRET) == []
+    assert bool(list_opening(sent)) is not is_withheld
+
+
+@pytest.mark.parametrize("kind", ["result-notice", "signed-disputed", "signature-given"])
+def test_whether_to_spend_needs_no_tap(kind):
+    brief = replace(every.decisions("x")[1], confidential="Staffing", title=SECRET)
+    sent = send_about_decision(brief)[kind]
+    assert "Do not spend" in sent.text
+    assert "Do not spend" in "\n".join(read(sent.blocks))
 
 
 @LANGUAGES
 @pytest.mark.parametrize("make", [called, meetings_brief, closed])
-def test_a_confidential_item_is_shown_but_not_notified(make, languages):
+def test_a_confidential_item_is_in_no_message(make, languages):
     def hide(entry):
         hidden = {"title": SECRET, "confidential": "Staffing"}
         motions = tuple(replace(put, decision=replace(put.decision, **hidden, text=SECRET)) for put in entry.put)
@@ -70,10 +111,11 @@ def test_a_confidential_item_is_shown_but_not_notified(make, languages):
     brief = make("x")
     brief = replace(brief, items=tuple(map(hide, brief.items)))
     sent = send_all(AT_MEETINGS, brief, lambda _kind: DATA, languages)
-    assert count_showing(sent, SECRET)
-    assert list_leaks(sent, SECRET) == []
-    careless = guard_notification("agenda", brief, message(["Agenda"], [section(SECRET)]), languages)
-    assert read_notification(careless) == "Agenda"
+    assert list_opening(sent)
+    assert list_keeping(sent, SECRET) == []
+    for kind in list_opening(sent):
+        own = controls(render(kind, brief, DATA, languages, again=True).blocks)
+        assert len(controls(sent[kind].blocks)) == len(own) + 1, kind
 
 
 @pytest.mark.parametrize("state", range(3), ids=["open", "closed", "withdrawn"])
@@ -106,14 +148,14 @@ def test_notifications_are_the_same_whichever_way_someone_voted(state):
     assert [kind for kind in first if read_notification(first[kind]) != read_notification(second[kind])] == []
 
 
-def test_a_new_kind_is_safe_although_its_view_is_careless():
+def test_a_new_kind_is_safe_although_its_view_is_careless(monkeypatch):
     brief = b.opened(confidential="Staffing", title=SECRET)
     for line in (f"News of {SECRET}", brief.text, "It costs £12,500"):
-        sent = guard_notification("new-kind", brief, message([line], [header(line), section(line)]), ENGLISH)
-        assert read_notification(sent) == "Confidential vote: cluster-2026-3"
-        assert read(sent.blocks)[1] == line
+        monkeypatch.setitem(RENDER, "new-kind", lambda *_, line=line: message([line], [header(line), section(line)]))
+        sent = send_all(["new-kind"], brief, lambda _kind: {})["new-kind"]
+        assert [sent.text, *read(sent.blocks)] == ["Confidential vote: cluster-2026-3"] * 2
     own_vote = message(["Vote recorded"], [section("You voted Against.")])
-    assert read_notification(guard_notification("new-kind", None, own_vote, ENGLISH)) == "Vote recorded"
+    assert read_notification(guard_notification("new-kind", own_vote)) == "Vote recorded"
 
 
 def test_only_real_kinds_are_public():

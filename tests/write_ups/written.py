@@ -7,7 +7,7 @@ import re
 from collections import Counter
 from dataclasses import dataclass
 
-from bot.delivery.facts import load_message_data
+from bot.message_loading import load_message_data
 from bot.papers.kept import said_in
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief

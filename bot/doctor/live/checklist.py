@@ -25,17 +25,20 @@ _ALWAYS = (
     ),
     (
         "Choose “Start vote”. The form asks about the £100, with no error from Slack, and still has the PDF. Enter "
-        "100 as the cost, and choose “Start vote” again. The secretary can open the PDF."
+        "100 as the cost, and choose “Start vote” again."
     ),
-    "The secretary's notifications, on a computer and on a phone, do not show the vote's title or wording.",
+    (
+        "The secretary's message and notifications, on a computer and on a phone, do not show the vote's title or "
+        "wording. “Read in confidence” opens them in a window, from which the secretary can open the PDF."
+    ),
     "In their request to vote, “View the card and its thread” opens the card, on the computer and on the phone.",
     (
         "Choose “Declare an interest” on the card, and describe one. The secretary is asked to rule, and their "
-        "notification on the computer does not show what you wrote. They choose “Can vote”."
+        "notification on the computer does not show what you wrote. In its window, they choose “Can vote”."
     ),
     (
-        "Both of you vote “For”, the secretary from a phone. Slack shows no error, and no notification shows how "
-        "anyone voted. Five minutes later, the card says “Carried, not yet final”."
+        "Both of you vote “For” in the window, the secretary from a phone. The window shows the vote, and no "
+        "notification does. Five minutes later, the card says “Carried, not yet final”."
     ),
     "The signatory is asked to sign, and can open the PDF. They choose “Sign”, and your result says who signed.",
     (

@@ -26,7 +26,8 @@ from bot.services.bodies.audience import Audience, AudienceQuery, read_private_a
 from bot.services.common.fields import FieldErrors
 from bot.tenant import TEAM
 from bot.text import Words, words
-from bot.views.components.blocks import Message
+from bot.views.components.blocks import Message, section
+from bot.views.components.message_window import WINDOW
 from bot.views.components.typed_words import keep_words
 from bot.views.console.position import Position
 from bot.views.console.screen import read_position
@@ -44,6 +45,7 @@ MAX_FORMS = 1_000
 """Open forms whose changes are remembered."""
 _recorded: ContextVar[bool] = ContextVar("recorded", default=False)
 _stale: ContextVar[bool] = ContextVar("stale", default=False)
+_reply: ContextVar[Refusal | Sequence[dict[str, Any]]] = ContextVar("reply", default=())
 _deadline: ContextVar[float] = ContextVar("deadline", default=math.inf)
 _readers: ContextVar[dict[tuple[str, str], Audience]] = ContextVar("readers")
 """Languages and time zones, by workspace and person. They last one request, because any process may change them."""
@@ -124,6 +126,7 @@ class HandlerContext:
         """Reset the state for a new request, and start its deadline."""
         _recorded.set(False)
         _stale.set(False)
+        _reply.set(())
         _readers.set({})
         self.restart_deadline()
 
@@ -161,6 +164,10 @@ class HandlerContext:
         """Return True if this request's change was committed, even if something failed afterwards."""
         return _recorded.get()
 
+    def get_reply(self) -> Refusal | Sequence[dict[str, Any]]:
+        """Return this request's refusal, or the blocks of a private reply that its window must show."""
+        return _reply.get()
+
     def home_is_stale(self, tap: Interaction) -> bool:
         """Return True if the request came from Home and changed something, so that Home needs refreshing."""
         return _stale.get() and is_from_home(tap)
@@ -197,6 +204,7 @@ class HandlerContext:
         if command.act.request:  # Storing someone's profile has no request key, and is not their action.
             _recorded.set(not isinstance(answer, Refusal | FieldErrors))
             _stale.set(not isinstance(answer, FieldErrors))
+            _reply.set(answer if isinstance(answer, Refusal) else ())
         return answer
 
     async def read(self, query: Callable[[Transaction, C], R], command: C) -> R:
@@ -251,6 +259,10 @@ class HandlerContext:
         or_direct: bool = False,
     ) -> None:
         """Show a message to this person alone, where they acted or wrote. `PrivateAnswer.send` explains the options."""
+        if tap.view.get("callback_id") == WINDOW and not or_direct:  # It hides the conversation.
+            _reply.set(blocks or [section(said)])
+            _stale.set(True)
+            return
         answer = PrivateAnswer(self.store, self.client, tap, said, blocks)
         with suppress(TimeoutError):  # It is still sent, after the acknowledgement.
             await self.call_with_deadline(answer.send(tap.channel, replace=replace, or_direct=or_direct))

@@ -120,4 +120,6 @@ async def _show_own_vote(desk: HandlerContext, tap: Interaction, *, replace: boo
         message = note([words.say("page-not-found")])
     else:
         message = render_own_vote(read_in(decision, words), words, changing=changing, is_temporary=True)
+        if decision.confidential is not None and not tap.is_ephemeral:
+            replace = False  # A direct message lasts, so it must not be given the decision's words.
     await desk.send_ephemeral(tap, message.text, as_rich_text(message).blocks, replace=replace)

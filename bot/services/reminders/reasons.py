@@ -11,9 +11,6 @@ from bot.services.reminders.digests import DigestBrief
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from bot.services.people.seated import Seated
-    from bot.services.read_models.meeting import MeetingBrief
-    from bot.services.read_models.ruling_request import ItemRequest
     from storage.facts import OutboxMessage
 
 OWED, ACTED, TIME, TROUBLE = "somebody-owes-it", "somebody-acted", "its-time-came", "something-went-wrong"
@@ -143,9 +140,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
 """The trigger of each message type, and the section of the terms that it is based on."""
 
 
-def occasion(
-    parcel: OutboxMessage, about: DecisionBrief | MeetingBrief | Seated | ItemRequest | DigestBrief | None
-) -> dict[str, object]:
+def occasion(parcel: OutboxMessage, about: object) -> dict[str, object]:
     """Return a message's metadata payload: its type and why it was sent, with no names, titles or votes.
 
     Values under `why` in the message's data override the defaults for its type.
@@ -153,7 +148,7 @@ def occasion(
     if isinstance(about, DigestBrief):
         return {"kind": parcel.kind, "because": KINDS[parcel.kind][0], **_describe_duties(about)}
     because, rule = KINDS.get(parcel.kind, ("", ""))
-    terms = about.terms if about is not None else None
+    terms = getattr(about, "terms", None)
     section = TERMS_SECTIONS[rule](terms) if terms is not None and rule in TERMS_SECTIONS else None
     defaults = {
         "because": because,

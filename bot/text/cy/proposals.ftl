@@ -185,6 +185,7 @@ proposal-made = A wnewch chi ddechrau’r bleidlais hon?
 proposal-amount = Cost: { $amount }
 proposal-taken-up = Mae { $by } wedi dechrau’r bleidlais ({ $ref }).
 proposal-declined = Mae { $by } wedi gwrthod dechrau pleidlais: { $reason }
+    .no-reason = Mae { $by } wedi gwrthod dechrau pleidlais.
 title-proposal-decline = Gwrthod y cynnig
 submit-proposal-decline = Gwrthod
 proposal-reason = Rheswm

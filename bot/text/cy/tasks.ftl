@@ -124,6 +124,7 @@ task-not-reminded = Ni anfonwyd y nodyn atgoffa. Nid yw’r dasg yn hwyr mwyach,
 button-task-vote = Pleidleisio
 button-task-respond = Ymateb
 button-task-review = Adolygu
+button-read-confidential = Darllen yn gyfrinachol
 button-task-rule = Dyfarnu
 button-task-declare = Datgan
 button-task-sign = Llofnodi

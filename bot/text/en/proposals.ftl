@@ -185,6 +185,7 @@ proposal-made = Will you start this vote?
 proposal-amount = Cost: { $amount }
 proposal-taken-up = { $by } started the vote ({ $ref }).
 proposal-declined = { $by } declined to start a vote: { $reason }
+    .no-reason = { $by } declined to start a vote.
 title-proposal-decline = Decline proposal
 submit-proposal-decline = Decline
 proposal-reason = Reason

@@ -124,6 +124,7 @@ task-not-reminded = The reminder was not sent. The task is no longer overdue, or
 button-task-vote = Vote
 button-task-respond = Respond
 button-task-review = Review
+button-read-confidential = Read in confidence
 button-task-rule = Give ruling
 button-task-declare = Declare
 button-task-sign = Sign

@@ -56,7 +56,7 @@ def render_confirmation(
     label = words.say("interest-not-covered.button")
     offers = [
         section(
-            strong(own(words.called(vote.title), MAX_TITLE_LENGTH)),
+            strong(vote.ref if vote.confidential else own(words.called(vote.title), MAX_TITLE_LENGTH)),
             accessory=button("conflict.declare", label, vote.id, words.say("colon", label=label, said=vote.ref)),
         )
         for vote in uncovered[:MAX_OFFERS]

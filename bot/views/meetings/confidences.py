@@ -20,19 +20,39 @@ from bot.views.meetings.meeting import which
 
 if TYPE_CHECKING:
     from bot.services.read_models.items import ItemBrief
-    from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.read_models.meeting import MeetingBrief, OwnProxyVote
+    from bot.services.record.confirmation_requests import WaitingEntry
     from bot.text import Words
 
 REASON = 500
 
 
 def redact_for_notification(brief: MeetingBrief) -> MeetingBrief | None:
-    """Return a copy of the meeting with confidential text removed, or None if no item is confidential."""
-    hidden = {entry.item.id for entry in brief.items if _is_confidential(entry)}
-    if not hidden:
-        return None
+    """Return a copy of the meeting with confidential text removed, or None if it has none.
+
+    Unlike the copy for someone who may not read that text, it keeps all that its reader can do.
+    """
+    ratified = (replace(entry, ratified=entry.ratified and to_everybody(entry.ratified)) for entry in brief.own_entries)
     hanging = tuple(replace(wait, decision=to_everybody(wait.decision)) for wait in brief.around.hanging)
+    secret = {entry.decision.id for entry in brief.motions_to_confirm if entry.decision.confidential is not None}
+    secret |= {other.entry.id for other in brief.entries_to_confirm if other.decision and other.decision.confidential}
+    public = replace(
+        _redact_items(brief),
+        own_entries=tuple(ratified),
+        own_proxy_votes=tuple(map(_redact_proxy_vote, brief.own_proxy_votes)),
+        motions_to_confirm=tuple(map(_redact_motion, brief.motions_to_confirm)),
+        interest_notes={ident: notes for ident, notes in brief.interest_notes.items() if ident not in secret},
+    )
+    public = replace(public, around=replace(public.around, hanging=hanging))
+    return None if public == brief else public
+
+
+def _redact_items(brief: MeetingBrief) -> MeetingBrief:
+    hidden = {entry.item.id for entry in brief.items if is_confidential(entry)}
+    if not hidden:
+        return brief
     views = tuple(redact(view) if view.item in hidden else view for view in brief.around.views)
+    marks = tuple(redact(mark) if mark.item in hidden else mark for mark in brief.around.marks)
     matters, _ = split_notice(brief.sitting.matters, (entry.item for entry in brief.items if entry.item.id in hidden))
     return replace(
         brief,
@@ -40,21 +60,31 @@ def redact_for_notification(brief: MeetingBrief) -> MeetingBrief | None:
         items=tuple(redact(entry) if entry.item.id in hidden else entry for entry in brief.items),
         actions=tuple(replace(a, words=WITHHELD) if a.item in hidden else a for a in brief.actions),
         corrections=tuple(replace(correction, words=WITHHELD) for correction in brief.corrections),
-        around=replace(brief.around, views=views, hanging=hanging),
+        around=replace(brief.around, views=views, marks=marks),
     )
+
+
+def _redact_proxy_vote(vote: OwnProxyVote) -> OwnProxyVote:
+    return replace(vote, entry=redact(vote.entry), former_title="") if is_confidential(vote.entry) else vote
+
+
+def _redact_motion(entry: WaitingEntry) -> WaitingEntry:
+    if entry.decision.confidential is None:
+        return entry
+    return replace(entry, decision=redact(entry.decision), item_title="", overspending=None)
 
 
 def redact_for_email(brief: MeetingBrief) -> MeetingBrief:
     """Also remove each confidential item's guests, and empty its reason, so that an agenda gives only its number."""
     brief = redact_for_notification(brief) or brief
     items = (
-        replace(entry, item=replace(entry.item, confidential=""), invited=()) if _is_confidential(entry) else entry
+        replace(entry, item=replace(entry.item, confidential=""), invited=()) if is_confidential(entry) else entry
         for entry in brief.items
     )
     return replace(brief, items=tuple(items))
 
 
-def _is_confidential(entry: ItemBrief) -> bool:
+def is_confidential(entry: ItemBrief) -> bool:
     subjects = (entry.item, entry.about, *(motion.decision for motion in entry.put))
     return any(subject is not None and subject.confidential is not None for subject in subjects)
 

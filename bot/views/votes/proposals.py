@@ -135,7 +135,9 @@ def _list_public(data: Data, *lines: str) -> tuple[str, ...]:
 def _choose_outcome(data: Data) -> str:
     if data.get("withdrawn"):
         return "proposal-withdrawn"
-    return "proposal-taken-up" if text_of(data, "ref") else "proposal-declined"
+    if text_of(data, "ref"):
+        return "proposal-taken-up"
+    return "proposal-declined" if text_of(data, "reason") else "proposal-declined.no-reason"
 
 
 def made(_brief: object, data: Data, words: Words) -> Message:

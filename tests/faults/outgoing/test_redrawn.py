@@ -9,7 +9,7 @@ from datetime import timedelta
 import pytest
 
 from bot.delivery import outbox
-from bot.delivery.facts import SharedRead
+from bot.message_loading import SharedRead
 from bot.rules.facts.record import Choice
 from bot.services.bodies.channels import ChannelBack, channel_back
 from bot.services.meetings.calling import CallMeeting, call_meeting

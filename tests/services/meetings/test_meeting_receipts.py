@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.delivery.facts import load_message_data
+from bot.message_loading import load_message_data
 from bot.rules.facts.record import Choice
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.console.commands import SetProgress, put_for_show_of_hands, set_progress

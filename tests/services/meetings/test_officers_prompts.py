@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.delivery.facts import load_message_data
+from bot.message_loading import load_message_data
 from bot.rules.facts.record import Choice
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.meetings.ratification_outcomes import PendingQuery, find_pending
@@ -14,10 +14,10 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from bot.services.reminders.tomorrow import TellOfMeetings, tell_of_meetings
 from bot.text import words
+from bot.views.confidential_messages import render_to_keep
 from bot.views.emails import write_text
 from bot.views.meetings.pages import agenda
 from bot.views.messages import render
-from bot.views.notifications import guard_notification
 from storage.facts import Act, OutboxMessage, PresenceState
 from tests.services.agenda.helpers.next_agenda import agree_agenda
 from tests.services.duties.owing import owed
@@ -168,17 +168,18 @@ async def test_a_later_decision_joins_the_notice(world):
     assert "Boiler" in text
 
 
-async def test_a_confidential_decision_is_listed_but_kept_out_of_notifications(world):
+async def test_a_confidential_decision_is_listed_only_in_the_window(world):
     await carry_two(world, confidential="Commercially sensitive")
     for moment in (london(12, 7), MEETING, london(12, 11)):
         await prompted(world, moment)
         for row in [row for kind in KINDS for row in await world.parcels(kind)]:
-            about, _ = await load_message_data(world.store, OutboxMessage(team=TEAM, id="", body=world.body, **row))
-            shown = render(row["kind"], about, row["data"], (words(),))
-            sent = guard_notification(row["kind"], about, shown, (words(),))
-            assert "Vaccine fridge" in str(sent.blocks)
-            assert {block["type"] for block in sent.blocks} == {"rich_text", "actions"}
-            assert [part in sent.text for part in ("Wound-care", "fridge", "1,800")] == [True, False, False]
+            parcel = OutboxMessage(team=TEAM, id="M0", body=world.body, **row)
+            about, _ = await load_message_data(world.store, parcel)
+            assert "Vaccine fridge" in str(render(row["kind"], about, row["data"], (words(),)).blocks)
+            sent = render_to_keep(parcel, about, (words(),))
+            parts = ("Wound-care", "message.open", "fridge", "1,800")
+            assert [part in str(sent) for part in parts] == [True, True, False, False]
+            assert "Wound-care" in sent.text
 
 
 async def test_a_chair_who_is_ruled_out_of_one_decision_can_record_the_other(world):

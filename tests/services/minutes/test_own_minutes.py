@@ -14,7 +14,6 @@ from pypdf import PdfReader
 
 from bot.cli.publish import _write_site
 from bot.cli.site_folder import SiteFolder
-from bot.delivery.facts import load_message_data
 from bot.delivery.files import AlteredFileError, issue, make_file
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify
@@ -23,6 +22,7 @@ from bot.handlers.core.stored_minutes import (
     approve_and_store,
     save_corrections_and_store,
 )
+from bot.message_loading import load_message_data
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.bodies.erasure import Erase, preview_erasure

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.delivery.facts import load_message_data
+from bot.message_loading import load_message_data
 from bot.text import words
 from bot.views.messages import render
 from storage.facts import OutboxMessage

@@ -5,9 +5,9 @@ from dataclasses import replace
 
 import pytest
 
-from bot.delivery import facts
-from bot.delivery.facts import KINDS_WITHOUT_HANDS, load_message_data, share_reads
+from bot import message_loading
 from bot.handlers.core.stored_minutes import send_and_store
+from bot.message_loading import KINDS_WITHOUT_HANDS, load_message_data, share_reads
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_agenda
 from bot.services.agenda.invitations import Invite, invite
 from bot.services.bodies.matters import MarkMatter, mark_matter
@@ -54,7 +54,7 @@ async def assert_same_as_alone(world, messages):
     alone = [(await load_message_data(world.store, message))[0] for message in messages]
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(
-            facts, "suppress", lambda _errors: nullcontext()
+            message_loading, "suppress", lambda _errors: nullcontext()
         )  # A failure must not fall back to reading alone.
         assert await load_together(world, messages) == alone
         assert await load_together(world, messages[::-1]) == alone[::-1]

@@ -74,6 +74,7 @@ def confided(day):
         Step(who=LEAD, types="/quorate open", taps="open.more", keeps=True, shows=("Reason for confidentiality",)),
         Step(who=LEAD, at=OPEN, fills={**rota, "class": "Ordinary", "time": "17:00"}, sees=("Vote started.",)),
         Step(who=GP, sees=("Confidential vote", "It names staff")),
+        Step(who=GP, at=MESSAGES, on=("Confidential vote",), taps="message.open", shows=("That it changes.",)),
         Step(who=LEAD, on=("Confidential vote",), taps="decision.needed", keeps=True, shows=("The rota",)),
         Step(who=LEAD, at=OPEN, taps="decision.disclose", sends=True, sees=("no longer confidential",)),
         Step(who=GP, sees=("The rota", "That it changes.")),

@@ -44,8 +44,8 @@ async def test_the_notice_of_a_called_or_drafted_meeting_leaves_out_part_two(wor
         await workspace.answer(LEAD, "Roof", "meeting.call-draft")
     await workspace.said("Roof")
     own_copy = await workspace.told(GP, "Roof")
-    assert "Grievance" in str(own_copy["blocks"]).partition("Part II (confidential)")[2]
-    assert not any(title in own_copy["text"] for title in SECRETS)
+    assert "Grievance" in (await workspace.open_message(GP, own_copy)).partition("Part II (confidential)")[2]
+    assert not any(title in str(own_copy) for title in SECRETS)
     assert not any(title in str(workspace.slack.messages(CHANNEL, LEAD)) for title in SECRETS)
     assert_part_two(await open_screen(workspace, SECRETARY, "/quorate agenda"), *SECRETS)
 

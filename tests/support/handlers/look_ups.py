@@ -7,7 +7,7 @@ from tests.support.views.reading import buttons, controls
 
 ENDS = (".show", ".explain", ".needed", ".chosen", ".read", ".readings")
 LOOKS = frozenset(
-    {"vote.check", "away.open", "decision.new", "interest.declare", "conflict.declare", "task.open"}
+    {"vote.check", "away.open", "decision.new", "interest.declare", "conflict.declare", "task.open", "message.open"}
     | {action for action in ACTIONS if action.endswith(ENDS) or action.startswith(("home.", "committee."))}
 )
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
+import re
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
@@ -14,7 +15,11 @@ from slack_sdk.web.async_slack_response import AsyncSlackResponse
 from bot.clock import Clock
 from bot.delivery.mail_server import MailServer
 from bot.delivery.outbox import LEASE_SECONDS, Delivery
+from bot.handlers.core.context import HandlerContext
+from bot.handlers.core.interactions import Interaction
+from bot.handlers.personal.confidential_messages import render_own_message
 from bot.services.people.addresses import give_address
+from bot.views.components.message_window import OPEN_MESSAGE
 from storage.facts import PersonKind
 from tests.support.services.minutes.smtp_server import SmtpServer, open_post_box
 from tests.support.services.settled import settled
@@ -90,6 +95,17 @@ class PostRoom:
             for message in messages:
                 await self.delivery._deliver(message, asyncio.get_running_loop().time() + 60)
         return self.box.letters[before:]
+
+    async def open_messages(self, person: str) -> list[str]:
+        """Return a person's messages as they are now, with the window in place of each confidential one."""
+        desk = HandlerContext(self.world.store, self.slack)
+        tap = Interaction(act=self.world.act(person, ""), name=OPEN_MESSAGE)
+        contents = self.slack.list_contents(person)
+        for index, content in enumerate(contents):
+            if button := re.search(rf'"{OPEN_MESSAGE}".*?"value": "(\w+)"', content):
+                window = await render_own_message(desk, tap, button[1])
+                contents[index] = json.dumps(window, ensure_ascii=False)
+        return contents
 
     async def subjects(self, **later) -> list[str]:
         return [email["Subject"] for email in await self.deliver(**later)]

@@ -1,6 +1,6 @@
 """What people have in Slack: each outbox message as it was last rendered, so that a stale copy shows."""
 
-from bot.delivery.facts import load_message_data
+from bot.message_loading import load_message_data
 from bot.text import words
 from bot.views.messages import render
 from tests.support.services.world import TEAM

@@ -177,7 +177,7 @@ _STORIES = {
     "test_the_secretary_is_asked_to_check_a_member_with_two_places": "members.check members.check+",
     "test_the_lead_says_whether_two_matters_are_the_same": "matter.same matter.different",
     "test_a_decision_that_was_marked_confidential_by_mistake_is_opened_up": """
-        decision.disclose decision.disclose+ open.more
+        decision.disclose decision.disclose+ message.open open.more
     """,
     "test_an_organisation_must_still_agree_to_what_its_member_agreed_to": """
         /approval approval.need console.details

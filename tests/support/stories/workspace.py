@@ -20,6 +20,7 @@ from bot.handlers.core import context
 from bot.slack_simulator import SlackSimulator
 from bot.slack_simulator.frontend.guide import Step
 from bot.slack_simulator.workspace import passes
+from bot.views.components.message_window import OPEN_MESSAGE
 from bot.views.decisions.card import CARD_BLOCK
 from bot.web import demo_clock
 from bot.web.demo_clock import PATH
@@ -97,6 +98,39 @@ class Workspace:
             return next((m for m in reversed(self.slack.dms(user)) if words in shown(m)), None)
 
         return await self.until(found, f"{words!r} to {user}; got {[m['text'] for m in self.slack.dms(user)]}")
+
+    async def open_message(self, user: str, message: dict[str, Any]) -> str:
+        """Press Read in confidence on a direct message, and return the text of its window."""
+        await self.slack.press(user, self.slack.dm_channel(user), message["ts"], OPEN_MESSAGE)
+        return self.window(user)
+
+    async def told_in_confidence(self, user: str, words: str, action: str = "") -> str:
+        """Open the newest confidential message whose window has these words and any `action`, and leave it open."""
+
+        async def find() -> str:
+            for message in reversed(self.slack.dms(user)):
+                if OPEN_MESSAGE in self.slack.actions(message):
+                    text = await self.open_message(user, message)
+                    if words in text and (not action or action in self.slack.actions(self.slack.view(user))):
+                        return text
+                    await self.slack.dismiss(user)
+            return ""
+
+        while True:
+            seen = self.slack.dms(user)
+            if text := await find():
+                return text
+            await self.until(lambda seen=seen: self.slack.dms(user) != seen, f"{words!r} to {user} in confidence")
+
+    async def answer_in_confidence(self, user: str, words: str, action: str) -> None:
+        """Tap a button in the window of the confidential message that says `words`."""
+        await self.told_in_confidence(user, words, action)
+        await self.slack.press_view(user, action)
+
+    def window(self, user: str) -> str:
+        """Return the text of the user's open modal, or an empty string if there is none."""
+        view = self.slack.view(user)
+        return "\n".join(read(view["blocks"])) if view else ""
 
     async def said(self, words: str) -> dict[str, Any]:
         """Wait for a channel message that contains these words."""

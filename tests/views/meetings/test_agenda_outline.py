@@ -32,7 +32,7 @@ def render(kind, entries, **sitting):
         reader=reader(person="U0GP", seats=("gp",)),
         sitting=replace(brief.sitting, agenda_agreed_at=None, **sitting),
     )
-    return guard_notification(kind, brief, AT_MEETINGS[kind](brief, {}, SAY), (SAY,))
+    return guard_notification(kind, AT_MEETINGS[kind](brief, {}, SAY))
 
 
 def test_every_item_is_listed_and_a_late_one_is_set_apart(kind):

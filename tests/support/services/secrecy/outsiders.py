@@ -12,13 +12,13 @@ from unittest.mock import AsyncMock
 from pypdf import PdfReader
 
 from bot.clock import Clock
-from bot.delivery.facts import load_message_data
 from bot.delivery.guests import GUEST_KINDS
 from bot.delivery.member_mail import MemberMail
 from bot.handlers import ACTIONS, VERBS
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.decisions.looking_up import publish_home
+from bot.message_loading import load_message_data
 from bot.rules.facts.findings import Refusal
 from bot.services.common.files import FILE
 from bot.services.common.visibility import Readers

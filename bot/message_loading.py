@@ -25,6 +25,7 @@ from bot.services.read_models.own_proxy_votes import LodgedVotesQuery, read_lodg
 from bot.services.read_models.ratification_prompt import PROMPT_KINDS, PromptQuery, read_prompt
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.read_models.ruling_request import REQUEST_KINDS, ItemRequest, RequestQuery, read_ruling_request
+from bot.services.read_models.stored_words import CurrentData, StoredWordsQuery, has_stored_words, read_current_data
 from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
 from bot.services.read_models.write_up_request import read_write_up_request
 from bot.services.record.confirmation_requests import WRITE_UP_REQUEST
@@ -44,7 +45,7 @@ if TYPE_CHECKING:
 
     _MeetingReader = Callable[[Transaction, Any], MeetingBrief | None]
 
-About = DecisionBrief | MeetingBrief | Seated | ItemRequest
+About = DecisionBrief | MeetingBrief | Seated | ItemRequest | CurrentData
 """The subjects that a message can have, apart from a daily digest."""
 KINDS_WITH_OWN_READER = frozenset(
     {*REQUEST_KINDS, *PROMPT_KINDS, *ABOUT_CORRECTIONS, RECEIPT, WRITE_UP_REQUEST, proxy_vote_receipts.RECEIPT}
@@ -139,8 +140,8 @@ async def load_message_data(
         about = await (
             shared.take(parcel) if shared and not is_on_page else store.read(*_ask_about_meeting(parcel, owed=owed))
         )
-    elif parcel.kind in KINDS_NEEDING_NAMES:
-        about = await store.read(seated, SeatedQuery(act=act, body=parcel.body))
+    else:
+        about = await _load_without_subject(store, act, parcel)
     if person:
         return about, language or await store.read(language_of, LanguageQuery(act=act))
     if isinstance(about, DecisionBrief | MeetingBrief):
@@ -151,6 +152,14 @@ async def load_message_data(
 def has_subject(parcel: OutboxMessage) -> bool:
     """Return whether a message is rendered from a decision or a meeting, and not only from its own data."""
     return bool(parcel.decision) or parcel.kind in AT_MEETINGS or parcel.kind in REQUEST_KINDS
+
+
+async def _load_without_subject(store: Store, act: Act, parcel: OutboxMessage) -> CurrentData | Seated | None:
+    if act.person and has_stored_words(parcel):
+        return await store.read(read_current_data, StoredWordsQuery(act=act, message=parcel))
+    if parcel.kind in KINDS_NEEDING_NAMES:
+        return await store.read(seated, SeatedQuery(act=act, body=parcel.body))
+    return None
 
 
 async def _note_live_requests(store: Store, act: Act, parcel: OutboxMessage, about: DecisionBrief) -> DecisionBrief:

@@ -1,0 +1,72 @@
+"""Open a confidential message in a window, and show there what each tap in it did."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from bot.handlers.core.answers import render_refusal_page
+from bot.message_loading import has_subject, load_message_data
+from bot.rules.facts.findings import Refusal
+from bot.rules.facts.record import Choice
+from bot.services.read_models.decision import DecisionBrief
+from bot.services.web.own_messages import OwnMessageQuery, find_own_message
+from bot.views.components import pages
+from bot.views.components.blocks import divider
+from bot.views.components.message_window import OPEN_MESSAGE
+from bot.views.confidential_messages import render_window
+from bot.views.decisions.translation import read_in
+from bot.views.decisions.wording import running
+from bot.views.messages import render
+from bot.views.votes.receipts import render_own_vote
+
+if TYPE_CHECKING:
+    from bot.handlers.core.context import Answer, HandlerContext
+    from bot.handlers.core.interactions import Interaction
+    from bot.views.components.blocks import Block
+
+_VOTES = frozenset(f"vote.{choice.value}" for choice in Choice)
+
+
+async def open_message(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.open_modal(tap, await render_own_message(desk, tap, tap.value))
+    return None
+
+
+async def refresh_window(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Render the message again. The window hides the conversation, so the tap's reply or refusal goes on top."""
+    view = await render_own_message(desk, tap, tap.view["private_metadata"])
+    if reply := await _render_reply(desk, tap):
+        view = {**view, "blocks": [*reply, divider(), *view["blocks"]]}
+    await desk.update_modal(tap, view)
+    return None
+
+
+async def _render_reply(desk: HandlerContext, tap: Interaction) -> list[Block]:
+    reply = desk.get_reply()
+    blocks = (await render_refusal_page(desk, tap, reply.finding))["blocks"] if isinstance(reply, Refusal) else reply
+    words_only = (block for block in blocks if block["type"] != "actions")  # The message has its own buttons.
+    return [{name: value for name, value in block.items() if name != "block_id"} for block in words_only]
+
+
+async def render_own_message(desk: HandlerContext, tap: Interaction, ident: str) -> Block:
+    """Render one of the person's own messages, with what they may read at this moment."""
+    words = await desk.words(tap)
+    if (message := await desk.read(find_own_message, OwnMessageQuery(act=tap.act, id=ident))) is None:
+        return pages.not_found(words)
+    if not message.data and not message.decision:  # Old messages lose their data.
+        return render_window(ident, [], words)
+    about, _ = await load_message_data(desk.store, message, owed=False, language=words.language)
+    if about is None and has_subject(message):
+        return pages.not_found(words)
+    if tap.name in _VOTES and isinstance(about, DecisionBrief) and _has_voted(about):
+        return render_window(ident, render_own_vote(read_in(about, words), words).blocks, words)
+    shown = render(message.kind, about, message.data, (words,), again=True)
+    return render_window(ident, shown.blocks if shown else [], words)
+
+
+def _has_voted(brief: DecisionBrief) -> bool:
+    """The receipt for a vote is another message, so a request can't show it."""
+    return running(brief) and brief.reader is not None and brief.reader.my_ballot is not None
+
+
+ACTIONS = {OPEN_MESSAGE: open_message}

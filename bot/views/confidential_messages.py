@@ -1,0 +1,128 @@
+"""Keep confidential words out of the messages that last in Slack. A button opens them in a window."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from bot.services.common.redaction import redact
+from bot.services.read_models.decision import DecisionBrief
+from bot.services.read_models.meeting import MeetingBrief
+from bot.services.read_models.ruling_request import ItemRequest
+from bot.services.read_models.stored_words import CurrentData
+from bot.views.components.blocks import (
+    BLOCKS_IN_MESSAGE,
+    FOOTER,
+    PARAGRAPH,
+    Block,
+    Message,
+    actions,
+    button,
+    markup,
+    note,
+    section,
+    top_text,
+)
+from bot.views.components.form import modal
+from bot.views.components.message_window import OPEN_MESSAGE, WINDOW
+from bot.views.decisions.next_steps import NextSteps
+from bot.views.meetings.confidences import redact_for_notification
+from bot.views.messages import render
+from bot.views.notifications import write_notification
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from bot.text import Words
+    from bot.views.messages import Subject
+    from storage.facts import OutboxMessage
+
+ANSWERS = frozenset({"refusal", "private-answer"})
+"""These name a confidential decision only by its reference, and must be read without another tap."""
+ABOUT_SPENDING = frozenset({
+    "result", "result-notice", "result-corrected", "urgent-decided", "matter-told", "signature-given",
+    "signed-disputed", "action-vote-lost", "ratified", "not-ratified",
+})  # fmt: skip
+"""The kinds that say whether money may be spent. That is fixed wording, and must not wait for a tap."""
+
+
+def render_to_keep(parcel: OutboxMessage, about: Subject | None, languages: tuple[Words, ...]) -> Message | None:
+    """Render a private message as Slack may keep it. Return None if there is nothing to say."""
+    kind, again = parcel.kind, bool(parcel.sent_ts)
+    whole = render(kind, about, parcel.data, languages, again=again)
+    if whole is None or kind in ANSWERS:
+        return whole
+    offer = _offer_window(parcel.id, languages)
+    if (redacted := _redact(about)) is not None:
+        public = render(kind, redacted, parcel.data, languages, again=again)
+        if public == whole:
+            return whole
+        if public is None:
+            return _render_notice(_name_confidential(languages), offer)
+        return _render_notice(public.text, offer) if isinstance(about, CurrentData) else _add_offer(public, offer)
+    if not _is_confidential(parcel, about):
+        return whole
+    text = write_notification(about, whole, languages)
+    instructions = (line for line in _list_instructions(kind, about, languages) if line not in text)
+    return _render_notice("\n".join([text, *instructions]), offer)
+
+
+def _redact(about: object) -> DecisionBrief | MeetingBrief | CurrentData | None:
+    """Return the public copy of a subject whose messages can be rendered from one. A single decision's can't."""
+    match about:
+        case MeetingBrief():
+            return redact_for_notification(about)
+        case CurrentData():
+            return replace(about, data=about.public)
+        case DecisionBrief() if about.also_to_ratify:
+            first, *others = map(_redact_decision, (about, *about.also_to_ratify))
+            return replace(first, also_to_ratify=tuple(others))
+    return None
+
+
+def _redact_decision(brief: DecisionBrief) -> DecisionBrief:
+    return brief if brief.confidential is None else redact(brief)
+
+
+def _is_confidential(parcel: OutboxMessage, about: object) -> bool:
+    """Return whether the reader's copy has confidential words. Someone who may not read them has none to hide."""
+    if isinstance(about, DecisionBrief):
+        quoted = (comment for comment in about.comments if comment.id == parcel.data.get("comment"))
+        is_readable = about.confidential is not None and not about.withheld
+        return is_readable or any(comment.is_confidential for comment in quoted)
+    return isinstance(about, ItemRequest) and bool(about.data["confidential"])
+
+
+def _list_instructions(kind: str, about: object, languages: Sequence[Words]) -> list[str]:
+    if kind not in ABOUT_SPENDING or not isinstance(about, DecisionBrief) or about.outcome is None:
+        return []
+    return [top_text([NextSteps(about, about.outcome, words).get_payment_instruction()]) for words in languages]
+
+
+def _name_confidential(languages: Sequence[Words]) -> str:
+    return top_text([words.say("title-confidential") for words in languages])
+
+
+def _offer_window(ident: str, languages: Sequence[Words]) -> Block:
+    label = " / ".join(words.say("button-read-confidential") for words in languages)
+    return actions("confidential", button(OPEN_MESSAGE, label, ident))
+
+
+def _render_notice(text: str, offer: Block) -> Message:
+    return Message(text, [markup(text[:PARAGRAPH]), offer])
+
+
+def _add_offer(public: Message, offer: Block) -> Message:
+    footers = [block for block in public.blocks if block.get("block_id") == FOOTER]
+    body = [block for block in public.blocks if block not in footers]
+    return Message(public.text, [*body[: BLOCKS_IN_MESSAGE - len(footers) - 1], offer, *footers])
+
+
+def render_finished(languages: Sequence[Words]) -> Message:
+    """Replace a message that can no longer be rendered, and whose words may have become confidential."""
+    return note([words.say("web-message-over") for words in languages])
+
+
+def render_window(ident: str, blocks: Sequence[Block], words: Words) -> Block:
+    shown = blocks or [section(words.say("web-message-over"))]
+    return modal(WINDOW, words.say("title-confidential"), shown, close=words.say("close-page"), about=ident)
