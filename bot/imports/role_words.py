@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from bot.imports.headings import folded
-from bot.imports.list_headings import DEPUTY_WORDS, MEMBER_WORDS, word_set
+from bot.imports.list_headings import MEMBER_WORDS, word_set
 
 CHAIR, VICE_CHAIR, CLERK, SECRETARY, TREASURER, HEAD = "chair", "vice chair", "clerk", "secretary", "treasurer", "head"
 _OFFICERS = {
@@ -22,12 +22,6 @@ _AROUND_AN_OFFICER = (MEMBER_WORDS - word_set("representative representatives re
 )
 _SEPARATOR = re.compile(r"[,/;&+()\[\]]|\s[-–—]\s|\band\b", re.IGNORECASE)
 _ASIDE = re.compile(r"\s*(?:[(\[]([^()\[\]]*)[)\]]|(?:\s[-–—]|,)\s([^()\[\],<@]*)$)")
-_MAY_NOT_VOTE = re.compile(
-    r"\b(?:associates?|county|district|borough|youth|junior|honorary|emeritus|prospective|shadow|assistant|clerk"
-    rf"|rfo|patrons?|minutes?|to|trainee|candidate|cyswllt|sir|ieuenctid|{DEPUTY_WORDS})\b"
-)
-_NOT_A_MEMBER = re.compile(r"\b(?:associate|clerk|rfo|clerc)\b")
-_STAFF = re.compile(r"\b(?:staff|officers|employees|management|leadership|swyddogion)\b")
 _ANY_MEMBER = re.compile(
     r"(?:board|committee|council|ordinary|elected|co ?opted|independent|lay) member|co ?opted|elected|ex officio"
     r"|non exec(?:utive)?|ned|.+ ward|ward .+"
@@ -67,25 +61,9 @@ def means_any_member(part: str) -> bool:
     return _ANY_MEMBER.fullmatch(folded(part)) is not None
 
 
-def may_not_vote(text: str) -> bool:
-    """Tell whether a title has a word that often marks someone without a vote, as in "County Councillor"."""
-    return _MAY_NOT_VOTE.search(folded(text)) is not None
-
-
-def says_not_a_member(note: str) -> bool:
-    return _NOT_A_MEMBER.search(folded(note)) is not None
-
-
 def is_group_heading(text: str) -> bool:
     """Tell whether a line on its own, such as "Parent Governors" or "Elm Parish Council", is not someone's name."""
     return "@" not in text and not _IN_A_HEADING.isdisjoint(folded(text).split())
-
-
-def heads_non_members(heading: str) -> bool:
-    """Tell whether the people below a heading such as "Staff" or "County Councillors" may not be members."""
-    text = folded(heading)
-    is_staff = _STAFF.search(text) is not None and not text.endswith(("governors", "trustees", "members"))
-    return is_staff or (may_not_vote(text) and not any(map(str.isdecimal, text)))
 
 
 def list_asides(name: str) -> list[tuple[str, str]]:

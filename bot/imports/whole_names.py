@@ -36,6 +36,12 @@ def _find_in_phrase(words: list[str], is_person: Callable[[str], bool]) -> str:
     return ""
 
 
+def find_aside(text: str, name: str) -> str:
+    """Return what is in brackets straight after a name, or ""."""
+    after = text.partition(name)[2].lstrip()
+    return after[1:].partition(")")[0] if after.startswith("(") else ""
+
+
 def remove_name(cell: str, name: str) -> str:
     """Return what else a cell says, without the punctuation that set the name apart."""
     before, _, after = (part.strip(PUNCTUATION) for part in cell.partition(name))

@@ -78,6 +78,8 @@ class Draft:
     """The parent body: either `body` (its ID), or the `name` and `email` of an external parent."""
     listed: str | None = None
     """A pasted list of people, held until the user confirms how it was parsed."""
+    list_answers: Mapping[str, object] = field(default_factory=dict)
+    """The organisations that were named for its lists, and the answer about each person's vote."""
     interview: Mapping[str, object] = field(default_factory=dict)
     """The dumped `Interview` that the terms are built from. Empty if they come from elsewhere."""
     interview_digest: str | None = None

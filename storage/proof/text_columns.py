@@ -77,7 +77,7 @@ NOT_PERSONAL = {
     "It says how the committee was set up, or how it agreed to an appointment or its terms.": (
         *("appointments.agreed", "handovers.agreed", "versions.agreed", "interviews.interview", "interviews.cases"),
         *("drafts.agreed", "drafts.listed", "drafts.outside", "drafts.above", "drafts.seats", "drafts.attendees"),
-        *("drafts.officers", "drafts.since", "drafts.interview"),
+        *("drafts.officers", "drafts.since", "drafts.interview", "drafts.list_answers"),
     ),
     "It names someone who has no ID, and who is erased as text.": (
         *("contacts.name", "contacts.email", "minutescopies.recipient", "parents.name", "parents.email"),

@@ -39,6 +39,7 @@ class Drafts(Row, table=True):
     listed: str | None = column(Text(), nullable=True)
     interview: Mapping[str, object] = Field(sa_column=Column(Document(), nullable=False, server_default="{}"))
     interview_digest: str | None
+    list_answers: Mapping[str, object] = Field(sa_column=Column(Document(), nullable=False, server_default="{}"))
     first_attempts: Mapping[str, object] = Field(sa_column=Column(Document(), nullable=False, server_default="{}"))
     history: Mapping[str, object] = Field(sa_column=Column(Document(), nullable=False, server_default="{}"))
     state: DraftState = column(Words(DraftState))

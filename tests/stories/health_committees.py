@@ -18,6 +18,8 @@ class Committee:
     renamed: dict[str, str] = field(default_factory=dict)
     """What the secretary replaces under Members."""
     people: list[tuple[str, str]]
+    ticks: dict[str, list[str]]
+    """The organisations that the secretary names, and the rows that she does not tick."""
     votes: dict[str, list[str]]
     """How those in Slack vote on some spending."""
     results: dict[str, tuple[str, str]]
@@ -47,6 +49,7 @@ CLUSTER = Committee(
         ("Cluster Development Manager", "Ian Frost"),
         ("Authorised signatory", "Jo Kemp"),
     ],
+    ticks={"attends": ["Jo Kemp"]},
     votes={
         "for": [CHAIR, "Alun Tudor", "Beth Cole", "Ceri Lake", "Dev Shah", "Eve Marsh", "Fay Dunn", "Guto Wyn"],
         "against": ["Hana Ito", "Ian Frost"],
@@ -75,6 +78,10 @@ PLANNING_GROUP = Committee(
         ("Representative, Llais", "Vacant"),
         ("Head of Partnerships, Powys RPB", "Ian Frost"),
     ],
+    ticks={
+        "organisations": [BOARD, COUNCIL, "Public Health Wales", "Clusters", "PAVO", "Llais", "Powys RPB"],
+        "members": ["HB / LA"],
+    },
     votes={
         "for": ["Ceri Lake", "Dev Shah", CHAIR, "Eve Marsh", "Fay Dunn"],
         "against": ["Alun Tudor", "Beth Cole"],
@@ -97,6 +104,7 @@ PARTNERSHIP = Committee(
         (f"Deputy Director of Adult Social Care, {COUNCIL}", "Ceri Lake"),
         (f"Deputy Director of Adult Social Care, {COUNCIL}", "Dev Shah"),
     ],
+    ticks={"organisations": [BOARD, COUNCIL], "members": ["Alun Tudor", "s151", "Director of"]},
     votes={"for": [CHAIR]},
     results={"Against": ("Referred", "1 for, 1 against"), "For": ("Carried", "2 for, 0 against")},
 )

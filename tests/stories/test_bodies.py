@@ -6,6 +6,7 @@ from datetime import timedelta
 
 import pytest
 
+from tests.support.imports.ticks import tick
 from tests.support.stories.body_set_up import GENERAL, OWN, ROSTER, send_for_activation, set_up, shown, workspace
 from tests.support.stories.forms import submit_pages
 from tests.support.stories.workspace import CHANNEL
@@ -18,12 +19,13 @@ async def test_a_body_is_set_up_in_steps_and_goes_live_by_a_second_person(worksp
     await set_up(workspace)
     listed = ROSTER + "\ndentl,Huw Bevan\noptometry,Rhodri Pughe\nnursing,Siân Maddocks / Margaret Osei"
     assert (await slack.submit(user, {"roster": listed})).result == "update"
+    await tick(workspace, user, attends=["secretariat"])
     name, seen = shown(workspace, user)
     assert name == "setup.list"
     assert "2 rows are unclear" in seen
     assert "Row 6: there’s no role called “dentl”. The closest is “Dental Collaborative Lead”." in seen
     assert "Carys Llewellyn, since 1 Apr" in seen
-    said = {"place.6": "nobody", "person.7": "nobody", "person.8": "U0NURSING"}
+    said = {"place.6": "nobody", "person.7": "nobody", "person.8.1": "U0NURSING"}
     assert (await slack.submit(user, said)).result == "update"
     assert shown(workspace, user)[0] == "setup.officers"
     await slack.press_view(user, "setup.more")
@@ -121,6 +123,7 @@ async def test_whoever_submitted_cannot_activate_and_the_second_person_can_send_
     slack, user = workspace.slack, "U0SECRETARY"
     await set_up(workspace)
     await slack.submit(user, {"roster": "lead,Carys Llewellyn\nsecretariat,U0SECRETARY\ndental,U0DENTAL"})
+    await tick(workspace, user, attends=["secretariat"])
     await slack.submit(user, {})
     await slack.submit(user, {})
     await slack.submit(user, {})

@@ -14,9 +14,10 @@ from bot.delivery import outbox
 from bot.slack_simulator.workspace.state import Person
 from tests.stories.health_committees import CHAIR, COMMITTEES, OUTSIDER
 from tests.support.databases import sqlite_url
+from tests.support.imports.ticks import answer_list, tick
 from tests.support.stories.body_set_up import GENERAL, send_for_activation
 from tests.support.stories.console import Console
-from tests.support.stories.forms import find_option, list_fields, read_page, submit
+from tests.support.stories.forms import list_fields, read_page, submit
 from tests.support.stories.workspace import is_card, open_workspace
 from tests.support.stories.your_rules import USER, get_form, open_rule
 from tests.support.tiers import in_long_tier
@@ -61,16 +62,28 @@ def rename_members(workspace, committee):
     return answers
 
 
+def choose_answer(field, question, labels):
+    wanted = {
+        "person": "by email",
+        "partner-ccg": "Health Board",
+        "partner-council": "Council",
+    }  # Slack has another Pugh.
+    wanted["organisation"] = "Clusters" if "Cluster Lead" in question else "None"
+    wanted["lead"] = list(labels.values())[-1 if "Clusters" in question else 0]
+    return next(choice for choice, label in labels.items() if wanted[field.partition(".")[0]] in label)
+
+
 async def set_up(workspace, model, committee):
-    """Take a committee as far as its approval, and return the number of answers."""
+    """Take a committee as far as its approval, and return the number of answers apart from its ticks."""
     await workspace.slack.command(USER, GENERAL, "/quorate setup")
     count = await answer_until(workspace, "setup.rules", {"source": model, "name": committee.name, **committee.details})
     await open_rule(workspace, "members")
     count += await answer_until(workspace, "setup.rules", rename_members(workspace, committee))
     rows = [f"{role}\t{name}\t{'olwen@example.org' if name == OUTSIDER else ''}" for role, name in committee.people]
     count += await answer_until(workspace, "setup.list", {"roster": "\n".join(["Role\tName\tEmail", *rows])})
-    (asked,) = (name for name in list_fields(workspace, USER) if name.startswith("person."))  # Slack has another Pugh.
-    count += await answer_until(workspace, "setup.review", {asked: find_option(workspace, USER, asked, "by email")})
+    await tick(workspace, USER, **committee.ticks)
+    count += await answer_list(workspace, USER, choose_answer)
+    count += await answer_until(workspace, "setup.review", {})
     members = {name for role, name in committee.people if role != "Authorised signatory"} - {"Vacant"}
     assert f"{len(members)} members, 1 vacancy" in read_page(workspace, USER)
     await send_for_activation(workspace, USER)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.rules.terms.reading import read_terms
+from tests.support.imports.ticks import tick
 from tests.support.stories.body_set_up import GENERAL, workspace
 from tests.support.stories.forms import list_fields, read_page, submit
 from tests.support.stories.your_rules import USER, get_form, read_draft
@@ -18,7 +19,7 @@ Bob Yew,Diocesan Nominee,,bob@example.org
 Cai Wyn,Business Manager,,cai@example.org"""
 
 
-async def test_a_school_answers_one_question_and_ticks_who_else_votes(workspace):
+async def test_a_school_ticks_who_votes_and_answers_one_question(workspace):
     world = workspace.slack.stage.world
     world.join(world.channels[GENERAL], world.app.bot_user)
     await workspace.slack.command(USER, GENERAL, "/quorate setup")
@@ -29,13 +30,18 @@ async def test_a_school_answers_one_question_and_ticks_who_else_votes(workspace)
         assert not (await submit(workspace, USER)).errors
     assert "Governor 1" not in str(list_fields(workspace, USER))
     await submit(workspace, USER, roster=GOVERNORS)
+    assert "Give at least one member a vote" in str((await submit(workspace, USER)).errors), "nothing is preset"
+    await tick(workspace, USER, left_out=["Bob", "Cai"])
+    assert "Left out: Bob Yew; Cai Wyn" in read_page(workspace, USER)
+    await workspace.slack.press_view(USER, "setup.to.voters")
+    assert len(list_fields(workspace, USER)["votes.1.0"]["element"]["initial_options"]) == 3
+    await tick(workspace, USER, attends=["Cai"])
     page, fields = read_page(workspace, USER), list_fields(workspace, USER)
     assert fields["vacancies.0"]["label"]["text"] == "How many vacancies does the committee have?"
     assert "Read as Governor: Parent Governor" in page
-    assert [option["value"] for option in fields["votes.0"]["element"]["initial_options"]] == ["4"]
     assert "initial_option" not in fields["vacancies.0"]["element"]
 
-    await workspace.slack.submit(USER, {"votes.0": ["4", "5"], "vacancies.0": "2"})
+    await workspace.slack.submit(USER, {"vacancies.0": "2"})
     assert get_form(workspace) == "setup.officers"
     draft = await read_draft(workspace)
     terms = read_terms(draft.terms, draft.fill)

@@ -9,6 +9,7 @@ from bot.rules.editing.edit import list_unset
 from bot.services.setup.drafts import ASKED, digest_of
 from bot.views.components import form
 from bot.views.components.blocks import actions, button, section
+from tests.support.imports.ticks import tick
 from tests.support.interview import secretary
 from tests.support.interview.secretary import DOCUMENT, PLAIN
 from tests.support.services.bodies.interviewed import hall
@@ -131,6 +132,7 @@ async def test_the_person_in_the_secretarys_role_is_not_asked_for_again(workspac
     await submit(workspace, USER)
     await workspace.slack.submit(USER, {"seats.chair": CHAIR} | people)
     if "roster" in people:
+        await tick(workspace, USER)
         assert not list_fields(workspace, USER)
         await submit(workspace, USER)
     assert get_form(workspace) == "setup.officers"

@@ -83,7 +83,7 @@ async def test_complete_later_lasts_for_every_page_and_back_leaves_the_review(wo
     assert (await submit_pages(workspace, USER, {"fill.meeting_day": "Thursday"})).errors == {}
     fill = (await read_draft(workspace)).fill
     assert (fill["county"], fill["meeting_day"]) == ("Gwynedd", "Thursday")
-    for step in ("rules", "people", "officers", "days"):
+    for step in ("rules", "people", "people", "officers", "days"):
         assert shown(workspace, USER)[0] == f"setup.{step}"
         await slack.submit(USER, {})
     _, missing, fix, *_ = slack.view(USER)["blocks"]

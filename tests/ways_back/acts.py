@@ -208,6 +208,7 @@ OTHERS = {
         draft_change draft_votes draft_wording discard_change accept_objection correct propose decline ask_to_return
         ask_to_declare ask_for_meeting ask_chair_for_meeting decline_request start_draft keep_answers choose_terms
         fill_blanks seat_people take_list name_officers set_first_days submit_draft discard_draft record_attempt
+        tick_voters
         convert_draft check_action change_rule date_change keep_document draft_meeting withdraw_proposal
         withdraw_request record_nomination
     """,

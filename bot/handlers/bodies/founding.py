@@ -36,7 +36,7 @@ from bot.imports.files import MAX_BYTES, UnreadableError, text_of
 from bot.rules.facts.findings import Refusal
 from bot.rules.lint.remarks import Grade
 from bot.services.common.fields import FieldErrors
-from bot.services.imports.rosters import NOBODY
+from bot.services.imports.rosters import NOBODY, Part
 from bot.services.read_models.drafts import DraftQuery, DraftsQuery, bodies_in_charge_of, draft_brief, my_drafts
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, discard_draft, submit_draft
 from bot.services.setup.blanks import FillBlanks, fill_blanks, list_defaults
@@ -59,7 +59,7 @@ from bot.services.setup.drafts import (
     start_draft,
     unreadable_text,
 )
-from bot.services.setup.listed import TakeList, take_list
+from bot.services.setup.listed import TakeList, TickVoters, take_list, tick_voters
 from bot.services.setup.people import NameOfficers, SeatPeople, SetFirstDays, name_officers, seat_people, set_first_days
 from bot.terms.reading import MODELS, read_terms_data, terms_of
 from bot.terms.strict_yaml import ReadingError, read_yaml
@@ -70,13 +70,14 @@ from bot.views.bodies.review import confirm_sent, is_looking
 from bot.views.bodies.rule_examples import check_answers
 from bot.views.bodies.two_roles import COUNTS
 from bot.views.bodies.unreadable import explain_unreadable
+from bot.views.bodies.voters import ORGANISATIONS, list_shown
 from bot.views.components import form, pages
 from bot.views.people.members import which_body
 
 SECOND = {OWN: "own", VOTES: "rules"}
 """The second step for a committee that does not use shipped terms."""
 
-EMPTY = {"person": NOBODY, "place": NOBODY, "standing": NOBODY, "votes": NOBODY}
+EMPTY = {"person": NOBODY, "place": NOBODY}
 """The answer to each kind of question about a list of people when its field is left empty."""
 
 
@@ -187,6 +188,8 @@ async def fill(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def submit_people(desk: HandlerContext, tap: Interaction) -> Answer:
     """Save the person chosen for each role, and any list of people. An uploaded file overrides a pasted list."""
+    if details := under(tap, "fill"):
+        return await _fill_role_details(desk, tap, details)
     if get_uploaded_file(tap) is None:
         return await _seat_people(desk, tap)
 
@@ -196,6 +199,16 @@ async def submit_people(desk: HandlerContext, tap: Interaction) -> Answer:
     words = await desk.words(tap)
     work, waiting = _seat_people(desk, tap), pages.page(words, "upload", [words.say("upload-working")])
     return await answer_in_time(desk, tap, work, seconds=WAIT_SECONDS, waiting=waiting, render=render)
+
+
+async def _fill_role_details(desk: HandlerContext, tap: Interaction, details: Mapping[str, str]) -> Answer:
+    """Save what a list would have said about the roles. If that adds any, ask who has them."""
+    query = DraftQuery(act=tap.act, draft=tap.value)
+    before = await desk.read(draft_brief, query)
+    result = await desk.run(fill_blanks, FillBlanks(act=tap.act, draft=tap.value, values=details))
+    now = await desk.read(draft_brief, query)
+    roles = {brief.terms.seat_ids for brief in (before, now) if brief and brief.terms}
+    return await after(desk, tap, result, "people" if len(roles) > 1 else "officers")
 
 
 async def _seat_people(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -215,21 +228,44 @@ async def _seat_people(desk: HandlerContext, tap: Interaction) -> Answer:
         seats=under(tap, "seats"),
         attendees=under(tap, "attendees"),
         roster=listed,
+        is_file=file is not None,
         looked_up=True,
     )
     await fetch_people_if_unknown(desk, tap, (*command.seats.values(), *command.attendees.values()))
-    return await after(
-        desk, tap, await desk.run(seat_people, command), "list" if command.roster.strip() else "officers"
-    )
+    return await after(desk, tap, await desk.run(seat_people, command), "list" if command.roster.strip() else "roles")
 
 
 async def submit_people_list(desk: HandlerContext, tap: Interaction) -> Answer:
     """Save the answers to the questions about a list of people. Any new questions appear in the same form."""
+    if shown := list_shown(tap.view):
+        return await _tick_voters(desk, tap, shown)
     answers = {name: value or EMPTY.get(name.partition(".")[0], "") for name, value in tap.all_entered.items()}
     result = await desk.run(take_list, TakeList(act=tap.act, draft=tap.value, said=answers))
     if isinstance(result, FieldErrors) and (view := await list_view(desk, tap, tap.value, answers)) is not None:
         return {"response_action": "update", "view": view}
     return await after(desk, tap, result, "officers")
+
+
+async def _tick_voters(desk: HandlerContext, tap: Interaction, shown: list[str]) -> Answer:
+    """Save a page of answers about who has a vote, and show the next page or the whole list."""
+    fields = {part: under(tap, part.value) for part in (Part.VOTES, Part.MEMBER, Part.ATTENDS)}
+    chosen = {part: ",".join(values.values()).split(",") for part, values in fields.items()}
+    command = TickVoters(
+        act=tap.act,
+        draft=tap.value,
+        shown=shown,
+        voters=chosen[Part.VOTES],
+        members=chosen[Part.MEMBER],
+        attendees=chosen[Part.ATTENDS],
+        organisations=tap.all_entered.get(ORGANISATIONS),
+    )
+    result, page = await desk.run(tick_voters, command), read_page(tap.view)
+    if isinstance(result, FieldErrors):
+        names = {part.value: f"{part.value}.{min(values)}" for part, values in fields.items() if values}
+        result = FieldErrors(errors={names.get(name, name): finding for name, finding in result.errors.items()})
+    if page.is_short or page.number == page.count:
+        return await after(desk, tap, result, "list")
+    return await after(desk, tap, result, "voters", replace(page, number=page.number + 1))
 
 
 async def submit_officers(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -362,6 +398,7 @@ ACTIONS = {
     "setup.to.terms": back,
     "setup.to.blanks": back,
     "setup.to.people": back,
+    "setup.to.voters": back,
     "setup.to.officers": back,
     "setup.to.days": back,
     "setup.to.review": back,

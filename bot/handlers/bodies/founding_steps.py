@@ -33,6 +33,7 @@ from bot.views.bodies.listed import listed as as_understood
 from bot.views.bodies.paging import FIRST_PAGE, Page, read_page
 from bot.views.bodies.review import review
 from bot.views.bodies.setup import first_days
+from bot.views.bodies.voters import render_voters
 from bot.views.components import form, pages
 from storage.facts import Draft
 
@@ -67,8 +68,11 @@ async def view_of(desk: HandlerContext, tap: Interaction, draft: str, step: str,
         step = _choose_resumed_step(brief.draft)
     if step.startswith("rule") and brief.terms is not None:
         return await asyncio.to_thread(_render_rules, brief, brief.terms, step.partition(":")[2], words)
-    if step == "list":
-        return await list_view(desk, tap, draft) or await _render_step(desk, brief, "people", words, page)
+    if step in {"list", "voters"}:
+        view = await list_view(desk, tap, draft, number=page.number if step == "voters" else 0)
+        return view or await _render_step(desk, brief, "people", words, page)
+    if step == "roles":
+        return setup.render_role_details(brief, words) or await _render_step(desk, brief, "officers", words, page)
     return await _render_step(desk, brief, step, words, page)
 
 
@@ -90,13 +94,18 @@ def _render_rules(brief: DraftBrief, terms: Terms, topic: str, words: Words) -> 
 
 
 async def list_view(
-    desk: HandlerContext, tap: Interaction, draft: str, said: Mapping[str, str] | None = None
+    desk: HandlerContext, tap: Interaction, draft: str, said: Mapping[str, str] | None = None, *, number: int = 0
 ) -> View | None:
-    """Render how the draft's list of people was read, given the answers in `said`. Return None if there is no list."""
+    """Ask who has a vote or, once that is answered, confirm the draft's list, given the answers in `said`.
+
+    With a page `number`, ask again about everyone on that page. Return None if there is no list.
+    """
     roster = await desk.read(listed, ListQuery(act=tap.act, draft=draft, said=said or {}))
     brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=draft))
     if roster is None or brief is None or brief.terms is None:
         return None
+    if roster.unanswered or (number and roster.listed):
+        return render_voters(draft, roster, await desk.words(tap), number)
     return as_understood(draft, roster, brief.terms, await desk.words(tap))
 
 

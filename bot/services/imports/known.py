@@ -7,12 +7,13 @@ from typing import TYPE_CHECKING
 
 from bot.imports import role_words
 from bot.imports.headings import folded
-from bot.imports.people import readings
+from bot.imports.people import apart, readings
 from bot.rules.facts.problems import near
 from bot.rules.terms.numbered import RoleGroup, group_roles
 from bot.rules.terms.titles import names_of
 from bot.services.imports.closest import RoleTitles
 from bot.services.imports.organisations import Organisations
+from bot.services.imports.rosters import Part
 from bot.services.people.names import near_names, plain_name
 from bot.services.people.places import list_needed_places, list_ordinary_seats
 from bot.services.people.seats import signing_office
@@ -27,6 +28,8 @@ if TYPE_CHECKING:
     Place = tuple[PlaceKind, str]
 
 _MENTION = re.compile(r"<@([UW][A-Z0-9]+)(?:\|[^>]*)?>|@?([UW][A-Z0-9]+)", re.IGNORECASE)
+_WORD = re.compile(r"<@[^<>]+>|\w[\w'’-]*")
+_MAX_NAME_WORDS = 5
 _OFFICES = {
     "secretariat": ("secretary", "clerk", "ysgrifenyddiaeth", "ysgrifennydd", "clerc"),
     "signatory": ("authorised signatory", "authorized signatory", "llofnodwr", "llofnodwr awdurdodedig"),
@@ -57,6 +60,7 @@ class KnownPeople:
             ):
                 by.setdefault(name, []).append(person.id)
         self._surnames = {name.rpartition(" ")[2] for name in self._plain}
+        self._words = {word for name in self._plain for word in name.split()}
 
     def has_known_surname(self, typed: str) -> bool:
         """Tell whether a cell looks like the name of someone here, such as `C Llewellyn`."""
@@ -73,6 +77,31 @@ class KnownPeople:
             if matches := self._exact.get(_normalise(name)) or self._plain.get(plain_name(name)):
                 return tuple(matches)
         return tuple(self._any_order.get(_sort_words(plain_name(readings(typed)[-1])), ())) if typed.strip() else ()
+
+    def is_named(self, cell: str) -> bool:
+        """Tell whether a cell has the names of one or more people here, and nothing else."""
+        if self.called(cell):
+            return True
+        return len(names := apart(cell)) > 1 and all(map(self.called, names))
+
+    def find_all(self, text: str) -> list[str]:
+        """Return the mentions and whole names in a text, as they are written, whatever is around them."""
+        words = list(_WORD.finditer(text))
+        plain = [plain_name(word[0]) for word in words]
+        names, start = [], 0
+        while start < len(words):
+            length = self._measure_name(plain[start : start + _MAX_NAME_WORDS])
+            if length or (_MENTION.fullmatch(words[start][0]) and self.called(words[start][0])):
+                names.append(text[words[start].start() : words[start + max(length, 1) - 1].end()])
+            start += max(length, 1)
+        return names
+
+    def _measure_name(self, words: Sequence[str]) -> int:
+        """Return how many of these words, from the first, are someone's name. One word alone is not a whole name."""
+        if words[0].partition(" ")[0] not in self._words:
+            return 0
+        lengths = range(len(words), 1, -1)
+        return next((length for length in lengths if _sort_words(" ".join(words[:length])) in self._any_order), 0)
 
     def near(self, typed: str) -> tuple[str, ...]:
         """Return the IDs of people with a similar spelling or the same surname, as suggestions."""
@@ -116,6 +145,8 @@ class KnownPlaces:
         self.ordinary_title = ordinary.title if ordinary else ""
         self.has_ordinary_seats = bool(list_ordinary_seats(terms))
         self.titles = RoleTitles((name, self._get_first(place)) for name, place in _called(terms))
+        self._titles = {(PlaceKind.SEAT, seat.id): seat.shown_title for seat in terms.seats}
+        self._titles |= {(PlaceKind.ATTENDEE, place.id): place.title for place in terms.attendees}
         self.signatory = (PlaceKind.OFFICE, signing_office(terms))
         self.organisations = Organisations(terms)
         self.chair = (PlaceKind.SEAT, terms.chair or "")
@@ -145,9 +176,22 @@ class KnownPlaces:
     def is_voting_seat(self, place: Place) -> bool:
         return place[0] is PlaceKind.SEAT and place in self._voting
 
+    def suits(self, place: Place, part: Part | None) -> bool:
+        """Tell whether a role agrees with the answer about its person's vote, if there is one."""
+        if part is Part.VOTES:
+            return place in self._voting
+        if part is Part.MEMBER:
+            return place[0] is PlaceKind.SEAT and place not in self._voting
+        return part is None or place[0] is not PlaceKind.SEAT
+
     def has_vote(self, typed: str) -> bool:
         """Tell whether a cell names a seat that votes, or an office that can have a casting vote."""
         return not self._voting.isdisjoint(self.alike(typed) or self.called(typed))
+
+    def get_title(self, typed: str) -> str:
+        """Return the terms' own title for an exact name or ID, which can be translated. Other text is unchanged."""
+        places = self.alike(typed) or self.called(typed)
+        return self._titles.get(places[0], typed) if self.is_title(typed) else typed
 
     def is_title(self, typed: str) -> bool:
         """Tell whether a cell is a role's name and nothing more."""

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.imports import role_words
 from bot.imports.headings import folded
 from bot.imports.list_headings import MEMBER_WORDS, word_set
-from bot.imports.non_voting import denies_vote, says_non_voting
+from bot.imports.non_voting import says_non_voting
 from bot.rules.terms.titles import names_of
 from storage.facts import PlaceKind
 
@@ -47,8 +47,7 @@ class Organisations:
                 officers.append(officer)
             elif not (says_non_voting(title) or set(folded(title).split()) <= _ANY_ROLE):
                 return ()
-        votes = not any(denies_vote(heading, cell) for heading, cell in zip(columns.headings, row.cells, strict=False))
-        likely = [seat.id for seat in seats if bool(seat.votes) is votes] or [seat.id for seat in seats]
+        likely = [seat.id for seat in seats]
         chosen = [seat for seat in likely if seat in officers] or [*likely, *officers]
         return tuple((PlaceKind.SEAT, seat) for seat in dict.fromkeys(chosen))
 

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import hashlib
 import re
+from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
@@ -12,31 +14,45 @@ from typing import TYPE_CHECKING
 from bot.imports.columns import Columns, columns_of
 from bot.imports.days import FileDates, find_file_order, list_day_readings, read_month
 from bot.imports.headings import folded
-from bot.imports.job_lists import Job, drop_remarks, list_remarks, read_jobs
+from bot.imports.job_lists import Job, read_jobs
 from bot.imports.limits import UnreadableError
 from bot.imports.list_headings import END, column_kind
 from bot.imports.non_voting import is_non_voting_heading, says_non_voting
 from bot.imports.people import addresses_in, apart, is_nobody, is_whole_name, readings
-from bot.imports.role_words import is_group_heading
+from bot.imports.role_words import is_group_heading, split_roles
 from bot.imports.rows import Row, Table, read_table
 from bot.imports.standing import Sign, Standing, Standings, section_standing
 from bot.imports.typed_lists import attach_roles, drop_markers
-from bot.imports.whole_names import find_names, remove_name
+from bot.imports.whole_names import find_aside, find_names, remove_name
 from bot.rules.facts.findings import Finding
 from bot.rules.parsing.addresses import has_stray_words, straighten, to_sendable
 from bot.services.imports.known import KnownPeople, KnownPlaces
+from bot.services.imports.others import Other, clear_others, list_others, quote_row, separate_people
 from bot.services.imports.roles import Kind, Role, RoleFinder, is_bare_role
-from bot.services.imports.rosters import BOTH, IN_POST, NOBODY, OUTSIDE, Claim, Doubt, Entry, OwnRole, Place, Roster
+from bot.services.imports.rosters import (
+    BOTH,
+    NOBODY,
+    OUTSIDE,
+    PAGE_LENGTH,
+    Claim,
+    Doubt,
+    Entry,
+    ListAnswers,
+    Listed,
+    OwnRole,
+    Part,
+    Place,
+    Roster,
+)
 from bot.services.imports.seating import Seating
 from bot.services.people.by_email import format_invitee, is_usable
 from bot.services.people.in_body import may_sit
 from bot.services.people.names import plain_name
-from bot.services.people.on_decision import SECRETARIAT
 from bot.terms.date_order import find_date_order
 from storage.facts import PersonKind, PlaceKind
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Sequence
+    from collections.abc import Collection, Iterable, Iterator, Sequence
 
     from bot.rules.facts.findings import Fact
     from bot.rules.terms.parts import Terms
@@ -47,10 +63,10 @@ Named = tuple[str, str]
 """A name and an email address, either of which may be missing."""
 _AND = re.compile(r"^(?:and|&) ")
 _CLASHES = frozenset({"row-place-taken", "row-place-vacant"})
-_ONLY_ABOUT_VOTING = re.compile(r"^(?!.*(?:attend|observ|non ?member)).*(?:vot|leidl)")
-_SEVERAL_HOLDERS = re.compile(r"\b(?:leads|leaders|representatives|members|cluster|arweinwyr|clwstwr)\b")
-_SAYS_VOTING = re.compile(r"voting(?: member)?|(?:a|gyda) phleidlais")
-_MAX_TITLE = 120
+_PLAIN = Columns(place=0, person=1, email=2, headings=("", "", ""), kinds=("", "", ""))
+"""The columns of a row that is made for one person."""
+_ROLES_EACH, _FIRST_OTHER = 2, 10_000
+"""These keep apart the numbers of the people and roles in one row, which name their questions."""
 MAX_SUGGESTED = 100
 _MAX_QUOTED = 100
 _MAX_SHARING = 4
@@ -68,7 +84,7 @@ def read_roster(
     owners: Mapping[str, str] | None = None,
     can_add_roles: bool = False,
     shareable: Collection[Place] = (),
-    is_on_form: bool = False,
+    answers: ListAnswers | None = None,
     is_preview: bool = False,
     has_own_titles: bool = False,
 ) -> Roster:
@@ -84,7 +100,10 @@ def read_roster(
     With `can_add_roles`, people for whom the terms have no room get provisional places, which the caller must create.
     So does a second person in a `shareable` role, if an answer says so.
 
-    On the set-up form, a signatory is read as a member is. In a committee file, they can be a contact.
+    On the set-up form, everyone is in `listed`, and has a role only if `answers` says what part they take. A signatory
+    is read as a member is. A committee file has no `answers`: an exact title is the answer, and a signatory can be a
+    contact. An exact title is also the answer in an upload that is longer than a page.
+
     Only a preview presets the closest role. It is saved when the form sends it back as an answer, and so never unseen.
 
     If the list `has_own_titles`, no title is matched to a role. Each row is in `own_roles`, with a provisional place.
@@ -107,7 +126,8 @@ def read_roster(
         owners or {},
         dates=dates,
         shareable=shareable,
-        is_on_form=is_on_form,
+        answers=answers,
+        trusts_titles=answers is None or (answers.is_file and len(table.rows) > PAGE_LENGTH),
         is_preview=is_preview,
     )
     first = make_reader(make_seating())
@@ -117,6 +137,7 @@ def read_roster(
     if first.invitees or first.seating.has_repeats:
         seating = make_seating(officers=first.seating.officers, addresses=first.seating.addresses)
         roster = read(make_reader(seating, uses=first.uses, members=first.members), table)
+    roster.listed.sort(key=lambda listed: listed.row)
     return replace(roster, names={person.id: person.name for person in people})
 
 
@@ -137,6 +158,7 @@ def _start_roster(reader: _Reader, table: Table, columns: Columns, rows: Sequenc
     )
     standings = Standings(columns, date.fromisoformat(reader.now) if reader.now else None, reader.dates)
     standings.enter_section(table.title)
+    reader.heading = table.title
     for row in columns.titles:
         reader.skip(row, standings)
     return standings
@@ -145,43 +167,44 @@ def _start_roster(reader: _Reader, table: Table, columns: Columns, rows: Sequenc
 def _read_own_rows(reader: _Reader, table: Table) -> Roster:
     columns, jobs = read_jobs(table.rows, reader.has_name)
     standings = _start_roster(reader, table, columns, [job.row for job in jobs])
-    above = ""
+    reader.roster.organisations = reader.answers.organisations if reader.answers else ()
     for job in jobs:
-        if not job.is_as_above:
-            above = job.organisation
-        if job.title:
-            reader.read_job(replace(job, organisation=above), standings)
+        if job.names:
+            reader.read_job(job, columns)
         else:
             reader.skip(job.row, standings)
+    for number, other in reader.find_others(table.rows, columns):
+        row, texts = Row(other.row, (other.words,)), [other.title] if other.title else []
+        reader.read_job(Job(row=row, names=[other.name], addresses=[other.email], texts=texts), Columns(), number)
     return reader.roster
 
 
 def _read_rows(reader: _Reader, table: Table) -> Roster:
     places = reader.places
-    lines = (
-        attach_roles(drop_markers(table.rows), partial(is_bare_role, places=places)) if places.copies else table.rows
-    )
+    lines = attach_roles(drop_markers(table.rows), reader.is_role_line) if places.copies else table.rows
     columns, rows = columns_of(
         lines,
-        reader.is_place,
-        reader.is_person,
+        reader.is_only_place,
+        reader.people.is_named,
         reader.people.has_known_surname,
-        needs_place=not reader.places.ordinary,
+        needs_place=not places.ordinary,
     )
     standings = _start_roster(reader, table, columns, rows)
-    finder = RoleFinder(reader.places, columns, rows, reader.is_person) if places.has_ordinary_seats else None
+    finder = RoleFinder(places, columns, reader.people)
     for written in rows:
-        row = reader.move_name(written, columns)
-        row, role = finder.read(row) if finder else (row, Role(kind=Kind.KNOWN, called=row[columns.place]))
-        role = reader.match_organisation(row, columns, role)
-        if reader.is_heading(row, columns, role):
-            heading = reader.skip(written, standings)
-            if finder:
-                finder.enter_section(heading)
-        elif (held := reader.check_standing(row, standings, role)) is not None:
-            reader.read(row, columns, held)
+        whole = reader.move_name(written, columns)
+        for number, moved in enumerate([whole] if reader.answers is None else separate_people(whole, columns)):
+            row, role = finder.read(clear_others(moved, columns, reader.people))
+            role = reader.match_organisation(row, columns, role)
+            if reader.is_heading(row, columns, role):
+                reader.skip(moved, standings)
+            else:
+                reader.read(row, moved, standings, role, number * _ROLES_EACH)
+    finder = RoleFinder(places, _PLAIN, reader.people)
+    for number, other in reader.find_others(table.rows, columns):
+        row, role = finder.read(Row(other.row, (other.title, other.name, other.email)))
+        reader.read_people(row, _PLAIN, role, "" if other.words == other.name else other.words, number)
     reader.roster.drop_second_entries()
-    reader.seating.ask_who_votes(reader.roster)
     return reader.roster
 
 
@@ -203,11 +226,18 @@ class _Reader:
     """Each person who could take part by email, by address, as the first of their rows spells them."""
     dates: FileDates = field(default_factory=FileDates)
     shareable: Collection[Place] = ()
-    is_on_form: bool = False
+    answers: ListAnswers | None = None
+    trusts_titles: bool = True
+    """Whether an exact title says what part its person takes."""
     is_preview: bool = False
     roster: Roster = field(default_factory=Roster)
     asked: set[str] = field(default_factory=set)
     """The field names of the questions so far."""
+    heading: str = ""
+    """The heading that the current row is under."""
+    seen: set[str] = field(default_factory=set)
+    """The member IDs and plain names of the people in the rows so far."""
+    repeats: Counter[str] = field(default_factory=Counter)
 
     @property
     def suggests(self) -> bool:
@@ -219,10 +249,11 @@ class _Reader:
         is_titled = bool(self.places.alike(cell) or self.places.called(cell))
         return is_titled or (bool(self.places.copies) and is_bare_role(cell, self.places))
 
-    def is_person(self, cell: str) -> bool:
-        if self.people.called(cell):
-            return True
-        return len(names := apart(cell)) > 1 and all(map(self.people.called, names))
+    def is_only_place(self, cell: str) -> bool:
+        return self.is_place(cell) and not self.people.find_all(cell)
+
+    def is_role_line(self, line: str) -> bool:
+        return is_bare_role(line, self.places) and not self.people.find_all(line)
 
     def has_name(self, text: str) -> bool:
         return bool(self.people.called(text))
@@ -230,7 +261,7 @@ class _Reader:
     def move_name(self, row: Row, columns: Columns) -> Row:
         """Separate a name from a role that shares its cell, or swap the two if each is in the other's column."""
         person, place = columns.person, columns.place
-        if person is None or place is None or self.is_person(row[person]) or "@" in row[person] + row[place]:
+        if person is None or place is None or self.people.is_named(row[person]) or "@" in row[person] + row[place]:
             return row
         cells = [*row.cells, *[""] * (max(person, place) + 1 - len(row.cells))]
         in_name, in_role = (find_names(cells[at], self.has_name) for at in (person, place))
@@ -243,42 +274,75 @@ class _Reader:
             return row
         return replace(row, cells=tuple(cells))
 
-    def read_job(self, job: Job, standings: Standings) -> None:
-        """Give each person in a row a role with its title, unless that names an officer such as the secretary."""
-        row, columns = job.row, standings.columns
-        written = columns.name(row)
-        no_vote = standings.find_non_voting_words(row, set())
-        is_attending = bool(no_vote) and not _ONLY_ABOUT_VOTING.search(folded(no_vote))
-        is_vacant = is_nobody(written) and not row[columns.email]
-        if is_vacant and is_attending:
-            self.roster.left_out.append((row.number, " · ".join(filter(None, row.cells))))
-            return
-        is_in_post = self.check_standing(row, standings, Role(kind=Kind.KNOWN)) is not None
-        if not is_in_post and all(doubt.field != f"standing.{row.number}" for doubt in self.roster.doubts):
-            return
-        named = () if is_vacant else self._list_people(_clean_name(row, columns), columns)
-        has_room = is_attending or _SEVERAL_HOLDERS.search(folded(job.title)) is not None
-        is_each = len(named) > 1 and has_room and job.has_one_name_cell
-        is_each = is_each and all(self.has_name(who) or is_whole_name(who) for who, _ in named)
-        office = next((place for place in self.places.called(job.title) if place[0] is PlaceKind.OFFICE), None)
-        since = self._parse_start(row.number, row[columns.since]) if is_in_post else None
-        for part, people in enumerate([(person,) for person in named] if is_each else [named]):
-            name = " / ".join(who or email for who, email in people)
-            remarks = _list_own_remarks(job, written, name) if is_each else job.remarks
-            says_voting = any(_SAYS_VOTING.fullmatch(folded(remark)) for remark in remarks)
+    def read_job(self, job: Job, columns: Columns, first: int = 0) -> None:
+        """Give each person in a row who takes part a role with its title. An officer who only attends needs none."""
+        name, email = " / ".join(filter(None, job.names)), " ".join(job.addresses)
+        row = Row(job.row.number, ("", name, email), job.row.struck | job.row.partly_struck)
+        groups = self._divide(() if is_nobody(name) and not email else self._list_people(row, _PLAIN))
+        offices = (place for text in job.texts for place in self.places.called(text) if place[0] is PlaceKind.OFFICE)
+        office, title = next(offices, None), ", ".join(job.texts)
+        words = quote_row(job.row, columns, [*job.names, *job.texts]) if len(job.names) == 1 else ""
+        for number, named in enumerate(groups, start=first):
+            claim = Claim(row.number, " / ".join(who or address for who, address in named), part=number)
+            if (part := self._ask_part(row, claim, title, words)) is None:
+                continue
+            remarks = split_roles(find_aside(" ".join(job.row.cells), claim.name)) if groups[1:] else job.remarks
             role = OwnRole(
-                at=Claim(row.number, name, part=part).at,
-                name=name,
-                title=job.title[:_MAX_TITLE].strip(),
+                at=claim.at,
+                name=claim.name,
+                part=part,
+                texts=tuple(job.texts),
                 organisation=job.organisation,
-                is_as_above=job.is_as_above,
-                remarks=remarks,
-                is_attending=is_attending,
-                votes=False if no_vote else says_voting or None,
+                remarks=tuple(remarks),
             )
-            self.roster.own_roles += [] if office else [role]
-            if since is not None:
-                self._add_people(Entry(row=row.number, place=office or role.place, since=since), people, role.at)
+            place = office if office and part is Part.ATTENDS else role.place
+            self.roster.own_roles += [role] if place == role.place else []
+            if (since := self._parse_start(row.number, "".join(job.dates[:1]))) is not None:
+                self._add_people(Entry(row=row.number, place=place, since=since), named, role.at)
+                self._add_office(office, self.roster.held(place), row.number, since)
+
+    def find_others(self, rows: Sequence[Row], columns: Columns) -> Iterator[tuple[int, Other]]:
+        """Yield each person who is named but has no row, with a number that is unique in the row that names them."""
+        self.heading = ""
+        others = list_others(rows, columns, self.people, self.is_place) if self.answers is not None else ()
+        for number, other in enumerate(others):
+            if self.seen.isdisjoint(self.people.called(other.name) or [plain_name(other.name)]):
+                yield _FIRST_OTHER + number * _ROLES_EACH, other
+
+    def _ask_part(self, row: Row, claim: Claim, title: str, words: str) -> Part | None:
+        """List someone, and return the answer about them. Return None if there is none yet, or they are left out."""
+        name = "" if claim.is_vacant or is_nobody(claim.name) else claim.name
+        words, is_struck = " · ".join(filter(None, (self.heading, words))), bool(row.struck or row.partly_struck)
+        identity = repr((name, folded(title), words, is_struck))
+        self.repeats[identity] += 1
+        key = hashlib.sha256(f"{identity}{self.repeats[identity]}".encode()).hexdigest()[:12]
+        answer = self.answers.parts.get(key) if self.answers else None
+        part, people = Part(answer) if answer else None, self._see(name)
+        self.roster.listed.append(
+            Listed(
+                key=key,
+                row=row.number,
+                name=name,
+                title=title,
+                words=words,
+                is_struck=is_struck,
+                people=people,
+                part=part,
+            )
+        )
+        return None if part is Part.LEFT_OUT else part
+
+    def _see(self, name: str) -> tuple[str, ...]:
+        """Note that a name has a row, and return the people who have that name."""
+        people = self.people.called(name) or self._find_within(name)
+        self.seen |= {*people, plain_name(name)}
+        return people
+
+    def _divide(self, named: tuple[Named, ...]) -> list[tuple[Named, ...]]:
+        """Return each of a cell's people alone if all have whole names, or else the cell as one."""
+        if len(named) > 1 and all(self.has_name(who) or is_whole_name(who) for who, _ in named):
+            return [(person,) for person in named]
+        return [named]
 
     def match_organisation(self, row: Row, columns: Columns, role: Role) -> Role:
         """Give a row the role of its organisation, unless its title names one role or is the ordinary members'."""
@@ -288,7 +352,8 @@ class _Reader:
         ):
             return role
         places = self.places.organisations.find_places(row, columns, role.title if is_titled else "")
-        return Role(kind=Kind.KNOWN, called=row[columns.place], places=places) if places else role
+        is_exact = any(map(self.places.is_title, split_roles(row[columns.place])))
+        return Role(kind=Kind.KNOWN, called=row[columns.place], is_exact=is_exact, places=places) if places else role
 
     def is_heading(self, row: Row, columns: Columns, role: Role) -> bool:
         """Tell whether a row is a title, a note or a row of headings, and so names no role and no one."""
@@ -298,7 +363,7 @@ class _Reader:
             return True
         if self._starts_non_voting(cells):
             return True
-        if self.is_person(name) or self.places.is_title(called) or (role.places and len(cells) > 1):
+        if self.people.is_named(name) or self.places.is_title(called) or (role.places and len(cells) > 1):
             return False
         if section_standing(cells[0]) and (len(cells) == 1 or all(map(column_kind, cells[1:]))):
             return True
@@ -306,83 +371,93 @@ class _Reader:
             return not role.title or not name
         says_vacant = is_nobody(name) and any(map(str.isalpha, name))
         is_vacancy = says_vacant and (role.kind is Kind.ORDINARY or self._has_preset(row, columns, role))
-        if is_vacancy or self.is_place(called) or (len(cells) == 1 and self.is_person(called)):
+        if is_vacancy or self.is_place(called) or (len(cells) == 1 and self.people.is_named(called)):
             return False
         is_repeat = any(columns.headings) and len(cells) > 1 and all(map(column_kind, (called, name)))
         return is_repeat or (is_nobody(name) and not row[columns.email])
 
     def _starts_non_voting(self, cells: Sequence[str]) -> bool:
         """Recognise a heading such as "Observers", also where a note or column headings are beside it."""
-        if not any(map(is_non_voting_heading, cells)) or any(map(self.is_person, cells)):
+        if not any(map(is_non_voting_heading, cells)) or any(map(self.people.is_named, cells)):
             return False
         if self.is_place(cells[0]):  # A vacant role such as "Observer" is not a heading.
             return len(cells) == 1 and cells[0].casefold().rstrip(":").endswith(("s", "attendance", "ion"))
         return all(says_non_voting(cell) or column_kind(cell) for cell in cells) and not any(map(self.is_place, cells))
 
-    def skip(self, row: Row, standings: Standings) -> str:
-        """Note a row that names no one, and return the heading in it, if any."""
+    def skip(self, row: Row, standings: Standings) -> None:
+        """Note a row that names no one, and any heading in it."""
         cells = [cell for cell in row.cells if cell]
         self.roster.left_out.append((row.number, " · ".join(cells)))
         heading = next((cell for cell in cells if section_standing(cell)), cells[0] if len(cells) == 1 else "")
         standings.enter_section(heading)
-        return heading
+        if heading and (self.roster.listed or section_standing(heading)):  # The list's own title is not repeated.
+            self.heading = heading
 
-    def check_standing(self, row: Row, standings: Standings, role: Role) -> Role | None:
-        """Return the role to read a row with, or None if its person has left or is a deputy. Ask if that is unclear."""
+    def read(self, row: Row, written: Row, standings: Standings, role: Role, first: int) -> None:
+        """Read a row by the answers about its people or, in a file, by its title."""
         columns = standings.columns
-        called, name = row[columns.place], columns.name(row)
-        plain = {columns.place} if self.places.is_title(called) else set()
-        plain |= {columns.person, columns.first, columns.last} if self.is_person(name) else set()
-        no_vote = standings.find_non_voting_words(row, plain)
-        sign = standings.sign_in(row, plain)
-        role = replace(role, is_non_voting=bool(no_vote))
-        if no_vote and self.seating.can_add_roles and role.kind is not Kind.KNOWN:
-            role = replace(role, kind=Kind.ATTENDING)
-        elif sign is None and no_vote and (role.kind is Kind.NAMED or self._has_vote(role)):
-            sign = Sign(Standing.NON_VOTING, no_vote)
-        if sign is None:
-            return role
-        who = name or row[columns.email] or called
-        if sign.standing in {Standing.LEFT, Standing.DEPUTY}:
+        name, who = columns.name(row), columns.name(row) or row[columns.email] or row[columns.place]
+        sign = self._find_sign(written, standings, role) if self.trusts_titles else None
+        if sign and sign.standing in {Standing.LEFT, Standing.DEPUTY}:
             (self.roster.former if sign.standing is Standing.LEFT else self.roster.deputies).append((row.number, who))
-            return None
-        if is_nobody(name) and not row[columns.email]:
-            return role
-        code = "row-standing-unclear" if sign.words else "row-struck-out"
-        if sign.standing is Standing.NON_VOTING:
-            code = "row-non-voting"
-        facts = {"name": who[:_MAX_QUOTED], "words": sign.words[:_MAX_QUOTED]}
-        answer = self._ask(str(row.number), "standing", (IN_POST, NOBODY), code=code, **facts)
-        return role if answer == IN_POST else None
+            self._see(name)
+        elif self.answers is not None and (sign or not (self.trusts_titles and role.is_exact)):
+            self.read_people(row, columns, role, quote_row(written, columns, [name, role.title or role.called]), first)
+        elif sign and not (is_nobody(name) and not row[columns.email]):
+            code = "row-standing-unclear" if sign.words else "row-struck-out"
+            code = "row-non-voting" if sign.standing is Standing.NON_VOTING else code
+            self._ask(
+                str(row.number), "standing", (), code=code, name=who[:_MAX_QUOTED], words=sign.words[:_MAX_QUOTED]
+            )
+        else:
+            self.read_people(row, columns, role if role.is_exact else replace(role, kind=Kind.ASKED), None, first)
+
+    def _find_sign(self, row: Row, standings: Standings, role: Role) -> Sign | None:
+        """Return any reason why a row's title can't be taken as the answer."""
+        columns = standings.columns
+        plain = {columns.place} if self.places.is_title(row[columns.place]) else set()
+        plain |= {columns.person, columns.first, columns.last} if self.people.is_named(columns.name(row)) else set()
+        no_vote = standings.find_non_voting_words(row, plain)
+        has_vote = role.kind is Kind.OWN or self._has_vote(role)
+        return standings.sign_in(row, plain) or (Sign(Standing.NON_VOTING, no_vote) if no_vote and has_vote else None)
 
     def _has_vote(self, role: Role) -> bool:
         return any(map(self.places.is_voting_seat, role.places)) if role.places else self.places.has_vote(role.called)
 
-    def read(self, row: Row, columns: Columns, role: Role) -> None:
-        """Read a row. If it names several people for a role that has room for them, each gets a place."""
+    def read_people(self, row: Row, columns: Columns, role: Role, words: str | None, first: int) -> None:
+        """Give each of a row's people a place. With `words` to show, each first needs an answer about their vote."""
         name, email = columns.name(row), row[columns.email]
-        named = self._list_people(row, columns)
-        is_added = self.seating.can_add_roles and role.kind in {Kind.UNSURE, Kind.ATTENDING}
-        has_room = is_added or (role.places[0] in self.places.copies if role.places else self.places.alike(role.called))
-        if len(named) > 1 and has_room and all(self.people.called(who) or is_whole_name(who) for who, _ in named):
-            for part, person in enumerate(named):
-                self._read_claim(
-                    row, columns, role, Claim(row.number, person[0], part=part), written=person, named=(person,)
-                )
-        else:
-            claim = Claim(row.number, name or email, is_vacant=is_nobody(name) and not email)
-            named = () if claim.is_vacant else named
-            for part, each in enumerate(self._split_role(role) if len(named) == 1 else [role]):
-                self._read_claim(row, columns, each, claim._replace(part=part), written=(name, email), named=named)
+        is_vacant = is_nobody(name) and not email
+        named = () if is_vacant else self._list_people(row, columns)
+        has_room = role.places[0] in self.places.copies if role.places else self.places.alike(role.called)
+        groups = self._divide(named) if has_room or self.answers is not None else [named]
+        title = self.places.get_title(role.title or role.called)
+        adds_role = role.kind is Kind.OWN and self.seating.can_add_roles
+        for number, people in enumerate(groups, start=first):
+            who, address = people[0] if len(people) == 1 else (name, email)
+            claim, answered = Claim(row.number, who or address or name, is_vacant, number), role
+            if words is None:
+                self._see(who)
+            elif adds_role or not is_vacant:
+                if (part := self._ask_part(row, claim, title, words)) is None:
+                    continue
+                answered = replace(role, part=part)
+            for extra, each in enumerate(self._split_role(answered) if len(named) == 1 else [answered]):
+                claim = claim._replace(part=number + extra)
+                self._read_claim(row, columns, each, claim, written=(who, address), named=people)
 
     def _split_role(self, role: Role) -> list[Role]:
         """Return a row's role, or one for each of the two that its title seems to name."""
         if role.places or self.is_place(role.called) or not self.suggests:
             return [role]
-        return [replace(role, one_of_two=place) for place in self.places.titles.find_two(role.called)] or [role]
+        roles = []
+        for place in self.places.titles.find_two(role.called):
+            is_voteless = role.part is Part.VOTES and self.places.suits(place, Part.MEMBER)  # The other has the vote.
+            roles.append(replace(role, one_of_two=place, part=Part.MEMBER if is_voteless else role.part))
+        return roles or [role]
 
     def _has_preset(self, row: Row, columns: Columns, role: Role) -> bool:
-        return self.is_on_form and self._find_closest(row, columns, role) is not None
+        return self.answers is not None and self._find_closest(row, columns, role) is not None
 
     def _find_closest(self, row: Row, columns: Columns, role: Role) -> Place | None:
         if not self.suggests:
@@ -390,7 +465,7 @@ class _Reader:
         personal = {columns.person, columns.first, columns.last, columns.email}
         beside = " ".join(cell for at, cell in enumerate(row.cells) if at not in personal)
         place = role.one_of_two or self.places.titles.find_closest(role.called or role.title, beside)
-        return None if place and role.is_non_voting and self.places.is_voting_seat(place) else place
+        return place if place and self.places.suits(place, role.part) else None
 
     def _read_claim(
         self, row: Row, columns: Columns, role: Role, claim: Claim, *, written: Named, named: tuple[Named, ...]
@@ -400,11 +475,13 @@ class _Reader:
         role = self.seating.settle(self.roster, role, claim)
         matches = self.seating.find_places(self.roster, role, claim, person)
         if matches is None:
+            self._add_office(role.office, person if person in self.people.names else "", row.number, "")
             self.roster.repeated.append((row.number, claim.name))
             return
-        if not matches and (alike := self.places.alike(role.called)) and alike[0] in self.shareable:
+        alike = () if role.kind is Kind.ASKED else self.places.alike(role.called)
+        if not matches and alike and alike[0] in self.shareable:
             matches = (alike[0],)  # The role is full, so the question is whether to make room.
-        if not matches and claim.is_vacant and (self.places.alike(role.called) or role.kind is not Kind.KNOWN):
+        if not matches and claim.is_vacant and (alike or role.kind is not Kind.KNOWN):
             self.roster.left_out.append((row.number, " · ".join(filter(None, row.cells))))
             return
         self.roster.states_vacancy |= claim.is_vacant and bool(name)
@@ -426,8 +503,11 @@ class _Reader:
             self._add_entry(entry, namesake, claim.at)
         else:
             self._add_people(entry, named, claim.at)
-        if role.is_secretary and role.kind is Kind.ORDINARY and (holder := self.roster.held(place)):
-            self.roster.enter(replace(entry, place=(PlaceKind.OFFICE, SECRETARIAT), people=(holder,)))
+        self._add_office(role.office, self.roster.held(place), row.number, since)
+
+    def _add_office(self, office: Place | None, member: str, row: int, since: str) -> None:
+        if office and member:
+            self.roster.enter(Entry(row=row, place=office, people=(member,), since=since))
 
     def _add_people(self, entry: Entry, named: tuple[Named, ...], at: str) -> None:
         if not named:
@@ -467,10 +547,11 @@ class _Reader:
 
     def _ask_place(self, at: str, role: Role, matches: tuple[Place, ...], closest: Place | None) -> Place | None:
         """Ask which place a row means. Return None if that is unanswered, or the row is to be left out."""
-        called = role.called or role.title
+        called = (role.title or role.called) if role.kind is Kind.ASKED else (role.called or role.title)
+        alike = self.places.alike(called)
         near = self.places.near(called) if self.suggests else ()
         preset = None
-        if closest and (closest in matches or not matches) and not self.places.alike(called):
+        if closest and (closest in matches or not matches) and not alike:
             near = (closest, *near)
             preset = ":".join(closest) if self.is_preview else None
         code = "row-place-several" if matches else "row-place-unknown"
@@ -479,14 +560,18 @@ class _Reader:
         if role.one_of_two:
             code = "row-two-roles"
         facts: dict[str, Fact] = {"name": called, "near": near[0][1] if near else "none"} if called else {}
-        if alike := self.places.alike(called):
+        if role.kind is Kind.ASKED and role.part and (alike or role.places or self.places.called(called)):
+            code = "row-place-unsuited"
+            facts = {"name": called, "part": role.part.value}
+        elif alike and role.kind is not Kind.ASKED:
             code = "row-places-full"
             facts = {"name": called, "count": len(alike)}
-        likely = [f"{kind}:{ident}" for kind, ident in matches or near]
-        choices = (
-            tuple(dict.fromkeys((*likely, *self.places.choices))) if likely and self.suggests else self.places.choices
-        )
-        return self.places.by_choice.get(self._ask(at, "place", choices, preset, code=code, **facts) or "")
+        likely = [f"{kind}:{ident}" for kind, ident in matches or near] if self.suggests else []
+        known = self.places.by_choice
+        offered = dict.fromkeys((*likely, *self.places.choices))
+        choices = tuple(choice for choice in offered if choice in known and self.places.suits(known[choice], role.part))
+        answer = self._ask(at, "place", choices, preset, code=code, **facts)
+        return known[answer] if answer and answer in choices else None
 
     def _parse_start(self, row: int, cell: str) -> str | None:
         """Parse a start date to ISO, or "" if there is none. Return None if it is invalid and not yet corrected."""
@@ -529,7 +614,7 @@ class _Reader:
         """Give a place to the named person, or ask who is meant. `at` identifies the row and the person in it."""
         matches = self.people.called(name or email.partition("@")[0]) or self._find_within(name)
         near = matches or (self.people.near(name) if self.suggests else ())
-        must_act = self.is_on_form and entry.place == self.places.signatory
+        must_act = self.answers is not None and entry.place == self.places.signatory
         office = entry.place[0] is PlaceKind.OFFICE and not must_act
         if not office and not matches:  # The address may have a colleague's name in it, although the row has another.
             near = tuple(dict.fromkeys((*near, *self.people.called(email.partition("@")[0]))))
@@ -584,25 +669,14 @@ class _Reader:
         return {plain_name(self.owners[address])} if address in self.owners else set()
 
     def _ask_holder(self, entry: Entry, named: tuple[tuple[str, str], ...], at: str) -> None:
-        """Ask which of several people named in a row holds the role, or whether they all do."""
+        """Ask which of several people named in a row holds the role."""
         near = self.people.near if self.suggests and len(named) <= _MAX_SHARING else lambda _: ()
         choices = dict.fromkeys(ident for name, _ in named for ident in self.people.called(name) or near(name))
         names = " / ".join(name or email for name, email in named)
-        both = (BOTH,) if entry.place in self.shareable else ()
-        code = "row-role-shared" if both else "row-two-people"
         known = [ident for name in find_names(names, self.has_name) for ident in self.people.called(name)]
-        preset = (
-            known[0] if self.is_preview and len(known) == 1 and known[0] in choices else None
-        )  # The other words may not be a name.
-        answer = self._ask(at, "person", (*choices, *both), preset, code=code, name=names)
-        if answer != BOTH:
-            self._add_entry(entry, answer, at)
-            return
-        self._add_person(entry, *named[0], f"{at}.1")
-        for number, (name, email) in enumerate(named[1:], start=2):
-            free = self.seating.find_free(self.places.copies.get(entry.place, ()))
-            further = replace(entry, place=free) if free else self.roster.share(entry, f"{at}.{number}")
-            self._add_person(further, name, email, f"{at}.{number}")
+        is_only_name = self.is_preview and len(known) == 1 and known[0] in choices
+        preset = known[0] if is_only_name else None
+        self._add_entry(entry, self._ask(at, "person", tuple(choices), preset, code="row-two-people", name=names), at)
 
     def _add_entry(self, entry: Entry, person: str | None, at: str, outside: tuple[str, str] = ("", "")) -> None:
         """Add an entry to the roster, asking first if an earlier row gave the place to someone else.
@@ -642,26 +716,14 @@ class _Reader:
         """Record a question about a row, and return its answer, or `usual` if it has none yet."""
         finding = Finding(code=code, met=False, facts={"row": int(at.partition(".")[0]), **facts}, reading="entry")
         answer = self.said.get(f"{about}.{at}", usual)
-        if (answer == BOTH or code in _CLASHES) and answer not in {*choices, NOBODY}:
-            answer = None  # It was given before a row's role was changed.
+        if (answer == BOTH or code in _CLASHES or about == "place") and answer not in {*choices, NOBODY}:
+            answer = None  # It was given before a row's role or vote was changed.
         if about == "day" and f"day.{at}" in self.asked:  # The people in one row share its date.
             return answer
         self.asked.add(f"{about}.{at}")
         self.roster.states_vacancy |= about in {"person", "holder"} and answer == NOBODY
         self.roster.questions.append(Doubt(at=at, about=about, finding=finding, choices=choices, answer=answer))
         return answer
-
-
-def _clean_name(row: Row, columns: Columns) -> Row:
-    cells = (drop_remarks(cell) if at == columns.person else cell for at, cell in enumerate(row.cells))
-    return replace(row, cells=tuple(cells))
-
-
-def _list_own_remarks(job: Job, cell: str, name: str) -> tuple[str, ...]:
-    """In a cell with several people, a remark such as "(Vice Chair)" is about the one before it."""
-    beside = re.match(r"\s*\([^()]*\)", cell.partition(name)[2])
-    shared = (remark for remark in job.remarks if remark not in list_remarks(cell))
-    return (*shared, *list_remarks(beside[0] if beside else ""))
 
 
 def _tidy_name(name: str) -> str:

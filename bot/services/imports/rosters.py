@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
+from enum import StrEnum
 from typing import TYPE_CHECKING, NamedTuple
 
 from bot.rules.facts.findings import Finding
 from storage.facts import PlaceKind
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Mapping, Sequence
 
     from bot.imports.limits import UnreadableError
     from bot.rules.editing.listed_roles import ListedRole
@@ -21,12 +22,49 @@ NOBODY, OUTSIDE = "nobody", "outside"
 """The possible answers to a question, other than a person or a place."""
 BOTH = "both"
 """The answer that a role has room for everyone who is listed for it."""
-IN_POST = "in-post"
-"""The answer that someone who seemed to have left, or to be a deputy, does hold the role."""
-CHAIR_FIELD, VOTES_FIELD, VACANCIES_FIELD = "chair.0", "votes.0", "vacancies.0"
-"""The questions about a list as a whole. The first two are answered with row numbers."""
+CHAIR_FIELD, VACANCIES_FIELD = "chair.0", "vacancies.0"
+"""The questions about a list as a whole. The first is answered with a row number."""
+PAGE_LENGTH = 80
+"""How many people one form asks about: eight groups of ten checkboxes."""
 NAMES_NOBODY = Finding(code="list-names-nobody", met=False, facts={}, reading="entry")
 ROLES_UNFIT = Finding(code="list-roles-unfit", met=False, facts={}, reading="entry")
+
+
+class Part(StrEnum):
+    """The answer about someone whom a list names."""
+
+    VOTES = "votes"
+    MEMBER = "member"
+    """A member without a vote."""
+    ATTENDS = "attends"
+    """Someone in attendance, or an officer who is not a member."""
+    LEFT_OUT = "left-out"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ListAnswers:
+    """What the person who sets up a committee has said about its lists. `parts` is by `Listed.key`."""
+
+    parts: Mapping[str, str] = field(default_factory=dict)
+    organisations: Sequence[str] = ()
+    is_file: bool = False
+    """The latest list was uploaded."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Listed:
+    """Someone whom a list names, with what it says of them. `part` is None until it has been answered."""
+
+    key: str
+    """An ID that is the same in any list that has the same name, title and words."""
+    row: int
+    name: str
+    title: str
+    words: str
+    is_struck: bool = False
+    people: tuple[str, ...] = ()
+    """The member IDs of those who have this name."""
+    part: Part | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -61,14 +99,11 @@ class OwnRole:
 
     at: str
     name: str
-    title: str
-    organisation: str = ""
-    is_as_above: bool = False
-    """The organisation is that of an earlier row."""
+    part: Part
+    texts: tuple[str, ...]
+    """The title and, unless it has a column of its own, the organisation."""
+    organisation: str | None = None
     remarks: tuple[str, ...] = ()
-    is_attending: bool = False
-    votes: bool | None = None
-    """None if the list doesn't say."""
 
     @property
     def place(self) -> Place:
@@ -79,7 +114,7 @@ class OwnRole:
 class Doubt:
     """A question about an unclear row, or about the whole list as row 0.
 
-    `about` is `standing`, `place`, `person`, `holder`, `namesake` or `day`, or else `chair`, `votes` or `vacancies`.
+    `about` is `standing`, `place`, `person`, `holder`, `namesake` or `day`, or else `chair` or `vacancies`.
     """
 
     at: str
@@ -114,6 +149,10 @@ class Roster:
     entries: list[Entry] = field(default_factory=list)
     entered: set[tuple[PlaceKind, str]] = field(default_factory=set)
     """The places of the entries."""
+    listed: list[Listed] = field(default_factory=list)
+    """Everyone who needs an answer about their vote, including those who have one."""
+    organisations: Sequence[str] | None = None
+    """The organisations that have been named, if the list supplies its own titles."""
     questions: list[Doubt] = field(default_factory=list)
     """Every question, including those already answered."""
     left_out: list[tuple[int, str]] = field(default_factory=list)
@@ -151,6 +190,8 @@ class Roster:
     """The ordinary members' places in the list, with their title. There can be more than the terms have."""
     new_roles: dict[Place, str] = field(default_factory=dict)
     """The title of each other place that the terms lack. Its ID is provisional."""
+    voteless: set[Place] = field(default_factory=set)
+    """Those of the new seats that have no vote."""
     claimed_by: dict[Place, str] = field(default_factory=dict)
     """The name in the row that called for each of those places."""
     shared: dict[Place, Place] = field(default_factory=dict)
@@ -171,7 +212,12 @@ class Roster:
     @property
     def is_empty(self) -> bool:
         """Whether there is nothing to save and nothing left to ask."""
-        return not (self.has_people or self.states_vacancy or self.doubts or self.own_roles or self.unfit)
+        has_question = bool(self.doubts or self.unanswered or self.unfit)
+        return not (self.has_people or self.states_vacancy or self.own_roles or has_question)
+
+    @property
+    def unanswered(self) -> list[Listed]:
+        return [listed for listed in self.listed if listed.part is None]
 
     @property
     def doubts(self) -> tuple[Doubt, ...]:
@@ -217,7 +263,7 @@ class Roster:
 
     def drop_second_entries(self) -> None:
         """Add no role without a vote for someone who has another place."""
-        added = {place for place in self.new_roles if place[0] is PlaceKind.ATTENDEE}
+        added = {place for place in self.new_roles if place[0] is PlaceKind.ATTENDEE} | self.voteless
         others = (
             entry for entry in self.entries if entry.place not in added and entry.place[0] is not PlaceKind.OFFICE
         )
@@ -225,8 +271,9 @@ class Roster:
         for entry in [entry for entry in self.entries if entry.place in added and entry.people]:
             if entry.people[0] in placed:
                 self.entries.remove(entry)
-                del self.new_roles[entry.place], self.attendees[entry.place[1]]
-                self.since.pop(f"attendees.{entry.place[1]}", None)
+                kind, ident = entry.place
+                del self.new_roles[entry.place], (self.seats if kind is PlaceKind.SEAT else self.attendees)[ident]
+                self.since.pop(f"{_KEPT_UNDER[kind]}.{ident}", None)
                 self.repeated.append((entry.row, self.claimed_by[entry.place]))
             placed.add(entry.people[0])
 

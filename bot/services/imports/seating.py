@@ -6,9 +6,10 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from bot.imports.headings import folded
-from bot.rules.facts.findings import Finding
+from bot.imports.role_words import SECRETARY, find_officer
 from bot.services.imports.roles import Kind, Role
-from bot.services.imports.rosters import CHAIR_FIELD, NOBODY, VOTES_FIELD, Doubt
+from bot.services.imports.rosters import CHAIR_FIELD, Part
+from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import PlaceKind
 
 if TYPE_CHECKING:
@@ -17,8 +18,8 @@ if TYPE_CHECKING:
     from bot.services.imports.known import KnownPlaces
     from bot.services.imports.rosters import Claim, Place, Roster
 
-_ATTENDEE = "Attendee"
-"""The title of someone without a vote whose row gives no other."""
+_UNTITLED = {Part.MEMBER: "Non-voting member", Part.ATTENDS: "Attendee"}
+"""The titles of people without a vote whose rows give no other."""
 
 
 @dataclass(slots=True)
@@ -36,9 +37,6 @@ class Seating:
     _seated_officers: set[str] = field(default_factory=set)
     _numbered: set[tuple[Place, str]] = field(default_factory=set)
     _free: dict[tuple[Place, Place], Iterator[Place]] = field(default_factory=dict)
-    _tickable: dict[str, str] = field(default_factory=dict)
-    _ticked: list[str] = field(default_factory=list)
-    _is_unsure: bool = False
 
     @property
     def has_repeats(self) -> bool:
@@ -48,52 +46,55 @@ class Seating:
 
     def settle(self, roster: Roster, role: Role, claim: Claim) -> Role:
         """Apply the answers about who votes and who chairs to a row's role."""
-        ordinary = replace(role, kind=Kind.ORDINARY, called=self.places.ordinary_title, places=())
-        if not self.can_add_roles:
-            if role.kind is Kind.UNSURE and role.called:
-                return replace(role, kind=Kind.KNOWN)
-            return ordinary if role.kind is Kind.NAMED and self.places.ordinary else role
-        if role.kind in {Kind.NAMED, Kind.UNSURE, Kind.ATTENDING} and not claim.is_vacant:
-            if not self._has_vote(role, claim):
-                role = replace(role, kind=Kind.ATTENDING)
-            else:
-                role = replace(role, kind=Kind.NAMED) if role.is_own_role else ordinary
+        if role.part is not None:
+            role = self._fit(role, role.part)
+        elif role.kind is Kind.OWN:
+            role = self._make_ordinary(role) if role.is_exact else replace(role, kind=Kind.ASKED)
+        if not self.can_add_roles or role.part not in {Part.VOTES, None}:
+            return role
         is_chair = (role.places or self.places.called(role.called)) == (self.places.chair,)
         roster.chair_rows += [claim.row] if is_chair else []
         if self.said.get(CHAIR_FIELD) == claim.at:
             return replace(role, kind=Kind.KNOWN, called=self.places.chair[1], places=())
-        return ordinary if is_chair and CHAIR_FIELD in self.said else role
+        return self._make_ordinary(role) if is_chair and CHAIR_FIELD in self.said else role
 
-    def _has_vote(self, role: Role, claim: Claim) -> bool:
-        row, answer = claim.at, self.said.get(VOTES_FIELD)
-        has_vote = role.kind is Kind.NAMED if answer is None else row in answer.split(",")
-        self._tickable[row] = f"{claim.name} ({role.title})" if role.title else claim.name
-        self._ticked += [row] if has_vote else []
-        self._is_unsure |= role.kind is Kind.UNSURE
-        return has_vote
+    def _fit(self, role: Role, part: Part) -> Role:
+        """Return a role that agrees with the answer about someone's vote, whatever their title suggests."""
+        places = role.places or self.places.alike(role.called) or self.places.called(role.called)
+        suitable = tuple(place for place in places if self.places.suits(place, part))
+        if suitable:
+            return replace(role, places=suitable) if role.places or len(suitable) < len(places) else role
+        if find_officer(role.title) == SECRETARY:
+            places = [(PlaceKind.OFFICE, SECRETARIAT)]
+        role = replace(role, office=next((place for place in places if place[0] is PlaceKind.OFFICE), None))
+        if part is Part.VOTES and self.can_add_roles and role.kind is Kind.OWN:
+            return role
+        if part is Part.VOTES and self.places.ordinary:
+            return self._make_ordinary(role)
+        if not self.can_add_roles:
+            return replace(role, kind=Kind.ASKED)
+        title = role.title if role.title and not self.places.is_title(role.title) else _UNTITLED[part]
+        is_known = any(self.places.suits(place, part) for place in self.places.called(title))
+        kind, called = (Kind.KNOWN, title) if is_known else (Kind.OWN, "")
+        return replace(role, kind=kind, title=title, called=called, places=())
 
-    def ask_who_votes(self, roster: Roster) -> None:
-        """If any row leaves it open, offer one list of everyone whose role the terms lack. It is already answered."""
-        if self._is_unsure:
-            finding, labels = Finding(code="list-votes-unclear", met=False, reading="entry"), self._tickable
-            answer = ",".join(self._ticked) or NOBODY
-            roster.questions.append(
-                Doubt(at="0", about="votes", finding=finding, choices=tuple(labels), labels=labels, answer=answer)
-            )
+    def _make_ordinary(self, role: Role) -> Role:
+        return replace(role, kind=Kind.ORDINARY, called=self.places.ordinary_title, places=())
 
     def find_places(self, roster: Roster, role: Role, claim: Claim, person: str) -> tuple[Place, ...] | None:
         """Return the places that a row could mean, or None if its person already has a seat."""
+        if role.kind is Kind.ASKED:
+            return ()
         if role.places:
             is_one_role = list(role.places) == self.places.copies.get(role.places[0])
             return (free,) if is_one_role and (free := self.find_free(role.places)) else role.places
-        if role.kind is Kind.ATTENDING and not role.is_secretary:
-            title = "" if self.places.alike(role.title) else role.title
-            return () if claim.is_vacant else (self._add_role(roster, PlaceKind.ATTENDEE, title or _ATTENDEE, claim),)
-        if role.kind is Kind.NAMED and self.can_add_roles:
+        if role.kind is Kind.OWN and role.part is not Part.VOTES:
+            return (self._add_role(roster, role, claim),)
+        if role.kind is Kind.OWN:
             if person in self._seated_officers:
                 return None
             if folded(role.title) not in map(folded, roster.new_roles.values()):
-                return (self._add_role(roster, PlaceKind.SEAT, role.title, claim),)
+                return (self._add_role(roster, role, claim),)
             return self._find_copy(roster, replace(role, called=self.places.ordinary_title), claim, person)
         if self.places.alike(role.called):
             return self._find_copy(roster, role, claim, person)
@@ -101,7 +102,7 @@ class Seating:
         if self.can_add_roles and len(matches) == 1 and self._is_anothers(matches[0], person) and not claim.is_vacant:
             if self.places.is_voting_seat(matches[0]):
                 return self._find_copy(roster, replace(role, called=self.places.ordinary_title), claim, person)
-            return (self._add_role(roster, PlaceKind.ATTENDEE, role.title, claim),)
+            return (self._add_role(roster, role, claim),)
         return matches
 
     def _is_anothers(self, place: Place, person: str) -> bool:
@@ -121,7 +122,7 @@ class Seating:
             return ()
         self._numbered |= {(alike[0], person)} if person else set()
         roster.ordinary |= {place: self.places.ordinary_title} if is_ordinary else {}
-        if role.title and not self.places.alike(role.title) and not role.is_secretary:
+        if role.title and not self.places.alike(role.title) and not role.office:
             roster.read_as.setdefault(role.called, {})[role.title] = None
         return (place,)
 
@@ -134,10 +135,13 @@ class Seating:
         seats = self._free.setdefault((alike[0], alike[-1]), iter(alike)) if alike else ()
         return next((place for place in seats if place not in self._taken), None)
 
-    def _add_role(self, roster: Roster, kind: PlaceKind, title: str, claim: Claim) -> Place:
-        roster.new_roles[kind, f"+{claim.at}"] = title[:1].upper() + title[1:]
-        roster.claimed_by[kind, f"+{claim.at}"] = claim.name
-        return kind, f"+{claim.at}"
+    def _add_role(self, roster: Roster, role: Role, claim: Claim) -> Place:
+        place = (PlaceKind.SEAT if role.part in {Part.VOTES, Part.MEMBER} else PlaceKind.ATTENDEE, f"+{claim.at}")
+        roster.new_roles[place] = role.title[:1].upper() + role.title[1:]
+        roster.claimed_by[place] = claim.name
+        if role.part is Part.MEMBER:
+            roster.voteless.add(place)
+        return place
 
     def take(self, roster: Roster, place: Place, claim: Claim, person: str) -> None:
         """Record that a row has a place."""
@@ -146,7 +150,8 @@ class Seating:
             self._numbered.add((self.places.copies[place][0], person))
         if place in self.places.copies and self.places.copies[place] is self.places.ordinary:
             roster.ordinary[place] = self.places.ordinary_title
-        if self.places.is_voting_seat(place) or (place[0] is PlaceKind.SEAT and place[1].startswith("+")):
+        is_added = place[0] is PlaceKind.SEAT and place[1].startswith("+") and place not in roster.voteless
+        if is_added or self.places.is_voting_seat(place):
             roster.claims[place] = claim
             if person and place not in roster.ordinary and place not in self.places.copies:
                 self.officers.add(person)

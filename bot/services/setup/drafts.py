@@ -342,7 +342,7 @@ def forget_typed_people(tx: Transaction, draft: Draft) -> None:
         for office, people in draft.officers.items()
     }
     cleared: dict[str, object] = {"outside": {}, "above": {}, "since": {}, "listed": None, "history": {}}
-    tx.update_draft(draft.id, seats=seats, attendees=attendees, officers=officers, **cleared)
+    tx.update_draft(draft.id, seats=seats, attendees=attendees, officers=officers, list_answers={}, **cleared)
 
 
 def saved(tx: Transaction, draft: Draft, **changes: Any) -> DraftSaved:

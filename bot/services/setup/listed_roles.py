@@ -41,7 +41,7 @@ def can_fit_roles(draft: Draft, terms: Terms) -> bool:
     """Tell whether a list can change the roles: the form can edit them, and one of them is the ordinary members'."""
     if draft.is_interviewed or find_ordinary_role(terms) is None:
         return False
-    return {"voters", "attendees"} <= read_roles_form(draft, terms).keys()
+    return {"voters", "voteless", "attendees"} <= read_roles_form(draft, terms).keys()
 
 
 def plan_roles(roster: Roster, draft: Draft, terms: Terms, said: Mapping[str, str]) -> RolePlan:
@@ -54,6 +54,8 @@ def plan_roles(roster: Roster, draft: Draft, terms: Terms, said: Mapping[str, st
     attending = [title for (kind, _), title in plan.titles.items() if kind is PlaceKind.ATTENDEE and title not in known]
     if attending:
         plan.values["attendees"] = "\n".join((*form["attendees"].splitlines(), *attending))
+    if voteless := [f"1 x {title}" for place, title in plan.titles.items() if place in roster.voteless]:
+        plan.values["voteless"] = "\n".join((*form["voteless"].splitlines(), *voteless))
     if roster.claims:
         _add_chosen(roster, draft, terms, group)
         plan.values |= _plan_voters(roster, draft, terms, plan, said)
@@ -165,7 +167,7 @@ def _plan_voters(roster: Roster, draft: Draft, terms: Terms, plan: RolePlan, sai
     before = f"{places - len(single)} x {plan.ordinary}"
     lines = [line for line in lines if not (is_removed and line == spare) and (ordinary or line != before)]
     lines = [f"{ordinary} x {plan.ordinary}" if line == before else line for line in lines]
-    lines += [f"1 x {title}" for (kind, _), title in plan.titles.items() if kind is PlaceKind.SEAT]
+    lines += [f"1 x {title}" for place, title in plan.titles.items() if place in roster.claims]
     return {"voters": "\n".join(lines)} | ({"vice-chair": NO} if is_removed else {})
 
 

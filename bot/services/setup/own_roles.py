@@ -1,12 +1,13 @@
 """Ask what a planning group's or a partnership's own list of members can't say, and build its roles from the answers.
 
-The list's words only preset answers. A preset counts once the form has shown it and sent it back.
+The organisations are those that the secretary named, and the voters those that she ticked. The list's words only preset
+who chairs and who leads a cluster. A preset counts once the form has shown it and sent it back.
 """
 
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.imports.headings import folded
@@ -19,39 +20,43 @@ from bot.rules.editing.members import map_office_entries
 from bot.rules.editing.officers import name_line
 from bot.rules.editing.questions import UnfitAnswerError
 from bot.rules.facts.findings import Finding
-from bot.services.imports.rosters import NOBODY, Doubt
+from bot.services.imports.rosters import NOBODY, PAGE_LENGTH, Doubt, Part
 from bot.services.setup.drafts import OWN
 from bot.services.setup.rule_changes import open_rules
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Collection, Iterable, Mapping, Sequence
 
     from bot.rules.editing.edit import Written
+    from bot.rules.terms.blanks import Blank
     from bot.rules.terms.parts import Terms
     from bot.rules.terms.seats import Seat
     from bot.services.imports.rosters import OwnRole, Roster
     from storage.facts import Draft
 
 PLANNING_GROUP, PARTNERSHIP = "pcpg", "pmg"
-MAX_ROLES = 80
+MAX_ROLES = PAGE_LENGTH
 """As many as fit on the form with their questions."""
-MAX_NAME = 100
+MAX_NAME, _MAX_TITLE = 100, 120
 _CLUSTER, _CLUSTERS = "cluster", "clusters"
 """The IDs of the clusters' own terms, and of the organisation whose vote their Leads share."""
 _SAYS_CLUSTER = re.compile(r"\b(?:clusters?|clwstwr|clystyrau)\b")
 _SAYS_LEAD = re.compile(r"\b(?:leads?|chair|arweinydd|arweinwyr)\b")
-_SAYS_JOINT = re.compile(r"[/+]|\bjoint\b|\bar y cyd\b", re.IGNORECASE)
 _JOINER = re.compile(r"\s*(?:[/+&]|\b(?:and|a|ac)\b)\s*", re.IGNORECASE)
-_PARTNER_WORDS = {
-    "ccg": re.compile(r"\b(?:nhs|icb|ccg|health|integrated care|iechyd)\b"),
-    "council": re.compile(r"\b(?:council|borough|authority|cyngor)\b"),
-}
+_LAST_ASIDE = re.compile(r"(.+?)\s*\(([^()]+)\)")
+_PARTNERS = ("ccg", "council")
 
 
 def takes_own_roles(draft: Draft, terms: Terms) -> bool:
     """Tell whether a list supplies the titles and organisations. A committee's own terms file already has them."""
     is_model = draft.source != OWN and not draft.is_interviewed
     return is_model and draft.body is None and terms.id in {PLANNING_GROUP, PARTNERSHIP}
+
+
+def list_role_blanks(draft: Draft, terms: Terms) -> list[Blank]:
+    """Return the details about a model's roles, which a list of members makes unnecessary."""
+    kinds = {"seat", "organisation", "names"} if takes_own_roles(draft, terms) else set()
+    return [blank for blank in terms.blanks if blank.kind in kinds]
 
 
 def plan_own_roles(
@@ -62,7 +67,8 @@ def plan_own_roles(
         roster.unfit = UnfitAnswerError("voters", "too-many-roles", count=len(roster.own_roles), most=MAX_ROLES)
         roster.own_roles, roster.entries, roster.questions = [], [], []
         return None
-    planner = _Planner(roster, terms, said, is_preview, {role.at: role for role in roster.own_roles})
+    named = {folded(name): name for name in roster.organisations or ()}
+    planner = _Planner(roster, terms, said, is_preview, named, _read_posts(roster.own_roles, named))
     membership = planner.ask(map_office_entries(dict(draft.terms)))
     roster.planned = dict(zip(planner.rows, membership.roles, strict=True))
     listed = {person for entry in roster.entries for person in entry.people}
@@ -78,6 +84,52 @@ def plan_own_roles(
 
 
 @dataclass(slots=True)
+class _Post:
+    """A row's title, and its words for an organisation. `homes` has those of the named organisations that it means."""
+
+    row: OwnRole
+    title: str
+    spelling: str
+    homes: tuple[str, ...] = ()
+
+    @property
+    def label(self) -> str:
+        return ", ".join(dict.fromkeys(filter(None, (self.row.name, self.title, self.spelling))))
+
+
+def _read_posts(rows: Sequence[OwnRole], named: Mapping[str, str]) -> dict[str, _Post]:
+    """Divide each row's words. Rows without a named organisation are divided as most of the others are."""
+    at_start = sum(folded(row.texts[0]) in named for row in rows if row.texts[1:])
+    at_end = sum(folded(row.texts[-1]) in named for row in rows if row.texts[1:])
+    posts = {}
+    for row in rows:
+        title, spelling = _split_words(row, named, is_organisation_first=at_start > at_end)
+        post = posts[row.at] = _Post(row, title or spelling or "Member", "" if is_nobody(spelling) else spelling)
+        joined = [named.get(folded(name), "") for name in _JOINER.split(spelling)]
+        if folded(spelling) in named:
+            post.homes = (named[folded(spelling)],)
+        elif all(joined) and row.part is not Part.VOTES:
+            post.homes = tuple(dict.fromkeys(joined))
+    return posts
+
+
+def _split_words(row: OwnRole, named: Mapping[str, str], *, is_organisation_first: bool) -> tuple[str, str]:
+    """Return a row's title and its words for an organisation."""
+    texts = list(row.texts)
+    if row.organisation is not None:
+        return ", ".join(texts), row.organisation
+    if texts and (aside := _LAST_ASIDE.fullmatch(texts[-1])) and folded(aside[2]) in named:
+        texts[-1:] = aside.groups()
+    for length in range(len(texts), 0, -1):
+        for start in range(len(texts) - length + 1):
+            spelling = ", ".join(texts[start : start + length])
+            if folded(spelling) in named:
+                return ", ".join(texts[:start] + texts[start + length :]), spelling
+    spelling = texts.pop(0 if is_organisation_first else -1) if texts[1:] else ""
+    return ", ".join(texts), spelling
+
+
+@dataclass(slots=True)
 class _Planner:
     """Asks each question in turn. People are identified by their rows."""
 
@@ -85,173 +137,126 @@ class _Planner:
     terms: Terms
     said: Mapping[str, str]
     is_preview: bool
-    rows: dict[str, OwnRole]
-    spellings: dict[str, str] = field(default_factory=dict)
+    named: Mapping[str, str]
+    """The organisations, by their names without case or punctuation."""
+    rows: dict[str, _Post]
 
     def ask(self, offices: Iterable[str]) -> Membership:
-        homes = self._read_organisations()
-        members = self._ask_several("members", (at for at, row in self.rows.items() if not row.is_attending))
-        voters = self._ask_several("votes", (at for at in members if self._presets_vote(at, homes[at])))
-        votes_question = len(self.roster.questions) - 1
-        if not set(voters) <= set(members):
-            self._reject(votes_question, code="list-voter-not-member")
-        elif not voters:
-            self._reject(votes_question, code="list-no-voters")
-        voters = [at for at in voters if at in members]
-        titles = {at: row.title for at, row in self.rows.items()}
-        renamed: dict[str, str] = {}
-        leads_clusters = self._ask_cluster_leads(members, homes, titles, renamed)
-        by_organisation: dict[str, list[str]] = {}
-        for at in voters if self.terms.ballots.unit == "organisation" else ():
-            homes[at] = homes[at] if at in leads_clusters else self._ask_organisation(at, homes[at])
-            by_organisation.setdefault("".join(homes[at]), []).append(at)
-        is_open = by_organisation.pop("", None) is not None
-        if self.terms.id == PARTNERSHIP and not is_open and self.terms.ballots.unit == "organisation":
-            if len(by_organisation) >= len(self._list_partners()):
-                renamed |= self._ask_partners(list(by_organisation))
-            else:
-                self._reject(votes_question, code="list-partner-without-vote")
-        leads = {self._ask_lead(name, rows, leads_clusters) for name, rows in by_organisation.items()}
+        members = {at: post for at, post in self.rows.items() if post.row.part is not Part.ATTENDS}
+        is_settled = self._ask_organisations(members)
+        voters: dict[str, list[str]] = {}
+        for at, post in members.items():
+            if post.row.part is Part.VOTES and post.homes:
+                voters.setdefault(post.homes[0], []).append(at)
+        renamed = self._ask_partners(voters if is_settled else self.named.values())
+        leads_clusters = self._ask_cluster_leads(members, renamed)
+        # Who can cast an organisation's vote is known only once everyone has an organisation.
+        asks_leads = is_settled and self.terms.ballots.unit == "organisation"
+        leads = {self._ask_lead(name, rows) for name, rows in voters.items()} if asks_leads else set()
         holders = self._ask_offices(offices, members)
         roles = [
             ListedRole(
-                title=titles[at],
-                organisations=homes[at],
+                title=self._write_title(post, leads_cluster=at in leads_clusters),
+                organisations=post.homes,
                 is_member=at in members,
-                votes=at in voters,
+                votes=post.row.part is Part.VOTES,
                 leads=at in leads,
                 chair_of=_CLUSTER if at in leads_clusters else None,
                 offices=tuple(office for office, holder in holders.items() if holder == at),
             )
-            for at in self.rows
+            for at, post in self.rows.items()
         ]
         return Membership(roles=roles, renamed=renamed)
 
-    def _spell(self, name: str) -> str:
-        """Return the list's first spelling of an organisation, ignoring only case and punctuation."""
-        name = " ".join(name.split())[:MAX_NAME]
-        return self.spellings.setdefault(folded(name), name)
+    def _write_title(self, post: _Post, *, leads_cluster: bool) -> str:
+        """Keep in the title an employer that is none of the organisations, or the name of a Lead's own cluster."""
+        is_lost = (leads_cluster or not post.homes) and folded(post.spelling) not in self.named
+        if is_lost and folded(post.spelling) not in folded(post.title):
+            return f"{post.title} ({post.spelling})"[:_MAX_TITLE].strip()
+        return post.title[:_MAX_TITLE].strip()
 
-    def _find_seat(self, at: str) -> Seat | None:
+    def _find_seat(self, post: _Post) -> Seat | None:
         """Return the role in the present terms that has exactly this row's title."""
-        title = self.rows[at].title.casefold()
-        return next((seat for seat in self.terms.seats if seat.shown_title.casefold() == title), None)
+        return next((seat for seat in self.terms.seats if seat.shown_title.casefold() == post.title.casefold()), None)
 
-    def _read_organisations(self) -> dict[str, tuple[str, ...]]:
-        """A list with no organisations at all takes those of any roles whose titles it repeats."""
-        written = {folded(row.organisation) for row in self.rows.values()} - {""}
-        homes: dict[str, tuple[str, ...]] = {}
-        for at, row in self.rows.items():
-            names = [] if is_nobody(row.organisation) else [row.organisation]
-            parts = _JOINER.split(row.organisation)
-            if len(parts) > 1 and written.issuperset(map(folded, parts)):
-                names = parts
-            elif not written and (seat := self._find_seat(at)):
-                names = [str(self.terms.organisations[name]) for name in seat.organisations]
-            homes[at] = tuple(dict.fromkeys(map(self._spell, names)))
-        return homes
+    def _ask_organisations(self, members: Mapping[str, _Post]) -> bool:
+        """Ask once about each other spelling, and about each member without one. Return whether all are answered."""
+        spellings: dict[str, list[_Post]] = {}
+        for at, post in members.items():
+            if not post.homes:
+                spellings.setdefault(folded(post.spelling) or f"#{at}", []).append(post)
+        is_settled = True
+        for posts in spellings.values():
+            labels = {name_line(name): name for name in self.named.values()}
+            if all(post.row.part is not Part.VOTES for post in posts):
+                labels[NOBODY] = ""
+            who = "; ".join(post.label for post in posts)
+            answer = self._ask_one("organisation", posts[0].row.at, labels, [], who=who)
+            is_settled &= answer is not None
+            for post in posts:
+                post.homes = (labels[answer],) if answer and answer != NOBODY else ()
+        return is_settled
 
-    def _presets_vote(self, at: str, home: tuple[str, ...]) -> bool:
-        row = self.rows[at]
-        if row.votes is not None:
-            return row.votes
-        if self.terms.id == PARTNERSHIP and any(other.votes for other in self.rows.values()):
-            return False
-        if not row.organisation:
-            seat = self._find_seat(at)
-            return seat is None or bool(seat.votes)
-        return _is_one_organisation(home)
-
-    def _ask_cluster_leads(
-        self, members: list[str], homes: dict[str, tuple[str, ...]], titles: dict[str, str], renamed: dict[str, str]
-    ) -> list[str]:
-        """Cluster Leads share one vote, so they are given one organisation whatever their rows say."""
-        if self.terms.id != PLANNING_GROUP:
-            return []
-        texts = {at: (folded(row.title), folded(row.organisation)) for at, row in self.rows.items()}
-        likely = (at for at in members if _SAYS_LEAD.search(texts[at][0]) and any(map(_SAYS_CLUSTER.search, texts[at])))
-        leads = [at for at in self._ask_several("clusters", likely) if at in members]
-        names = {name for at in leads for name in homes[at]}
-        others = {name for at in members if at not in leads for name in homes[at]}
-        shared = next(iter(names)) if len(names) == 1 else ""
-        if not shared or (shared in others and not _SAYS_CLUSTER.search(folded(shared))):
-            shared = self._spell(str(self.terms.organisations.get(_CLUSTERS, "Clusters")))
-        for at in leads:
-            own = self.rows[at].organisation
-            if homes[at] != (shared,) and _SAYS_CLUSTER.search(folded(own)) and folded(own) not in texts[at][0]:
-                titles[at] = f"{titles[at]} ({own})"
-            homes[at], renamed[_CLUSTERS] = (shared,), shared
-        return leads
-
-    def _ask_organisation(self, at: str, home: tuple[str, ...]) -> tuple[str, ...]:
-        """Ask whose vote someone shares, unless their own row names one organisation."""
-        row, preset = self.rows[at], home[0] if _is_one_organisation(home) else ""
-        if preset and row.organisation and not row.is_as_above:
-            return home
-        answer = self.said.get(f"organisation.{at}", preset if self.is_preview else "")
-        name = "" if is_nobody(answer) else self._spell(answer)
-        self._add("organisation", at, {}, name or None, who=_label(row))
-        return (name,) if name else ()
-
-    def _list_partners(self) -> list[str]:
-        return [name for name in _PARTNER_WORDS if name in self.terms.organisations]
-
-    def _ask_partners(self, organisations: list[str]) -> dict[str, str]:
-        labels = {name_line(name): name for name in organisations}
-        partners = self._list_partners()
-        presets = {
-            partner: [key for key, name in labels.items() if name == self.terms.organisations[partner]]
-            or [key for key, name in labels.items() if _PARTNER_WORDS[partner].search(folded(name))]
-            for partner in partners
-        }
+    def _ask_partners(self, with_votes: Collection[str]) -> dict[str, str]:
+        labels = {name_line(name): name for name in self.named.values()}
         chosen: dict[str, str] = {}
-        for partner in partners:
-            claimed = {key for other in partners if other != partner for key in presets[other]}
-            likely = presets[partner] or [key for key in labels if key not in claimed]
-            answer = self._ask_one(f"partner-{partner}", "0", labels, likely)
+        for partner in _PARTNERS if self.terms.id == PARTNERSHIP else ():
+            if partner not in self.terms.organisations:
+                continue
+            earlier = [key for key, name in labels.items() if name == self.terms.organisations[partner]]
+            answer = self._ask_one(f"partner-{partner}", "0", labels, earlier)
             if answer and labels[answer] in chosen.values():
-                self._reject(-1, code="list-same-partner")
+                self._reject(code="list-same-partner")
+            elif answer and labels[answer] not in with_votes:
+                self._reject(code="list-partner-without-vote")
             elif answer:
                 chosen[partner] = labels[answer]
         return chosen
 
-    def _ask_lead(self, organisation: str, rows: list[str], leads_clusters: list[str]) -> str | None:
+    def _ask_cluster_leads(self, members: Mapping[str, _Post], renamed: dict[str, str]) -> list[str]:
+        """Cluster Leads share one vote, so they must have one organisation."""
+        if self.terms.id != PLANNING_GROUP:
+            return []
+        given = self.said.get("clusters.0")
+        leads = [
+            at for at, post in members.items() if (_leads_cluster(post) if given is None else at in given.split(","))
+        ]
+        answer = (",".join(leads) or NOBODY) if self.is_preview or given is not None else None
+        self._add("clusters", "0", {at: post.label for at, post in members.items()}, answer)
+        homes = {name for at in leads for name in members[at].homes}
+        others = {name for at, post in members.items() if at not in leads for name in post.homes}
+        if len(homes) > 1:
+            self._reject(code="list-clusters-apart")
+        elif homes - others:
+            renamed[_CLUSTERS] = homes.pop()
+        return leads
+
+    def _ask_lead(self, organisation: str, rows: list[str]) -> str | None:
         if len(rows) == 1:
             return rows[0]
-        earlier = [at for at in rows if (seat := self._find_seat(at)) and seat.leads]
-        likely = [NOBODY] if set(rows) & set(leads_clusters) else (earlier or rows)[:1]
-        labels = {at: _label(self.rows[at]) for at in rows} | {NOBODY: ""}
-        return self._ask_one("lead", rows[0], labels, likely, organisation=organisation)
+        labels = {at: self.rows[at].label for at in rows} | {NOBODY: ""}
+        return self._ask_one("lead", rows[0], labels, [], organisation=organisation)
 
-    def _ask_offices(self, offices: Iterable[str], members: list[str]) -> dict[str, str | None]:
-        labels = {at: _label(row) for at, row in self.rows.items()}
+    def _ask_offices(self, offices: Iterable[str], members: Mapping[str, _Post]) -> dict[str, str | None]:
+        labels = {at: post.label for at, post in members.items()}
         holders: dict[str, str | None] = {}
         for office in offices:
             likely = [at for at in self._find_officers(office, members) if at not in holders.values()]
             answer = self._ask_one(office, "0", labels, likely[:1] if office.endswith("alternate") else likely)
-            if answer and answer not in members:
-                self._reject(-1, code="list-officer-not-member")
-            elif answer and answer in holders.values():
-                self._reject(-1, code="list-same-officer")
+            if answer and answer in holders.values():
+                self._reject(code="list-same-officer")
             holders[office] = answer
         return holders
 
-    def _find_officers(self, office: str, members: list[str]) -> list[str]:
+    def _find_officers(self, office: str, members: Mapping[str, _Post]) -> list[str]:
         """Return the rows that name an office, or else those with the title of a role that has it now."""
         word = VICE_CHAIR if office == "vice-chair" else CHAIR
         held = {"chair": {self.terms.chair}, "vice-chair": {self.terms.vice_chair}}.get(office, self.terms.may_preside)
         return (
-            [at for at in members if word in map(find_office, self.rows[at].remarks)]
-            or [at for at in members if find_office(self.rows[at].title) == word]
-            or [at for at in members if (seat := self._find_seat(at)) and seat.id in held]
+            [at for at, post in members.items() if word in map(find_office, post.row.remarks)]
+            or [at for at, post in members.items() if find_office(post.title) == word]
+            or [at for at, post in members.items() if (seat := self._find_seat(post)) and seat.id in held]
         )
-
-    def _ask_several(self, about: str, likely: Iterable[str]) -> list[str]:
-        given = self.said.get(f"{about}.0")
-        chosen = list(likely) if given is None else [at for at in self.rows if at in given.split(",")]
-        answer = (",".join(chosen) or NOBODY) if self.is_preview or given is not None else None
-        self._add(about, "0", {at: _label(row) for at, row in self.rows.items()}, answer)
-        return chosen
 
     def _ask_one(self, about: str, at: str, labels: Mapping[str, str], likely: list[str], **facts: str) -> str | None:
         answer = self.said.get(f"{about}.{at}")
@@ -266,17 +271,13 @@ class _Planner:
             Doubt(at=at, about=about, finding=finding, choices=tuple(labels), labels=labels, answer=answer)
         )
 
-    def _reject(self, position: int, *, code: str) -> None:
-        """Ask a question again, with the reason and the answer that can't be used."""
-        asked = self.roster.questions[position]
+    def _reject(self, *, code: str) -> None:
+        """Ask the last question again, with the reason and the answer that can't be used."""
+        asked = self.roster.questions[-1]
         finding = Finding(code=code, met=False, reading="entry")
         if asked.answer is not None:
-            self.roster.questions[position] = replace(asked, finding=finding, answer=None, rejected=asked.answer)
+            self.roster.questions[-1] = replace(asked, finding=finding, answer=None, rejected=asked.answer)
 
 
-def _is_one_organisation(home: tuple[str, ...]) -> bool:
-    return len(home) == 1 and not _SAYS_JOINT.search(home[0])
-
-
-def _label(row: OwnRole) -> str:
-    return ", ".join(dict.fromkeys(filter(None, (row.name, row.title, row.organisation))))
+def _leads_cluster(post: _Post) -> bool:
+    return bool(_SAYS_LEAD.search(folded(post.title)) and _SAYS_CLUSTER.search(folded(post.label)))

@@ -43,8 +43,8 @@ _SECRETARY = re.compile(
 class SeatPeople:
     """Command to save a draft's seat holders and attendees, each a map of place to person ("" for vacant).
 
-    `roster` is a pasted list, which takes precedence. With `looked_up`, Slack has just been asked about everyone
-    chosen, so anyone who is still unknown is refused.
+    `roster` is a list, pasted or from a file, which takes precedence. With `looked_up`, Slack has just been asked about
+    everyone chosen, so anyone who is still unknown is refused.
     """
 
     act: Act
@@ -52,6 +52,7 @@ class SeatPeople:
     seats: Mapping[str, str]
     attendees: Mapping[str, str]
     roster: str = ""
+    is_file: bool = False
     looked_up: bool = False
 
 
@@ -79,7 +80,8 @@ def seat_people(tx: Transaction, command: SeatPeople) -> DraftSaved | FieldError
         return draft
     if errors := _check_holders(tx, command.seats, command.attendees, looked_up=command.looked_up):
         return FieldErrors(errors=errors)
-    return seated(tx, draft, command.seats, command.attendees, listed=command.roster.strip("\n") or None)
+    listed, answers = command.roster.strip("\n") or None, {**draft.list_answers, "is_file": command.is_file}
+    return seated(tx, draft, command.seats, command.attendees, listed=listed, list_answers=answers)
 
 
 def seated(

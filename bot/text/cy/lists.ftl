@@ -15,6 +15,26 @@ list-file-damaged = Agorwch y llyfr gwaith a chadw copi newydd fel .xlsx. Mae’
 list-file-sheet = Dalen: { $sheet }
 list-file-too-many-rows = Cwtogwch y rhestr. Gall gynnwys hyd at { $limit } o resi, gan gynnwys penawdau.
 
+## Who has a vote
+
+list-organisations = Sefydliadau sydd â phleidlais
+    .hint = Un ar bob llinell. Mae gan bob un 1 bleidlais.
+list-tick-voters = Gan bwy mae pleidlais?
+    .more = Gan bwy arall mae pleidlais?
+list-choose-members = Pwy sy’n aelod heb bleidlais?
+list-choose-attendees = Pwy sy’n mynychu yn unig?
+    .hint = Cynhwyswch ysgrifennydd neu lofnodwr nad yw’n aelod. Caiff unrhyw un nad ydych yn ei ddewis ei hepgor.
+list-struck-out = Wedi’i groesi allan
+list-row-number = Rhes { $row }
+list-left-out = Wedi’u hepgor: { $who }
+button-setup-voters = Newid y pleidleiswyr
+finding-list-two-parts = Dewiswch bob person unwaith yn unig: fel pleidleisiwr, aelod heb bleidlais, neu rywun sy’n mynychu
+finding-row-place-unsuited = { $part ->
+    [votes] Rhes { $row }: dewiswch rôl sydd â phleidlais. Nid oes un gan “{ $name }”
+    [member] Rhes { $row }: dewiswch rôl ar gyfer aelod heb bleidlais, yn lle “{ $name }”
+   *[attends] Rhes { $row }: dewiswch rôl ar gyfer rhywun sy’n mynychu yn unig. Rôl aelod yw “{ $name }”
+ }
+
 ## Checking a list of people
 
 finding-row-standing-unclear = Rhes { $row }: gwiriwch fod { $name } yn y rôl hon nawr. Mae’r rhestr yn dweud “{ $words }”
@@ -24,11 +44,9 @@ finding-list-names-nobody = Ni chafwyd hyd i aelod presennol yn y rhestr hon
     .next = Rhowch y rolau o dan y pennawd Rôl, a’r enwau o dan y pennawd Enw.
 finding-row-two-roles = Rhes { $row }: mae’n ymddangos bod “{ $name }” yn enwi dwy rôl. Un ohonynt yw “{ $near }”
 finding-row-place-vacant = Rhes { $row }: mae rhes gynharach yn dweud bod y rôl hon yn wag
-finding-row-role-shared = Rhes { $row }: mae mwy nag un person yn y rôl hon ({ $name })
 list-both = Cadw pob un, ac ychwanegu at nifer y rôl hon
 list-role-hint = Os yw’r rôl ar goll, ychwanegwch hi o dan Aelodau yn Eich rheolau.
 list-add-address = Os nad ydynt yn Slack, dewiswch Golygu’r rhestr ac ychwanegu eu cyfeiriad e-bost eu hunain.
-list-in-post = Yn y rôl hon nawr
 list-former = Wedi’u hepgor, am eu bod wedi gadael: { $rows }
 list-deputies = Wedi’u hepgor, am mai dirprwyon ydynt: { $rows }
 list-row = { $text } (rhes { $row })
@@ -49,10 +67,8 @@ list-read-as = Wedi’u darllen fel { $role }: { $titles }
 list-new-voting = Rolau newydd â phleidlais: { $titles }
 list-new-attending = Rolau newydd heb bleidlais: { $titles }
 list-ask-chair = Dewiswch pwy sy’n cadeirio
-list-ask-votes = Pa rai o’r bobl hyn sydd â phleidlais?
 list-ask-vacancies = Sawl lle gwag sydd ar y pwyllgor?
 list-ask-namesake = Pa un sy’n perthyn i rywun nad yw ar Slack?
-list-votes-hint = Gall unrhyw un nad ydych yn ei ddewis fynychu, ond ni all bleidleisio na chyfrif tuag at y cworwm.
 list-not-listed = Neb yn y rhestr hon
 list-same-person = Dim un: yr un person yw’r ddau
 list-vacancies = { $count ->
@@ -66,13 +82,11 @@ list-vacancies-hint = Aelodau ar y rhestr: { $count }. Aelodau yn eich rheolau: 
 
 setup-blank-listed = Gadewch hwn yn wag os byddwch yn gludo eich rhestr aelodau.
 list-own-organisations = Sefydliadau ag 1 bleidlais yr un: { $count }
-list-own-members = Pwy sy’n aelod?
-    .hint = Mae’r lleill yn mynychu, ond nid ydynt yn cyfrif tuag at y cworwm.
-list-own-votes = Gan bwy mae pleidlais?
-    .hint = Mae pobl o’r un sefydliad yn rhannu ei bleidlais.
 list-own-clusters = Pwy yw Arweinwyr y Clystyrau?
     .hint = Maent yn rhannu 1 bleidlais.
 list-own-organisation = Dros ba sefydliad mae’r aelod hwn yn pleidleisio? { $who }
+list-own-no-organisation = Dim un o’r rhain
+finding-list-clusters-apart = Rhowch un sefydliad i Arweinwyr y Clystyrau, gan eu bod yn rhannu 1 bleidlais. I’w ailenwi, tapiwch Newid y pleidleiswyr
 list-own-lead = Pwy sy’n bwrw pleidlais { $organisation }?
     .hint = Os nad yw’n pleidleisio, rhaid i’r aelodau eraill sy’n pleidleisio gytuno.
 list-own-partner-ccg = Pa sefydliad yw partner y GIG?
@@ -85,11 +99,9 @@ list-own-attending = { $role } (yn mynychu)
 list-own-unlisted = Ddim yn y rhestr hon, felly caiff eu rolau eu dileu: { $who }
 finding-list-unanswered = Nid oes ateb i un o’r cwestiynau am y rhestr
     .next = Atebwch y cwestiwn, yna cadwch y rhestr.
-finding-list-voter-not-member = Dewiswch aelodau yn unig. Ni all rhywun sy’n mynychu gael pleidlais
 finding-list-no-voters = Rhowch bleidlais i o leiaf un aelod
 finding-list-partner-without-vote = Rhowch bleidlais i aelod o bob partner
 finding-list-same-partner = Dewiswch sefydliad gwahanol ar gyfer pob partner
-finding-list-officer-not-member = Dewiswch aelod. Ni all rhywun sy’n mynychu ddal y swydd hon
 finding-list-same-officer = Dewiswch aelod gwahanol ar gyfer pob swydd
 
 ## Letterheads

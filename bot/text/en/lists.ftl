@@ -15,6 +15,26 @@ list-file-damaged = Open the workbook and save a new copy as .xlsx. This file is
 list-file-sheet = Sheet: { $sheet }
 list-file-too-many-rows = Shorten the list. It can have up to { $limit } rows, including headings.
 
+## Who has a vote
+
+list-organisations = Organisations with a vote
+    .hint = One per line. Each has 1 vote.
+list-tick-voters = Who has a vote?
+    .more = Who else has a vote?
+list-choose-members = Who is a member without a vote?
+list-choose-attendees = Who only attends?
+    .hint = Include a secretary or signatory who is not a member. Anyone you don’t choose is left out.
+list-struck-out = Struck out
+list-row-number = Row { $row }
+list-left-out = Left out: { $who }
+button-setup-voters = Change who votes
+finding-list-two-parts = Choose each person only once: as a voter, a member without a vote, or someone who attends
+finding-row-place-unsuited = { $part ->
+    [votes] Row { $row }: choose a role with a vote. “{ $name }” has none
+    [member] Row { $row }: choose a role for a member without a vote, instead of “{ $name }”
+   *[attends] Row { $row }: choose a role for someone who only attends. “{ $name }” is a member’s role
+ }
+
 ## Checking a list of people
 
 finding-row-standing-unclear = Row { $row }: check that { $name } holds this role now. The list says “{ $words }”
@@ -24,11 +44,9 @@ finding-list-names-nobody = No current member was found in this list
     .next = Put roles in a column headed Role, and names in a column headed Name.
 finding-row-two-roles = Row { $row }: “{ $name }” seems to name two roles. One is “{ $near }”
 finding-row-place-vacant = Row { $row }: an earlier row says that this role is vacant
-finding-row-role-shared = Row { $row }: more than one person has this role ({ $name })
 list-both = Keep each of them, and add to this role’s number
 list-role-hint = If the role is missing, add it under Members in Your rules.
 list-add-address = If they aren’t in Slack, choose Edit list and add their own email address.
-list-in-post = Holds this role now
 list-former = Skipped, because they have left: { $rows }
 list-deputies = Skipped, because they are deputies: { $rows }
 list-row = { $text } (row { $row })
@@ -49,10 +67,8 @@ list-read-as = Read as { $role }: { $titles }
 list-new-voting = New roles with a vote: { $titles }
 list-new-attending = New roles without a vote: { $titles }
 list-ask-chair = Choose who chairs
-list-ask-votes = Which of these people have a vote?
 list-ask-vacancies = How many vacancies does the committee have?
 list-ask-namesake = Which belongs to someone who isn’t in Slack?
-list-votes-hint = Anyone you don’t choose can attend, but can’t vote or count towards the quorum.
 list-not-listed = No one in this list
 list-same-person = Neither: it’s one person
 list-vacancies = { $count ->
@@ -67,13 +83,11 @@ list-vacancies-hint = Members listed: { $count }. Members in your rules: { $plac
 
 setup-blank-listed = Leave this blank if you’ll paste your membership list.
 list-own-organisations = Organisations with 1 vote each: { $count }
-list-own-members = Who is a member?
-    .hint = The others attend, but don’t count towards the quorum.
-list-own-votes = Who has a vote?
-    .hint = People from one organisation share its vote.
 list-own-clusters = Who are the Cluster Leads?
     .hint = They share 1 vote.
 list-own-organisation = Which organisation does this member vote for? { $who }
+list-own-no-organisation = None of these
+finding-list-clusters-apart = Give the Cluster Leads one organisation, because they share 1 vote. To rename it, tap Change who votes
 list-own-lead = Who casts the vote of { $organisation }?
     .hint = If they don’t vote, its other members who vote must agree.
 list-own-partner-ccg = Which organisation is the NHS partner?
@@ -86,11 +100,9 @@ list-own-attending = { $role } (in attendance)
 list-own-unlisted = Not in this list, so their roles are removed: { $who }
 finding-list-unanswered = A question about the list has no answer
     .next = Answer it, then save the list.
-finding-list-voter-not-member = Choose only members. Someone in attendance can’t have a vote
 finding-list-no-voters = Give at least one member a vote
 finding-list-partner-without-vote = Give a vote to a member from each partner
 finding-list-same-partner = Choose a different organisation for each partner
-finding-list-officer-not-member = Choose a member. Someone in attendance can’t hold this office
 finding-list-same-officer = Choose a different member for each office
 
 ## Letterheads

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from bot.imports.cells import column_letter
 from bot.imports.list_headings import DEPUTY, column_kind
 from bot.rules.terms.labels import label_seats
-from bot.services.imports.rosters import BOTH, IN_POST, NAMES_NOBODY, NOBODY, OUTSIDE, ROLES_UNFIT
+from bot.services.imports.rosters import BOTH, NAMES_NOBODY, NOBODY, OUTSIDE, ROLES_UNFIT, Part
 from bot.services.people.by_email import list_invitees, parse_invitee
 from bot.text import Words, own, stress
 from bot.text.naming import count_titles
@@ -44,7 +44,7 @@ _NO_ADDRESS = frozenset({"row-person-unknown", "row-email-taken", "row-email-und
 _MAX_TITLES = 30
 MAX_LEFT_OUT = 10
 """How many skipped rows of each type are quoted. The rest are given by number."""
-_MAX_SMALL_PRINT, _MAX_CHECKBOXES = 2000, 10
+_MAX_SMALL_PRINT = 2000
 
 
 def listed(draft: str, roster: Roster, terms: Terms, words: Words) -> Block:
@@ -64,13 +64,17 @@ def listed(draft: str, roster: Roster, terms: Terms, words: Words) -> Block:
         else:
             blocks.append(_render_question(doubt, words.finding(doubt.finding, terms), roster, titles, words))
     # These come before the table, because the end of a long form is cut off.
+    if left_out := [person.name or person.title for person in roster.listed if person.part is Part.LEFT_OUT]:
+        blocks.append(rich(paragraph(words.say("list-left-out", who="; ".join(own(name, 60) for name in left_out)))))
     if invitees := list_invitees(person for entry in roster.entries for person in entry.people):
         blocks.append(rich(paragraph(describe_invitees(invitees, words))))
     blocks += [_render_note(note) for note in describe_unused(roster, words)]
+    buttons = [button("setup.to.people", words.say("button-setup-list"), draft)]
+    buttons += [button("setup.to.voters", words.say("button-setup-voters"), draft)] if roster.listed else []
+    blocks.append(actions("back", *buttons))
     if roster.entries and not roster.is_empty:
         blocks.append(header(words.say("setup-list-understood")))
         blocks += _render_table(_list_rows(roster, titles, words))
-    blocks.append(actions("back", button("setup.to.people", words.say("button-setup-list"), draft)))
     return form.modal(
         "setup.list",
         words.say("title-setup-list"),
@@ -114,14 +118,11 @@ def _render_question(
 ) -> Block:
     """Render the field that resolves an ambiguity in the list, prefilled with any earlier answer."""
     entered = doubt.answer or ""
-    if doubt.about in {"chair", "votes", "vacancies", "namesake"}:
+    if doubt.about in {"chair", "vacancies", "namesake"}:
         return _render_choice(doubt, label, words)
     if doubt.about == "day":
         hint = words.say("setup-list-no-day")
         return form.day(Field(name=doubt.field, label=label, hint=hint, optional=True), entered=entered)
-    if doubt.about == "standing":
-        answers = [(IN_POST, words.say("list-in-post")), (NOBODY, words.say("setup-list-skip"))]
-        return form.chosen(Field(name=doubt.field, label=label), answers, entered=entered)
     if doubt.about == "place":
         kinds = {str(kind): kind for kind in PlaceKind}
         meant = [(choice, choice.partition(":")) for choice in doubt.choices]
@@ -153,11 +154,6 @@ def _render_choice(doubt: Doubt, label: str, words: Words) -> Block:
     field = Field(name=doubt.field, label=f"{label} {asked}" if doubt.about == "namesake" else asked)
     entered = doubt.answer or ""
     choices = [(choice, own(text, 75)) for choice, text in doubt.labels.items()]
-    if doubt.about == "votes":
-        field = replace(field, hint=words.say("list-votes-hint"), optional=True)
-        if len(choices) > _MAX_CHECKBOXES:
-            return form.several(field, choices, entered=entered.split(","))
-        return form.ticked(field, [(choice, text, "") for choice, text in choices], entered=entered.split(","))
     if doubt.about == "chair":
         choices.append((NOBODY, words.say("list-not-listed")))
     elif doubt.about == "vacancies":
@@ -206,8 +202,8 @@ def _render_table(rows: list[tuple[str, str]]) -> list[Block]:
 def _describe_roles(roster: Roster, words: Words) -> Iterator[str]:
     for role, written in roster.read_as.items():
         yield words.say("list-read-as", role=own(role, 60), titles=_quote_some(list(written), words))
-    for kind, key in ((PlaceKind.SEAT, "list-new-voting"), (PlaceKind.ATTENDEE, "list-new-attending")):
-        if added := [title for place, title in roster.new_roles.items() if place[0] is kind]:
+    for votes, key in ((True, "list-new-voting"), (False, "list-new-attending")):
+        if added := [title for place, title in roster.new_roles.items() if (place in roster.claims) is votes]:
             yield words.say(key, titles=_quote_some(added, words))
     if roster.unlisted:
         yield words.say(

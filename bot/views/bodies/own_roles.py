@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.imports.rosters import NOBODY
-from bot.services.setup.own_roles import MAX_NAME
 from bot.text import body_words, own, stress, strong
 from bot.text.naming import count_titles
 from bot.views.components import form
@@ -17,30 +16,29 @@ if TYPE_CHECKING:
     from bot.services.imports.rosters import Doubt, Roster
     from bot.text import Words
 
-_SEVERAL = ("members", "votes", "clusters")
-_ONE = ("lead", "partner-ccg", "partner-council", "chair", "vice-chair", "first-alternate", "second-alternate")
-QUESTIONS = (*_SEVERAL, *_ONE, "organisation")
+QUESTIONS = (
+    *("organisation", "clusters", "lead", "partner-ccg", "partner-council"),
+    *("chair", "vice-chair", "first-alternate", "second-alternate"),
+)
 
 
 def render_question(doubt: Doubt, terms: Terms, words: Words) -> list[Block]:
     """Render a question, below the reason why its last answer can't be used."""
     key, entered = f"list-own-{doubt.about}", doubt.answer or doubt.rejected
-    facts = body_words(terms) | {name: own(str(fact), 200) for name, fact in doubt.finding.facts.items()}
-    field = form.question(doubt.field, key, words, optional=doubt.about in (*_SEVERAL, "organisation"), own=facts)
-    choices = [
-        (choice, words.say("rules-members-lead.no") if choice == NOBODY else own(text, 75))
-        for choice, text in doubt.labels.items()
-    ]
+    facts = body_words(terms) | {name: own(str(fact), 1000) for name, fact in doubt.finding.facts.items()}
+    field = form.question(doubt.field, key, words, optional=doubt.about == "clusters", own=facts)
+    no_one = words.say("rules-members-lead.no" if doubt.about == "lead" else "list-own-no-organisation")
+    choices = [(choice, no_one if choice == NOBODY else own(text, 75)) for choice, text in doubt.labels.items()]
     reason = [section(stress(words.finding(doubt.finding, None)))] if doubt.rejected else []
-    if doubt.about in _SEVERAL:
+    if doubt.about == "clusters":
         return [*reason, form.several(field, choices, entered=entered.split(","))]
-    if doubt.about in _ONE:
-        return [*reason, form.chosen(field, choices, entered=entered)]
-    return [form.typed(field, entered=entered, most=MAX_NAME)]
+    return [*reason, form.chosen(field, choices, entered=entered)]
 
 
 def render_votes(roster: Roster, terms: Terms, words: Words) -> list[Block]:
-    """List each organisation that has a vote, so that a second spelling is noticed."""
+    """List each organisation that has a vote, and who casts it."""
+    if any(doubt.about == "organisation" for doubt in roster.doubts):
+        return []
     voters: dict[str, list[ListedRole]] = {}
     for role in roster.planned.values():
         if role.votes and role.organisations and terms.ballots.unit == "organisation":

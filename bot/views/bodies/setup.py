@@ -15,7 +15,7 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import as_written
 from bot.services.setup.blanks import list_defaults, list_details
 from bot.services.setup.drafts import ASKED, COPY, DOCUMENT, INTERVIEW, NOTHING, OWN, VOTES
-from bot.services.setup.own_roles import takes_own_roles
+from bot.services.setup.own_roles import list_role_blanks
 from bot.services.setup.people import ALL, Post, list_secretaries_by_role, posts
 from bot.services.setup.title_bands import COSTS, add_title_bands
 from bot.text import Words, body_words, own, person, strong
@@ -146,7 +146,8 @@ def blanks(brief: DraftBrief, words: Words, *, later: bool = False, is_short: bo
     asked = _list_asked(list_details(draft, brief.terms), brief.terms)
     groups = {key: [blank for blank in asked if _get_heading(blank) == key] for key in _HEADINGS}
     pages = paginate(*groups.values())
-    needed = [blank for blank in groups[""] if blank.name not in defaults]
+    unasked = {*defaults, *(blank.name for blank in list_role_blanks(draft, brief.terms))}
+    needed = [blank for blank in groups[""] if blank.name not in unasked]
     needed += [blank for blank in groups["setup-readings"] if blank.no_preset]
     if is_short := is_short and 0 < len(needed) < len(asked):
         pages = [required for page in pages if (required := [blank for blank in page if blank in needed])]
@@ -185,14 +186,16 @@ def _render_back(brief: DraftBrief, page: Page, words: Words) -> list[Block]:
     return [button("setup.back", words.say("button-setup-back"), brief.draft.id)] if page.number > 1 else []
 
 
-def _render_blank(blank: Blank, terms: Terms, draft: Draft, words: Words, *, later: bool) -> Block:
+def _render_blank(
+    blank: Blank, terms: Terms, draft: Draft, words: Words, *, later: bool, may_have_list: bool = True
+) -> Block:
     numbered = any(letter.isdigit() for letter in blank.clause)
     hint = words.say("setup-blank-clause", clause=blank.clause) if numbered else ""
     entered = str(draft.fill.get(blank.name, "" if blank.proposed is None else blank.proposed))
     if blank.proposed is not None and entered != str(blank.proposed):
         hint = f"{hint} {words.say('setup-blank-proposed', number=blank.proposed)}".strip()
     may_wait = blank.kind != "choice" and (blank.optional or (later and blank.proposed is None))
-    if blank.kind in {"seat", "organisation", "names"} and takes_own_roles(draft, terms):
+    if may_have_list and blank in list_role_blanks(draft, terms):
         may_wait, hint = True, f"{hint} {words.say('setup-blank-listed')}".strip()
     field = Field(name=f"fill.{blank.name}", label=own(blank.question, 500), hint=hint, optional=may_wait)
     match blank.kind:
@@ -240,6 +243,21 @@ def people(brief: DraftBrief, words: Words, *, reads_files: bool = True) -> Bloc
                 for name, title, person in group[:room]
             ]
     return step(brief, "people", inputs, words)
+
+
+def render_role_details(brief: DraftBrief, words: Words) -> Block | None:
+    """Ask for the details that a list of members would have given. Return None if no required one is missing.
+
+    They can wait until the review, as other details can.
+    """
+    if (terms := brief.terms) is None:
+        return None
+    asked = _list_asked(list_role_blanks(brief.draft, terms), terms)
+    if all(blank.optional or brief.draft.fill.get(blank.name) for blank in asked):
+        return None
+    fields = [_render_blank(blank, terms, brief.draft, words, later=True, may_have_list=False) for blank in asked]
+    back = actions("back", button("setup.to.people", words.say("button-setup-back"), brief.draft.id))
+    return _render_modal(brief, "people", [number_step("people", words), *fields, back], words)
 
 
 def _ask_holder(name: str, title: str, holder: str, words: Words, hint: str = "") -> Block:

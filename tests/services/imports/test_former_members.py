@@ -1,4 +1,4 @@
-"""No one gets a role from a list that says they have left or only deputise, and what was not used is named."""
+"""No one gets a role from a committee file that says they have left or only deputise, and what was not used is named."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from openpyxl.styles import Font
 from bot.imports.files import text_of
 from bot.text import plainly, words
 from bot.views.bodies.listed import describe_unused, listed
-from tests.services.imports.helpers.former_members import BOTH, LEAD, TERMS, outcome, read
+from tests.services.imports.helpers.former_members import LEAD, TERMS, outcome, read
 
 
 def notes(roster, language="en"):
@@ -86,8 +86,8 @@ def test_a_column_may_say_that_someone_has_left(column, expected):
         ("Committee 2023/2024\nCommittee 2026/27\nDental;Huw Bevan", "seated"),
         ("Updated 2025-04-01\nDental;Huw Bevan", "seated"),
         ("Dental;*Huw Bevan*", "seated"),
-        ("Dental (co-opted);Huw Bevan", "seated"),
-        ("Dental (ex officio);Huw Bevan", "seated"),
+        ("Dental (co-opted);Huw Bevan", "asked"),
+        ("Dental (ex officio);Huw Bevan", "asked"),
         ("Former members\nCurrent members\nDental;Huw Bevan", "seated"),
         ("Deputies\nIn attendance\nDental;Huw Bevan", "asked"),
         ("Deputies\nOfficers\nDental;Huw Bevan", "seated"),
@@ -115,16 +115,6 @@ def test_headings_in_two_rows_are_read_together():
         "Role,Name,Term,\n,,From,To\nLead,Carys Llewellyn,2025-01-01,\nDental,Huw Bevan,2020-01-01,2024-12-31"
     )
     assert (outcome(roster), roster.since) == ("left", {"seats.lead": "2025-01-01"})
-
-
-def test_the_answer_to_a_question_decides():
-    text = "Role,Name,Status\nLead,Carys Llewellyn,\nDental,Huw Bevan,On leave"
-    (field,) = [block for block in listed("D1", read(text), TERMS, words())["blocks"] if block["type"] == "input"]
-    assert "Status: On leave" in field["label"]["text"]
-    keep, skip = (option["value"] for option in field["element"]["options"])
-    assert read(text, **{field["block_id"]: keep}).seats == BOTH
-    skipped = read(text, **{field["block_id"]: skip})
-    assert (skipped.seats, skipped.doubts) == (LEAD, ())
 
 
 @pytest.mark.parametrize(

@@ -14,6 +14,7 @@ from bot.views.bodies.listed import listed
 from bot.views.components import form
 from tests.model.product import FILLS
 from tests.services.imports.helpers.ordinary_lists import IDS, PEOPLE, setup
+from tests.support.imports.ticks import read_ticked
 from tests.support.services.world import SECRETARY, terms_data
 
 __all__ = ["setup"]
@@ -58,7 +59,6 @@ def list_presets(roster):
         ("cluster", "Practice Manager", ""),
         ("cluster", "Cluster Manager", ""),
         ("cluster", "Deputy Mental Health Lead", ""),
-        ("cluster", "Pharmacist (observer)", ""),
         ("pcpg", "Executive Director of Public Health and Exec Sponsor", "director-of-public-health executive-sponsor"),
         ("cluster", "Mental Health Lead (assistant)", ""),
         ("cluster", "Pharmacy Lead (Vice Chair)", "pharmacy"),
@@ -75,14 +75,15 @@ def list_presets(roster):
 )
 def test_only_a_clearly_closest_role_is_preset(model, title, roles):
     text = f"Role\tName\n{title}\tAnn Lee"
-    preview = read_roster(text, TERMS[model], PEOPLE, is_preview=True)
+    voteless = ["Ann"] if roles and not TERMS[model].seat(roles.split()[0]).votes else []
+    preview = read_ticked(text, TERMS[model], PEOPLE, is_preview=True, members=voteless)
     assert [doubt.answer for doubt in preview.questions] == ([f"seat:{role}" for role in roles.split()] or [None])
     assert read_roster(text, TERMS[model], PEOPLE).seats == {}
 
 
 async def test_an_untidy_list_needs_an_answer_only_for_each_shared_role(setup):
     await start(setup)
-    roster = await setup.paste(CLUSTER)
+    roster = await setup.paste(CLUSTER, attends=["Finance"])
     assert [doubt.field for doubt in roster.doubts] == ["person.4", "person.10"]
     assert "place.5" in (await setup.take(person_4="both", person_10="both")).errors, "a preset must come from the form"
     saved = await setup.save(**list_presets(roster), person_4="both", person_10="both")
@@ -91,7 +92,7 @@ async def test_an_untidy_list_needs_an_answer_only_for_each_shared_role(setup):
     assert [row for row, _ in roster.left_out] == [1, 8]
     assert len((await setup.load())[1].voters) == 13
 
-    again = await setup.paste(CLUSTER)
+    again = await setup.paste(CLUSTER, attends=["Finance"])
     assert await setup.save(**list_presets(again), person_10="both") == saved
     assert len((await setup.load())[1].attendees) == 6
 
@@ -103,7 +104,7 @@ async def test_an_untidy_list_needs_an_answer_only_for_each_shared_role(setup):
         (["Vacant", "Ann Lee"], {"person_2": "both"}, "- Ann"),
         (["Ann Lee", "Bob Ward"], {"person_2": "nobody"}, "-"),
         (["Ann Lee", "Bob Ward", "Bob Ward"], {"person_2": "both"}, "Ann Bob"),
-        (["Ann Lee / Bob Ward"], {"person_1": "both"}, "Ann Bob"),
+        (["Ann Lee / Bob Ward"], {"person.1.1": "both"}, "Ann Bob"),
         (["Ann Lee", "Bob Wardd"], {"person_2": IDS["Bob"], "holder_2": "both"}, "Ann Bob"),
     ],
 )
@@ -134,9 +135,9 @@ async def test_everyone_who_shares_an_address_is_asked_about_with_advice(setup):
 
 async def test_a_signatory_is_never_only_a_contact(setup):
     await start(setup)
-    roster = await setup.paste("Signatory,Ola Kent,ola@example.org")
+    roster = await setup.paste("Signatory,Ola Kent,ola@example.org", attends=["Ola"])
     assert (roster.questions, roster.officers) == ([], {"signatory": ["Ola Kent <ola@example.org>"]})
-    similar = await setup.paste("Signatory,Anne Lee,al@example.org")
+    similar = await setup.paste("Signatory,Anne Lee,al@example.org", attends=["Anne"])
     assert similar.doubts[0].choices == (IDS["Ann"], "Anne Lee <al@example.org>")
 
 
@@ -148,7 +149,7 @@ def test_a_table_is_still_a_table_when_it_is_edited():
 
 def test_a_comma_in_one_title_does_not_split_a_list_with_dashes():
     text = "Ann Lee - Chief Executive, City Council\nBob Ward - Chief Finance Officer"
-    seats = read_roster(text, TERMS["pmg"], PEOPLE, is_preview=True).seats
+    seats = read_ticked(text, TERMS["pmg"], PEOPLE, is_preview=True).seats
     assert seats == {"council-chief-executive": IDS["Ann"], "ccg-chief-finance-officer": IDS["Bob"]}
 
 
@@ -156,7 +157,7 @@ def test_a_list_with_dashes_can_have_organisations_and_addresses():
     text = """Ann Lee - Chief Finance Officer - NHS Dorset
 Ola Kent - Chief Executive - BCP Council - ola@example.org
 TBC - Director of Quality - NHS Dorset"""
-    roster = read_roster(text, TERMS["pmg"], PEOPLE, is_on_form=True, is_preview=True)
+    roster = read_ticked(text, TERMS["pmg"], PEOPLE, is_preview=True)
     assert roster.seats["ccg-chief-finance-officer"] == IDS["Ann"]
     assert roster.seats["council-chief-executive"] == "Ola Kent <ola@example.org>"
     assert not roster.left_out

@@ -1,4 +1,4 @@
-"""Someone whom a list shows as attending without a vote gets a voting role only if the person importing says so."""
+"""Someone whom a list shows as attending without a vote gets no voting role from a committee file."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import pytest
 
 from bot.imports.files import text_of
 from bot.text import words
-from tests.services.imports.helpers.former_members import BOTH, LEAD, TERMS, outcome, read
+from tests.services.imports.helpers.former_members import LEAD, TERMS, outcome, read
 from tests.support.imports.workbooks import save
 
 HEADINGS = [
@@ -53,11 +53,9 @@ def test_other_ways_to_say_who_votes(text, expected):
     assert outcome(read(text)) == expected
 
 
-def test_the_answer_decides():
-    text = "Lead,Carys Llewellyn\nObservers\nDental,Huw Bevan"
-    (doubt,) = read(text).doubts
+def test_the_refusal_quotes_the_list():
+    (doubt,) = read("Lead,Carys Llewellyn\nObservers\nDental,Huw Bevan").doubts
     assert "Huw Bevan holds this role, which has a vote" in words().finding(doubt.finding, TERMS)
-    assert (read(text, standing_3="in-post").seats, read(text, standing_3="nobody").seats) == (BOTH, LEAD)
 
 
 @pytest.mark.parametrize("name", ["Observers", "In attendance", "Sylwedyddion"])

@@ -10,7 +10,8 @@ from bot.services.setup.drafts import DraftSaved
 from bot.services.setup.rule_changes import ChangeRule, change_rule
 from bot.text import words
 from bot.views.bodies.review import review
-from tests.services.imports.helpers.ordinary_lists import IDS, PEOPLE, list_notes, setup
+from tests.services.imports.helpers.ordinary_lists import IDS, PEOPLE, setup
+from tests.support.imports.ticks import read_ticked
 from tests.support.rules.editing.editing import change, read, start_own
 from tests.support.services.world import SECRETARY
 
@@ -38,11 +39,10 @@ Dee Shah, Museum (Vice Chair)
 Eli Moss, Zoo
 Fay Kerr, Zoo
 Gus Bell, Secretary (non-voting)"""
-    roster = read_roster(text, PARTNERS, PEOPLE)
+    roster = read_ticked(text, PARTNERS, PEOPLE, members=["Cai"], attends=["Gus"], left_out=["Hal"])
     assert roster.questions == []
     names = {COUNCIL: "Ann", CANAL: "Bob", SECOND: "Cai", MUSEUM: "Dee", WARDEN: "Eli", OTHER_WARDEN: "Fay"}
     assert roster.seats == {seat: IDS[name] for seat, name in names.items()}
-    assert list_notes(roster)[0] == "Skipped, because they are deputies: Hal Dunn (row 2)"
 
 
 @pytest.mark.parametrize(
@@ -51,16 +51,23 @@ Gus Bell, Secretary (non-voting)"""
         ("Ann Lee, Delegate / Museum", MUSEUM),
         ("Ann Lee, Delegate, Museum", MUSEUM),
         ("Name,Organisation\nAnn Lee,Museum", MUSEUM),
-        ("Name,Organisation,Voting\nAnn Lee,Museum,No", SECOND),
         ("Name,Role,Organisation\nAnn Lee,Finance Officer,Museum", None),
         ("Ann Lee, Canal & River Trust (Chair)", None),
         ("Ann Lee (Chair), Canal & River Trust", None),
-        ("Ann Lee, Canal & River Trust (observer)", None),
     ],
 )
 def test_an_organisation_gives_a_role_only_if_the_rest_of_the_row_agrees(text, seat):
-    roster = read_roster(text, PARTNERS, PEOPLE)
+    roster = read_ticked(text, PARTNERS, PEOPLE)
     assert (roster.seats, len(roster.doubts)) == (({seat: IDS["Ann"]}, 0) if seat else ({}, 1))
+
+
+@pytest.mark.parametrize(
+    ("text", "seats"),
+    [("Ann Lee, Delegate / Museum", [MUSEUM]), ("Ann Lee, Museum", []), ("Ann Lee, Delegate, Museum (observer)", [])],
+)
+def test_in_a_file_an_organisation_also_needs_its_title(text, seats):
+    roster = read_roster(text, PARTNERS, PEOPLE)
+    assert (list(roster.seats), bool(roster.doubts)) == (seats, not seats)
 
 
 async def change_roles(setup, **values):
@@ -78,16 +85,22 @@ BOARD = "Ann Lee - Chair\nBob Ward - Director\n"
 async def test_a_remark_beside_a_role_without_a_vote_adds_no_role(setup):
     await setup.start("company")
     await change_roles(setup, voters="Chair\n2 x Director", voteless="Associate Member")
-    await setup.paste(f"{BOARD}Cai Rees - Associate Member (non-voting)\nDee Shah - Engineer (in attendance)")
+    await setup.paste(
+        f"{BOARD}Cai Rees - Associate Member (non-voting)\nDee Shah - Engineer (in attendance)",
+        members=["Cai"],
+        attends=["Dee"],
+    )
     assert await setup.save() == "Chair: Ann; Director: Bob -; Associate Member: Cai; (Engineer): Dee"
     assert "Engineer: Dee Shah" in await read_review(setup)
 
 
 async def test_a_second_list_moves_people_and_a_second_row_adds_no_role(setup):
     await setup.start("company", "Chair\n2 x Director")
-    await setup.paste(f"{BOARD}Cai Rees - Director\nDee Shah - Observer")
+    await setup.paste(f"{BOARD}Cai Rees - Director\nDee Shah - Observer", attends=["Dee"])
     await setup.save()
-    roster = await setup.paste(f"Ann Lee - Guest\n{BOARD}Cai Rees - Engineer (in attendance)\nDee Shah - Director")
+    roster = await setup.paste(
+        f"Ann Lee - Guest\n{BOARD}Cai Rees - Engineer (in attendance)\nDee Shah - Director", attends=["Guest", "Cai"]
+    )
     assert roster.repeated == [(1, "Ann Lee")]
     assert await setup.save() == "Chair: Ann; Director: Bob Dee; (Engineer): Cai"
     assert "is listed as" not in await read_review(setup)
@@ -95,7 +108,7 @@ async def test_a_second_list_moves_people_and_a_second_row_adds_no_role(setup):
 
 async def test_someone_with_two_roles_is_named_before_sending(setup):
     await setup.start("company", "Chair\n2 x Director")
-    await setup.paste(f"{BOARD}Bob Ward - Company Secretary")
+    await setup.paste(f"{BOARD}Bob Ward - Company Secretary", attends=["Secretary"])
     await setup.save()
     assert "Bob Ward is listed as Director and Company Secretary." in await read_review(setup)
 
@@ -112,7 +125,7 @@ async def test_someone_with_two_roles_is_named_before_sending(setup):
 )
 async def test_each_name_in_a_cell_gets_a_place(setup, row, roles):
     await setup.start("company", "Chair\n3 x Director")
-    assert (await setup.paste(f"Ann Lee - Chair\nBob Ward - Board member\n{row}")).doubts == ()
+    assert (await setup.paste(f"Ann Lee - Chair\nBob Ward - Board member\n{row}", attends=["Observer"])).doubts == ()
     assert await setup.save() == f"Chair: Ann; Director: {roles}"
 
 
@@ -124,7 +137,7 @@ async def test_an_unknown_second_name_is_asked_about(setup):
 
 async def test_a_smaller_draft_loses_its_vacancies_first_and_names_anyone_else(setup):
     await setup.start("company")
-    await setup.paste("", {"chair": IDS["Ann"], "director-2": IDS["Bob"], "director-4": IDS["Cai"]}, is_read=False)
+    await setup.enter("", {"chair": IDS["Ann"], "director-2": IDS["Bob"], "director-4": IDS["Cai"]})
     await change_roles(setup, voters="Chair\n2 x Director")
     assert (await setup.load())[0].seats == {"chair": IDS["Ann"], "director-1": IDS["Cai"], "director-2": IDS["Bob"]}
     assert "won’t be added" not in await read_review(setup)

@@ -1,7 +1,8 @@
-"""The lists that schools, councils, charities and companies really keep are read with one question at most."""
+"""The lists that schools, councils, charities and companies really keep need ticks and one more question at most."""
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 
 import pytest
@@ -161,17 +162,21 @@ Fay,Kerr,Company Secretary,""",
 }
 
 
+def list_attending(roles):
+    return re.findall(r"\): (\w+)", roles)
+
+
 @pytest.mark.parametrize(("model", "text", "asked", "roles"), LISTS.values(), ids=LISTS)
 async def test_a_list_is_read_with_one_question_at_most(setup, model, text, asked, roles):
     await setup.start(model)
-    roster = await setup.paste(text)
+    roster = await setup.paste(text, attends=list_attending(roles))
     assert [doubt.about for doubt in roster.doubts] == asked
     assert await setup.save(**dict.fromkeys(asked, 0)) == roles
 
 
 async def test_the_preview_says_how_titles_and_dates_were_read(setup):
     await setup.start("school")
-    assert list_notes(await setup.paste(LISTS["governors"][1])) == [
+    assert list_notes(await setup.paste(LISTS["governors"][1], attends=["Fay"])) == [
         "Read as Governor: Parent Governor; Staff Governor",
         "New roles with a vote: Headteacher",
         "Not saved as start dates: Ex officio (row 5)",
@@ -182,7 +187,7 @@ async def test_the_preview_says_how_titles_and_dates_were_read(setup):
 
 async def test_nothing_is_saved_until_the_vacancies_are_known(setup):
     await setup.start("council")
-    await setup.paste(LISTS["councillors by ward"][1])
+    await setup.paste(LISTS["councillors by ward"][1], attends=["Hal"])
     before = await setup.load()
     assert set((await setup.take()).errors) == {"vacancies.0"}
     assert (await setup.load())[0] == before[0]
@@ -232,9 +237,10 @@ async def test_a_list_of_vacancies_alone_keeps_the_people_chosen(setup):
 async def test_pasting_a_list_again_changes_nothing(setup):
     model, text, _, roles = LISTS["trustees"]
     await setup.start(model)
-    await setup.paste(text)
+    await setup.paste(text, attends=list_attending(roles))
     await setup.save(vacancies=0)
-    assert (await setup.paste(text)).doubts == ()
+    again = await setup.enter(text)
+    assert (again.unanswered, again.doubts) == ([], ())
     assert await setup.save() == roles
     draft, terms = await setup.load()
     assert (draft.officers["secretariat"], terms.vice_chair) == ([IDS["Dee"]], "vice-chair")
@@ -249,9 +255,8 @@ async def test_a_size_that_the_committee_entered_is_kept(setup):
 async def test_only_those_who_are_ticked_get_a_vote(setup):
     await setup.start("charity")
     text = "Ann Lee,Chair\nBob Ward,Treasurer\nCai Rees,Secretary\nDee Shah,Safeguarding Lead\nEli Moss,Member"
-    votes = (await setup.paste(f"{text}\nFay Kerr,Trustee")).questions[0]
-    assert (votes.choices, votes.answer) == (("2", "3", "4", "5"), "2")
-    assert await setup.save(votes="3,4,5", vacancies=0) == (
+    await setup.paste(f"{text}\nFay Kerr,Trustee", attends=["Bob"])
+    assert await setup.save(vacancies=0) == (
         "Chair: Ann; Trustee: Cai Eli Fay; Safeguarding Lead: Dee; (Treasurer): Bob"
     )
 
@@ -269,12 +274,16 @@ async def test_only_those_who_are_ticked_get_a_vote(setup):
         "Dee Shah,Governor Services,",
         "Dee Shah,Alternate Governor,",
         "Dee Shah,,",
+        "Dee Shah,Governor,",
+        "Dee Shah,Vice Chair,",
         "In attendance\nDee Shah,Governor,",
     ],
 )
 async def test_no_one_is_given_a_vote_on_a_guess(setup, row):
     await setup.start("school")
-    await setup.paste(f"Name,Role,Notes\nAnn Lee,Chair,\nBob Ward,Governor,\nCai Rees,Governor,\n{row}")
+    await setup.paste(
+        f"Name,Role,Notes\nAnn Lee,Chair,\nBob Ward,Governor,\nCai Rees,Governor,\n{row}", attends=["Dee"]
+    )
     await setup.save(vacancies=1)
     draft, _ = await setup.load()
     assert IDS["Dee"] not in draft.seats.values()

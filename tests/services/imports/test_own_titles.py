@@ -17,7 +17,6 @@ from bot.services.imports.reading import read_roster
 from bot.services.people.places import list_needed_offices
 from bot.services.setup.blanks import FillBlanks, fill_blanks
 from bot.services.setup.drafts import DraftSaved
-from bot.services.setup.listed import TakeList, take_list
 from bot.text import words
 from bot.views.bodies.listed import listed
 from storage.facts import Person
@@ -35,19 +34,24 @@ NAMES = {person.id: person.name for person in PEOPLE}
 
 class Group(Setup):
     async def begin(self, model):
+        self.ticks = lists.TICKS[model]
         await self.start(model)
         values = {"quorum": "3"} if model == "pcpg" else {}
         await self.world.do(fill_blanks, FillBlanks, SECRETARY, draft=self.draft, values=values)
 
-    async def submit(self, text, **changed):
-        """Paste a list, and send its form back with every preset but these."""
-        roster = await self.paste(text)
-        changed = {(name.replace("_", ".") if "_" in name else f"{name}.0"): value for name, value in changed.items()}
-        self.said = {doubt.field: doubt.answer for doubt in roster.questions if doubt.answer} | changed
-        return await self.world.do(take_list, TakeList, SECRETARY, draft=self.draft, said=self.said)
+    async def submit(self, text, ticks=None, **changed):
+        """Paste a list and tick it. Then send its form back, with its presets, for as long as it asks anything new."""
+        await self.paste(text, **(self.ticks if ticks is None else ticks))
+        self.said = {}
+        for _ in range(2):
+            for doubt in (await self.read(**self.said)).questions:
+                answer = changed.get(doubt.field.replace(".", "_"), changed.get(doubt.about))
+                answer = answer or doubt.answer or choose_answer(doubt)
+                self.said |= {doubt.field: answer} if answer else {}
+        return await self.take(**self.said)
 
-    async def accept(self, text, **changed):
-        assert isinstance(result := await self.submit(text, **changed), DraftSaved), (text, result)
+    async def accept(self, text, ticks=None, **changed):
+        assert isinstance(result := await self.submit(text, ticks, **changed), DraftSaved), (text, result)
         self.saved, self.terms = await self.load()
         self.seats = {NAMES.get(who, who): self.terms.seat(seat) for seat, who in self.saved.seats.items()}
 
@@ -73,6 +77,11 @@ class Group(Setup):
         return decide(self.terms, Record(channel=Channel.MEETING, decision_class="ordinary", **facts)).result.value
 
 
+def choose_answer(doubt):
+    labels = {choice: label or "none" for choice, label in doubt.labels.items()}
+    return lists.choose_answer(doubt.field, str(doubt.finding.facts), labels)
+
+
 @pytest.fixture
 async def group(world):
     for person in PEOPLE:
@@ -92,6 +101,7 @@ def fold(described):
 
 async def test_a_planning_group_keeps_its_own_titles_however_its_table_is_written(group):
     expected = {lists.strip_name(name): (title, home) for _, title, name, home in lists.PLANNING_GROUP}
+    expected["Hana Ito"] = ("Senior Community Nurse (HB / LA)", None)
     rows = lists.PLANNING_ROWS
     for text in (
         PLANNING_TABLE,
@@ -116,6 +126,7 @@ async def test_a_planning_group_keeps_its_own_titles_however_its_table_is_writte
 
 async def test_a_partnership_keeps_its_own_titles_however_its_lines_are_written(group):
     expected = {name: (title, home if says.startswith("voting") else None) for name, title, home, says in PARTNERSHIP}
+    expected["Sam Okoro"] = ("Better Care Programme Director (ICB/Council)", None)
     layouts = (
         "{} - {} - {} ({})",
         "{}: {}, {} ({})",
@@ -174,45 +185,104 @@ async def test_a_task_whose_role_has_gone_is_the_chairs(group, model, text, owne
     assert list_needed_offices(group.terms) == list_needed_offices(read_terms(terms_data(model)))
 
 
-async def test_no_preset_counts_until_the_form_has_shown_it(group):
+async def test_each_other_spelling_is_asked_about_once_and_adds_no_vote(group):
     await group.begin("pcpg")
-    await group.paste(PLANNING_TABLE.replace("\n\tDirector of Planning", "\nTeifi UHB\tDirector of Planning"))
-    assert {"members.0", "votes.0", "chair.0", "organisation.4"} <= (await group.take()).errors.keys()
-    page = await group.show()
-    assert "Organisations with 1 vote each: 8" in page
+    text = PLANNING_TABLE.replace("\n\tDirector of Planning", "\nTeifi UHB\tDirector of Planning")
+    text = text.replace("\n\tAssistant", "\nteifi uhb\tAssistant").replace(
+        "\n\tIntegrated", f"\nThe {COUNCIL}\tIntegrated"
+    )
+    asked = {
+        doubt.at: doubt for doubt in (await group.paste(text, **group.ticks)).doubts if doubt.about == "organisation"
+    }
+    assert list(asked) == ["2", "4", "6", "9", "11"]
+    assert list(asked["6"].labels.values()) == lists.TICKS["pcpg"]["organisations"], "a voter needs one of them"
+    assert {"organisation.6", "chair.0", "clusters.0"} <= (await group.take()).errors.keys()
+    await group.accept(text)
+    assert [group.describe()[name][1] for name in ("Ceri Lake", "Dev Shah", "Jo Kemp")] == [BOARD, BOARD, COUNCIL]
+    assert list(group.terms.organisations.values()) == lists.TICKS["pcpg"]["organisations"]
+
+
+async def test_the_preview_says_who_casts_each_vote(group):
+    await group.begin("pcpg")
+    await group.accept(PLANNING_TABLE)
+    await group.enter(PLANNING_TABLE)
+    page = await group.show(**group.said)
+    assert "Organisations with 1 vote each: 7" in page
     assert f"{BOARD}: cast by County Director" in page
-    assert "Teifi UHB: cast by Director of Planning" in page
     assert f"{CLUSTERS}: shared by North Cluster Lead and South Cluster Lead" in page
     assert "Columns not used" not in page
 
 
-async def test_her_answers_replace_the_presets(group):
+async def test_her_answers_decide_whatever_the_list_says(group):
     await group.begin("pcpg")
-    answers = {"members": "2,3,4,5,6,8,11,16", "votes": "3,4,5,6,8,11", "chair": "6", "lead_5": "6"}
-    assert set((await group.submit(PLANNING_TABLE, **answers)).errors) == {"organisation.11"}
-    await group.accept(PLANNING_TABLE, **answers, organisation_11=BOARD.lower(), organisation_4="Teifi Housing")
+    ticks = {**group.ticks, "members": ["Max"], "attends": ["Alun"], "left_out": ["Lyn"]}
+    board = name_line(BOARD)
+    await group.accept(PLANNING_TABLE, ticks, chair="6", lead_4="6", organisation_11=board, organisation_4=board)
     assert group.describe()["Hana Ito"] == ("Senior Community Nurse", BOARD)
-    assert group.describe()["Jo Kemp"] == ("Integrated Team Manager", "Teifi Housing")
+    assert group.describe()["Jo Kemp"] == ("Integrated Team Manager", BOARD)
     assert group.describe()["Max Ford"] == ("Head of Adult Care", None)
     assert group.name(group.terms.chair, group.seats["Ceri Lake"].id) == ["Ceri Lake"] * 2
     assert (bool(group.seats["Ceri Lake"].leads), group.seats["Nia Rees"].leads) == (True, None)
-    assert len(group.saved.attendees) == 6
+    assert [NAMES[who] for who in group.saved.attendees.values()] == ["Alun Tudor"]
+    assert len(group.terms.units) == 6, "an organisation whose only member is left out has no vote"
+
+
+async def test_a_label_beside_a_name_is_no_organisation_and_a_clerk_is_no_member(group):
+    await group.begin("pcpg")
+    text = f"""Voting: Nia Rees – County Director, {BOARD} (Chair)
+Jo Kemp – Director of Housing, {COUNCIL} (Vice Chair)
+Eve Marsh – Cluster Lead, {CLUSTERS}
+Also in attendance: Ian Frost – Chief Officer, Teifi Voluntary Action
+Kit Lowe – Regional Director, Llais
+Lyn Page – Secretary, {BOARD}"""
+    await group.accept(text, {"organisations": [BOARD, COUNCIL, CLUSTERS], "attends": ["Ian", "Kit", "Lyn"]})
+    assert group.describe() == {
+        "Nia Rees": ("County Director", BOARD),
+        "Jo Kemp": ("Director of Housing", COUNCIL),
+        "Eve Marsh": ("Cluster Lead", CLUSTERS),
+    }
+    assert [place.title for place in group.terms.attendees] == [
+        "Chief Officer (Teifi Voluntary Action)",
+        "Regional Director (Llais)",
+    ]
+    assert list(group.terms.organisations.values()) == [BOARD, COUNCIL, CLUSTERS]
+    assert group.vote(["Nia Rees", "Eve Marsh"], ["Jo Kemp"]) == "carried"
 
 
 @pytest.mark.parametrize(
-    ("answers", "reason"),
+    ("line", "name", "title", "home"),
     [
-        ({"members": "1,2,3", "votes": "2,3,4"}, "Someone in attendance can’t have a vote"),
-        ({"partner-council": name_line(ICB)}, "Choose a different organisation for each partner"),
-        ({"votes": "2"}, "Give a vote to a member from each partner"),
-        ({"members": "2,3", "first-alternate": "1"}, "Someone in attendance can’t hold this office"),
-        ({"first-alternate": "3", "second-alternate": "3"}, "Choose a different member for each office"),
+        ("Jo Kemp (Head of Housing, Llais)", "Jo Kemp", "Head of Housing", "Llais"),
+        ("Jo Kemp, Head of Housing (Llais)", "Jo Kemp", "Head of Housing", "Llais"),
+        ("Jo Kemp Director of Housing, Llais", "Jo Kemp", "Director of Housing", "Llais"),
+        ("Jo Kemp, Head, Primary Care, Mind, Teifi", "Jo Kemp", "Head, Primary Care", "Mind, Teifi"),
+        ("Llais, Place Director, Jo Kemp", "Jo Kemp", "Place Director", "Llais"),
+        ("Ola Kent, Place Director, Llais", "Ola Kent", "Place Director", "Llais"),
+        ("Vacant, Place Director, Llais", "", "Place Director", "Llais"),
     ],
 )
-async def test_answers_that_the_terms_forbid_are_asked_again_with_the_reason(group, answers, reason):
+async def test_a_line_is_divided_at_the_organisation_that_she_named(group, line, name, title, home):
+    await group.begin("pcpg")
+    roster = await group.paste(f"{line}\nNia Rees, Chief Officer, Llais", organisations=["Llais", "Mind, Teifi"])
+    assert (roster.listed[0].name, roster.planned["1"].title, roster.planned["1"].organisations) == (
+        name,
+        title,
+        (home,),
+    )
+
+
+@pytest.mark.parametrize(
+    ("ticks", "answers", "reason"),
+    [
+        ({}, {"partner-council": name_line(ICB)}, "Choose a different organisation for each partner"),
+        ({"members": ["Ruth", *lists.TICKS["pmg"]["members"]]}, {}, "Give a vote to a member from each partner"),
+        ({}, {"first-alternate": "3", "second-alternate": "3"}, "Choose a different member for each office"),
+    ],
+)
+async def test_answers_that_the_terms_forbid_are_asked_again_with_the_reason(group, ticks, answers, reason):
     await group.begin("pmg")
-    assert (await group.submit(lists.PARTNERSHIP_LINES, **answers)).errors
-    assert reason in await group.show(**answers)
+    assert (await group.submit(lists.PARTNERSHIP_LINES, group.ticks | ticks, **answers)).errors
+    assert reason in await group.show(**group.said)
 
 
 async def test_cluster_leads_share_one_vote_even_if_each_names_their_own_cluster(group):
@@ -220,17 +290,20 @@ async def test_cluster_leads_share_one_vote_even_if_each_names_their_own_cluster
     text = f"""Name\tRole\tOrganisation\tEmail
 Nia Rees (Chair)\tCounty Director\t{BOARD}
 Eve Marsh\tCluster Lead\tNorth Cluster
-Fay Dunn (Vice Chair), Guto Wyn\tCluster Leads\t{BOARD}
+Fay Dunn (Vice Chair), Guto Wyn\tCluster Leads\tSouth Cluster
 Vacant\tDirector of Housing\t{COUNCIL}
 Ola Kent\tChief Officer\tLlais\tola@example.org
 Kit Lowe (resigned)\tChief Officer\tMind
 Jo Kemp\tSecretary\t{BOARD}"""
-    await group.accept(text)
+    ticks = {"organisations": [BOARD, COUNCIL, "Llais", CLUSTERS], "attends": ["Jo"], "left_out": ["Kit"]}
+    assert "clusters.0" in (await group.submit(text.replace("South Cluster", BOARD), ticks)).errors
+    assert "because they share 1 vote" in await group.show(**group.said)
+    await group.accept(text, ticks)
     assert group.describe() == {
         "Nia Rees": ("County Director", BOARD),
-        "Eve Marsh": ("Cluster Lead (North Cluster)", "Clusters"),
-        "Fay Dunn": ("Cluster Leads", "Clusters"),
-        "Guto Wyn": ("Cluster Leads", "Clusters"),
+        "Eve Marsh": ("Cluster Lead (North Cluster)", CLUSTERS),
+        "Fay Dunn": ("Cluster Leads (South Cluster)", CLUSTERS),
+        "Guto Wyn": ("Cluster Leads (South Cluster)", CLUSTERS),
         "Ola Kent <ola@example.org>": ("Chief Officer", "Llais"),
     }
     assert (len(group.terms.units), group.name(group.terms.vice_chair)) == (4, ["Fay Dunn"])
@@ -241,9 +314,10 @@ async def test_a_second_list_replaces_the_first_and_says_who_goes(group):
     await group.begin("pmg")
     await group.accept(lists.PARTNERSHIP_LINES)
     shorter = lists.PARTNERSHIP_LINES.rpartition("\n")[0].replace(ICB, "Wessex Health")
-    await group.paste(shorter)
+    ticks = {**group.ticks, "organisations": ["Wessex Health", CITY]}
+    await group.paste(shorter, **ticks)
     assert "their roles are removed: Val Hurst" in await group.show()
-    await group.accept(shorter)
+    await group.accept(shorter, ticks)
     assert (len(group.seats), group.terms.organisations["ccg"]) == (6, "Wessex Health")
 
 

@@ -233,6 +233,7 @@ def founding() -> tuple[Step, ...]:
         "language": "English",
     }
     roster = "chair,Carys Llewellyn\nsecretary,Huw Bevan\ntreasurer,Anita Desai\nsecretariat,Mair Hopkin"
+    ticks = {"votes.1.0": ("Carys Llewellyn", "Huw Bevan", "Anita Desai"), "attends.1": ("Mair Hopkin",)}
     return (
         Step(who=SECRETARY, **where, types="/quorate setup", fills=first, keeps=True, shows=("Paste your YAML file",)),
         Step(who=SECRETARY, at=OPEN, fills=own_terms(), shows=("These are a starting point",)),
@@ -252,7 +253,8 @@ def founding() -> tuple[Step, ...]:
         Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Paste your YAML file",)),
         Step(who=SECRETARY, at=OPEN, fills=own_terms(), keeps=True, shows=("These are a starting point",)),
         Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Paste your membership list",)),
-        Step(who=SECRETARY, at=OPEN, fills={"roster": roster}, keeps=True, shows=("Check the list before",)),
+        Step(who=SECRETARY, at=OPEN, fills={"roster": roster}, keeps=True, shows=("Who has a vote?",)),
+        Step(who=SECRETARY, at=OPEN, fills=ticks, keeps=True, shows=("Check the list before",)),
         Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Chair and secretary must differ",)),
         Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("When were people appointed",)),
         Step(who=SECRETARY, at=OPEN, sends=True, keeps=True, shows=("Check and send",)),

@@ -7,6 +7,7 @@ from types import SimpleNamespace
 from bot.text import words
 from bot.views.bodies.setup import people
 from tests.stories.papers.helpers.list_in_a_file import workbook
+from tests.support.imports.ticks import tick
 from tests.support.stories.body_set_up import GENERAL, send_for_activation, set_up, shown, workspace
 
 __all__ = ["workspace"]
@@ -22,6 +23,7 @@ async def test_somebody_sets_up_a_body_from_a_workbook(workspace):
 
     taken = {"roster": "lead, Huw Bevan", "file": [slack.hand_in("people.xlsx", workbook())]}
     assert (await slack.submit(user, taken)).result == "update"
+    await tick(workspace, user, attends=["secretar"])
     name, seen = shown(workspace, user)
     assert name == "setup.list"
     assert "Carys Llewellyn, since 1 Apr" in seen, "the file takes the place of what was pasted"
@@ -42,6 +44,7 @@ async def test_people_without_slack_are_named_at_each_step_and_survive_going_bac
     await set_up(workspace)
     rows = "Role,Name,Email\nlead,Carys Llewellyn,\ndental,Ann Zed,ann@example.org\nsignatory,Bob Yew,bob@example.org"
     await slack.submit(user, {"roster": rows})
+    await tick(workspace, user, attends=["signatory"])
     assert "Taking part by email: Ann Zed (ann@example.org)" in shown(workspace, user)[1]
     await slack.submit(user)
     for step in ("officers", "days"):

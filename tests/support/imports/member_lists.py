@@ -46,3 +46,25 @@ def strip_name(written: str) -> str:
 
 
 NAMES = [*(strip_name(row[2]) for row in PLANNING_GROUP), "Max Ford", *(row[0] for row in PARTNERSHIP)]
+TICKS = {
+    "pcpg": {
+        "organisations": list(dict.fromkeys(home for *_, home in PLANNING_GROUP if home)),
+        "members": ["Alun", "Hana"],
+        "attends": ["Max"],
+    },
+    "pmg": {"organisations": [ICB, CITY], "members": ["Priya", "Owen", "Sam", "Una", "Val"], "left_out": ["April"]},
+}
+"""The organisations that the secretary names, and the people whom she does not tick."""
+_HOMES = {strip_name(name).lower(): home for *_, name, home in PLANNING_GROUP}
+
+
+def choose_answer(field: str, question: str, labels: dict[str, str]) -> str | None:
+    """Return the secretary's answer to a question about one of these lists. `labels` has the text of each choice."""
+    about, question = field.partition(".")[0], question.lower()
+    if about == "organisation":
+        wanted = next((home for name, home in _HOMES.items() if name in question), None) or "none"
+    elif about == "lead":
+        wanted = list(labels.values())[-1 if "cluster" in question else 0]
+    else:
+        wanted = {"partner-ccg": "Wessex", "partner-council": "Council"}.get(about, "?")
+    return next((choice for choice, label in labels.items() if wanted.lower() in label.lower()), None)

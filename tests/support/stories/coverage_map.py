@@ -105,6 +105,7 @@ _STORIES = {
     "test_a_required_detail_can_be_left_until_later": "setup.later",
     "test_a_secretary_sets_a_body_up_and_the_chair_activates_it": """
         handover.decline members.appoint members.appoint+ person.swap setup.activate setup.back setup.more setup.each-date practice.begin
+        setup.to.voters
     """,
     "test_the_chair_checks_rules_from_an_interview_and_reads_those_left_to_people": """
         setup.examples+ setup.differences+ setup.approve+ setup.return setup.reason+ console.left

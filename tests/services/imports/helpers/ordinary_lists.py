@@ -13,6 +13,7 @@ from bot.text import words
 from bot.views.bodies.listed import describe_unused
 from bot.views.bodies.listed import listed as render_list
 from storage.facts import Person
+from tests.services.imports.helpers.listed import tick
 from tests.support.services.bodies.founding import started
 from tests.support.services.world import SECRETARY, TEAM, terms_data
 
@@ -36,10 +37,18 @@ class Setup:
             facts = {"draft": self.draft, "topic": "members", "values": {"voters": roles}}
             assert isinstance(await self.world.do(change_rule, ChangeRule, SECRETARY, **facts), DraftSaved)
 
-    async def paste(self, text, seats=None, *, is_read=True):
-        facts = {"draft": self.draft, "seats": seats or {}, "attendees": {}, "roster": text}
+    async def enter(self, text, seats=None, *, is_file=False):
+        """Give a list, and return it before anyone is ticked."""
+        facts = {"draft": self.draft, "seats": seats or {}, "attendees": {}, "roster": text, "is_file": is_file}
         await self.world.do(seat_people, SeatPeople, SECRETARY, **facts)
-        return await self.read() if is_read else None
+        return await self.world.ask(listed, ListQuery, SECRETARY, draft=self.draft)
+
+    async def paste(self, text, seats=None, **others):
+        """Give a list, and tick everyone but the `others`."""
+        await self.enter(text, seats)
+        result = await tick(self.world, self.draft, **others)
+        assert result is None or isinstance(result, DraftSaved), result
+        return await self.read()
 
     async def read(self, **said):
         roster = await self.world.ask(listed, ListQuery, SECRETARY, draft=self.draft, said=name_fields(said))
@@ -70,7 +79,10 @@ class Setup:
 
 
 def name_fields(said):
-    return {name.replace("_", ".") if "_" in name else f"{name}.0": str(answer) for name, answer in said.items()}
+    return {
+        name.replace("_", ".") if "_" in name or "." in name else f"{name}.0": str(answer)
+        for name, answer in said.items()
+    }
 
 
 def get_first_name(person):

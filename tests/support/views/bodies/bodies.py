@@ -3,7 +3,6 @@ from __future__ import annotations
 import dataclasses
 
 from bot.services.bodies.double_roles import DoubleRole
-from bot.services.imports.reading import read_roster
 from bot.services.read_models.drafts import remarks_on
 from bot.services.registers.changed_balances import Cause
 from bot.views.bodies import setup as founding
@@ -11,8 +10,10 @@ from bot.views.bodies.listed import listed
 from bot.views.bodies.paging import read_page
 from bot.views.bodies.review import confirm_sent, review
 from bot.views.bodies.setup import first_days
+from bot.views.bodies.voters import render_voters
 from bot.views.messages import RENDER
 from bot.views.people import contacts, members, offices
+from tests.support.imports.ticks import read_ticked
 from tests.support.views import briefs as b
 from tests.support.views.bodies import listed as listed_helpers
 from tests.support.views.body_briefs import DATA, NOW, PEOPLE, SAY, SHIPPED, brief, draft, membership
@@ -41,7 +42,9 @@ def views(own):
     yield "discarded", founding.render_discarded(SAY)
     yield "all parts", founding.own_terms(brief(own), SAY, is_short=False)
     yield "officers, all in Slack", founding.officers(brief(own, outside={}), SAY)
-    yield "list", listed("D1", read_roster(listed_helpers.LIST, b.terms(), listed_helpers.FOLK, {}), b.terms(), SAY)
+    roster = read_ticked(listed_helpers.LIST, b.terms(), listed_helpers.FOLK, attends=["Signatory"], left_out=["Dentl"])
+    yield "list", listed("D1", roster, b.terms(), SAY)
+    yield "who votes", render_voters("D1", dataclasses.replace(roster, organisations=[own]), SAY, 1)
     yield "short details", founding.blanks(brief(own), SAY, is_short=True)
     yield "short dates", first_days(brief(own), SAY, is_short=True)
     yield "appointing", members.appointing(membership(own), SAY)
