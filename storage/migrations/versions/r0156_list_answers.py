@@ -5,8 +5,8 @@ from __future__ import annotations
 import sqlalchemy as sa
 from alembic import op
 
-revision = "0155"
-down_revision = "0154"
+revision = "0156"
+down_revision = "0155"
 branch_labels = None
 depends_on = None
 
