@@ -5,7 +5,7 @@ from __future__ import annotations
 import difflib
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from itertools import groupby
 from typing import Any, get_args, get_origin
@@ -121,12 +121,10 @@ def _convert_errors(details: list[Any], form: type[BaseModel]) -> list[Problem]:
     path, is_alternative = _identify_value(details[0])
     if not is_alternative or len(details) == 1:
         return [_convert_error(detail, form) for detail in details]
-    value = details[0].get("input")
-    allowed = [word for detail in details for word in _list_allowed(detail)]
-    messages = [_convert_error(detail, form).message for detail in details if not _list_allowed(detail)]
-    messages += ["must be one of: " + ", ".join(allowed)] if allowed else []
-    wanted = ", or ".join(message.removeprefix("must be ") for message in messages)
-    return [Problem(path, f"must be {wanted}", shown(value), near(value, allowed))]
+    if not all(map(_list_allowed, details)):
+        return [replace(_convert_error(details[0], form), path=path)]
+    value, allowed = details[0].get("input"), [word for detail in details for word in _list_allowed(detail)]
+    return [Problem(path, "must be one of: " + ", ".join(allowed), shown(value), near(value, allowed))]
 
 
 def _list_allowed(detail: Any) -> list[str]:
