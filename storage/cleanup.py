@@ -15,6 +15,7 @@ from storage.database.connection import DbConnection, Prepared
 from storage.facts.addresses import OWN_DEVICE_LIFETIME, OWN_DEVICE_UNUSED, SHARED_DEVICE_LIFETIME
 from storage.queries.inbox import today
 from storage.queries.outbox import TABLE as OUTBOX
+from storage.queries.sent_files import IS_FILE
 
 ANSWERS_KEPT = 30
 """Days for which a repeated request gets its stored answer. Slack retries for at most an hour."""
@@ -32,11 +33,11 @@ _SELECT_LAST_NUMBER = Prepared(select(func.max(OUTBOX.c.number)))
 _CLEAR_OLD_MESSAGES = Prepared(
     update(OUTBOX)
     .where(OUTBOX.c.number > bindparam("after"), OUTBOX.c.number <= bindparam("until"))
-    .where(text("state <> 'pending'"), OUTBOX.c.data != bindparam("nothing", type_=OUTBOX.c.data.type))
+    .where(text("state <> 'pending'"), ~IS_FILE, OUTBOX.c.data != bindparam("nothing", type_=OUTBOX.c.data.type))
     .where(OUTBOX.c.ready_at < bindparam("before", type_=OUTBOX.c.ready_at.type))
     .values(data=bindparam("nothing", type_=OUTBOX.c.data.type), sent_channel="", sent_ts="", sent_hash="")
 )
-"""The row and its key stay, so that the same message is never sent twice."""
+"""The row and its key stay, so that the same message is never sent twice. A file's stays whole, for a recall."""
 _codes, _browsers = t.table_of(t.Codes), t.table_of(t.Browsers)
 _b, _later = _browsers.c, _browsers.alias("later").c
 _DELETE_OLD_CODES = Prepared(delete(_codes).where(_codes.c.made_at < bindparam("before")))

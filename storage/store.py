@@ -311,6 +311,10 @@ class Store:
         await self._retire_locked(parcel, locked)
         return is_sent
 
+    async def redraw_place(self, parcel: OutboxMessage, channel: str, ts: str) -> None:
+        """Have the Slack message that a sender wrote without its lease rendered again."""
+        await self._write(lambda link: outbox.redraw_place(link, parcel, channel, ts), repeatable=True)
+
     async def postpone(
         self,
         parcel: OutboxMessage,

@@ -32,6 +32,7 @@ from storage.queries.petitions import PetitionQueries
 from storage.queries.record_corrections import RecordCorrectionQueries
 from storage.queries.repeated_requests import has_newer_request
 from storage.queries.restoring import RestoreQueries
+from storage.queries.sent_files import SentFileQueries
 from storage.queries.stating import StatementQueries
 from storage.queries.unsent import UnsentQueries
 from storage.queries.uploads import UploadQueries
@@ -44,6 +45,7 @@ class Transaction(
     FeedQueries,
     NoteDraftQueries,
     DeliveryQueries,
+    SentFileQueries,
     DisclosureQueries,
     MatterQuestionQueries,
     StatementQueries,

@@ -30,13 +30,14 @@ from bot.delivery.rate_limit import (
     Priority,
     RateLimiter,
 )
+from bot.delivery.recalling import recall_files
 from bot.delivery.retries import RetryPolicy
 from bot.delivery.sending import Lease, Sender, TooLateError, hash_message
-from bot.delivery.slack_answers import is_edit_rate_limited, seconds_to_wait
+from bot.delivery.slack_answers import is_edit_rate_limited, is_rate_limited, is_retryable, seconds_to_wait
 from bot.delivery.uploading import SEEN_SECONDS, NotDrawnError, SeenLaterError, Uploads
 from bot.message_loading import SharedRead, has_subject, load_message_data, share_reads
 from bot.services.bodies.audience import Audience
-from bot.services.common.files import FILE
+from bot.services.common.files import FILE, RECALL
 from bot.services.minutes.copies import LETTER
 from bot.services.reminders.calendar_invitations import EMAILED
 from bot.services.reminders.digests import CarryOver, DigestBrief, carry_over, digest_query
@@ -245,7 +246,8 @@ class Delivery:
                 return
             # The Slack client uses the cached links. News of a move must already name the person in the new way.
             await self.store.linked_accounts.load(parcel.team, fresh=parcel.kind == "address-changed")
-            if parcel.kind in (LETTER, TO_OLD_ADDRESS) or audience.is_outside:
+            # Someone who now takes part by email still has the files that they were sent in Slack.
+            if parcel.kind in (LETTER, TO_OLD_ADDRESS) or (audience.is_outside and parcel.kind != RECALL):
                 await self._queue_email(parcel, audience.language, self._make_lease(parcel, until))
             elif parcel.sent_channel.startswith(EMAILED):  # Its reader has since moved to Slack.
                 if is_first_send(parcel):
@@ -346,6 +348,9 @@ class Delivery:
         self, parcel: OutboxMessage, until: float, audience: Audience, shared: SharedRead | None
     ) -> None:
         pace = CARD_SECONDS if CHANNEL_PACE_SECONDS and parcel.sent_ts else CHANNEL_PACE_SECONDS
+        if parcel.kind == RECALL:
+            await self._recall(parcel, audience.language)
+            return
         if parcel.kind in GUEST_KINDS or parcel.kind == FILE:
             await self._deliver_file_or_guest(parcel, pace, self._make_lease(parcel, until))
             return
@@ -428,7 +433,30 @@ class Delivery:
             self._retries.record_success()
             if rendered.tasks:
                 parcel = replace(parcel, data={**parcel.data, TASKS: rendered.tasks})
-            await self.store.mark_sent(replace(parcel, sent_hash=rendered.hash), channel, ts, self._hold_channel(pace))
+            sent = replace(parcel, sent_hash=rendered.hash)
+            if not await self.store.mark_sent(sent, channel, ts, self._hold_channel(pace)):
+                # The lease was lost during the call, so this may have overwritten another sender's newer words.
+                await self.store.redraw_place(parcel, channel, ts)
+
+    async def _recall(self, parcel: OutboxMessage, language: str) -> None:
+        """Delete a sent file. It counts as an edit, so that recalling many leaves room for the cards of votes."""
+        if wait := self._reserve_edit(parcel, Priority.OTHER):
+            await self._delay_edit(parcel, wait)
+            return
+        try:
+            await recall_files(self._sender, parcel, language)
+        except SlackApiError as error:
+            # A limit or a bar on deleting files must not pause the workspace's messages.
+            if is_rate_limited(error):
+                await self._delay_edit(parcel, seconds_to_wait(error))
+            elif is_retryable(error):
+                await self._retries.handle_error_response(parcel, error, 0.0)
+            else:
+                await self._retries.give_up(parcel, error)
+        except Exception as error:  # noqa: BLE001  the SDK raises assorted errors for a truncated response
+            await self._retries.handle_no_response(parcel, error, 0.0)
+        else:
+            await self.store.mark_sent(parcel, "", "")
 
     def _make_lease(self, parcel: OutboxMessage, until: float) -> Lease:
         async def renew() -> bool:

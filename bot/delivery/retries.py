@@ -72,7 +72,10 @@ class RetryPolicy:
                 log.error("Slack said what nobody here knows yet", error=code, kind=parcel.kind, parcel=parcel.id)
                 await self._handle_uncertain(parcel, code, pace)
             case _:
-                await self._dead_letter(parcel, code, secrets.token_hex(4))
+                await self.give_up(parcel, error)
+
+    async def give_up(self, parcel: OutboxMessage, error: SlackApiError) -> None:
+        await self._dead_letter(parcel, code_of(error), secrets.token_hex(4))
 
     async def handle_no_response(self, parcel: OutboxMessage, error: Exception, pace: float) -> None:
         """Handle a connection failure, a timeout or an unreadable response."""

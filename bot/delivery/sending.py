@@ -119,10 +119,12 @@ class Sender:
         Raises TooLateError, SlackApiError, a network error, or whatever the SDK raises for a truncated response.
         """
         if parcel.sent_ts:
+            await lease.ensure_held()
             updated = await self.update(parcel.sent_channel, parcel.sent_ts, message)
             if updated or not _may_post_again(parcel):
                 return parcel.sent_channel, parcel.sent_ts
         if parcel.tried_at is not None and (earlier := await self._find_earlier_send(parcel, lease, thread)):
+            await lease.ensure_held()
             await self.update(*earlier, message)  # the earlier attempt's content may be out of date
             return earlier
         await lease.ensure_held()

@@ -18,7 +18,7 @@ from bot.handlers.personal.feed_addresses import digest_of, new_secret
 from bot.papers.kept import packed
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.known_people import LanguageQuery, language_of
-from bot.services.common.files import ORIGINAL, list_variants
+from bot.services.common.files import ORIGINAL, PROGRESS, list_variants
 from bot.services.read_models.asking import FilesBarred, files_barred, owed_file
 from bot.services.read_models.documents import Document, document
 from bot.services.read_models.issuing import KeepWith, keep_with
@@ -125,7 +125,7 @@ class Uploads:
         return location
 
     async def _deliver(self, parcel: OutboxMessage, lease: Lease, act: Act) -> tuple[str, str]:
-        progress = parcel.data.get("under_way")
+        progress = parcel.data.get(PROGRESS)
         attempt = UploadAttempt(
             parcel=parcel, lease=lease, act=act, channel=await self.sender.conversation(parcel.to),
             language=await self.store.read(language_of, LanguageQuery(act=act)),
@@ -209,7 +209,10 @@ class Uploads:
         self, attempt: UploadAttempt, brief: DocumentBrief, rendered: tuple[MadeFile, ...]
     ) -> tuple[str, str]:
         """Upload and share the files. Before sharing, log their issue and save their IDs on the outbox message."""
-        files = [{"id": await self._upload(attempt, file), "title": views.title_of(file.document)} for file in rendered]
+        files = [
+            {"id": await self._upload(attempt, file), "title": views.title_of(brief, file.document)}
+            for file in rendered
+        ]
         for entry, file in zip(files, rendered, strict=True):
             if file.form == ORIGINAL:  # Slack shows the file's name instead, and the outbox keeps no title.
                 del entry["title"]
@@ -227,12 +230,16 @@ class Uploads:
             "files": files,
             "said": views.comment([file.document for file in rendered], changed),
             "unseen": unseen,
+            # These three are for a recall.
+            "at": (await self.store.now()).isoformat(),
+            "hashes": [*attempt.before.get("hashes", ()), *(file.sha256 for file in rendered)],
+            "earlier": [*attempt.before.get("earlier", ()), *(file["id"] for file in attempt.before.get("files", ()))],
         }
-        await self._save_progress(attempt, under_way=progress)
+        await self._save_progress(attempt, {PROGRESS: progress})
         await self._complete(attempt.channel, progress)
         if not self.sender.history:
             return attempt.channel, ""
-        await self._save_progress(attempt, under_way={**progress, "unseen": unseen + 1})
+        await self._save_progress(attempt, {PROGRESS: {**progress, "unseen": unseen + 1}})
         raise SeenLaterError
 
     async def _upload(self, attempt: UploadAttempt, file: MadeFile) -> str:
@@ -253,7 +260,7 @@ class Uploads:
             files=progress["files"], channel_id=channel, initial_comment=progress["said"]
         )
 
-    async def _save_progress(self, attempt: UploadAttempt, **changes: Mapping[str, Any]) -> None:
+    async def _save_progress(self, attempt: UploadAttempt, changes: Mapping[str, Any]) -> None:
         data = {**attempt.parcel.data, **changes}
         if not await self.store.run(keep_with, KeepWith(act=attempt.act, parcel=attempt.parcel, data=data)):
             raise TooLateError
@@ -278,14 +285,15 @@ class Uploads:
         if self.site:
             secret = new_secret()
             opens = {"digest": digest_of(secret), "since": (await self.store.now()).isoformat()}
-            await self._save_progress(attempt, opens=opens)
+            await self._save_progress(attempt, {"opens": opens})
             data["links"] = [[file.name, self.site + address(attempt.parcel, secret, file)] for file in files]
         elif any(file.form == ORIGINAL for file in files):
             data = {"reason": words(attempt.language).say("upload-not-sendable")}
         else:
             # Text can't hold uploaded papers, so it must not say that they follow.
             text = drawn(brief, words(files[0].language)) if brief.uploads else files[0].document
-            data["tree"] = packed(text) if brief.document is not Document.EVIDENCE else ""
+            can_post = brief.document is not Document.EVIDENCE and not brief.is_confidential
+            data["tree"] = packed(text) if can_post else ""
             data["command"] = "\n".join(command_for(brief, file.language, file.form) for file in files)
         return await self._send_message(attempt, data)
 

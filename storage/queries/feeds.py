@@ -34,6 +34,7 @@ _SELECT_ISSUED = Prepared(
     .where(_i.body == bindparam("body"), _i.document == bindparam("document"), _i.about == bindparam("about"))
     .order_by(_i.at, _i.id)
 )
+_SELECT_ALL_ISSUED = Prepared(ISSUED.select().where(_i.body == bindparam("body")).order_by(_i.at, _i.id))
 _SELECT_TREES = Prepared(
     select(_i.tree).distinct().where(_i.team == bindparam("team"), _i.body == bindparam("body")).order_by(_i.tree)
 )
@@ -100,6 +101,9 @@ class FeedQueries(MeetingDetailQueries):
     def issued(self, body: str, document: str, about: str) -> tuple[Issued, ...]:
         """Return every issued file of a document, in any language and format, oldest first."""
         return self._all(ISSUED, _SELECT_ISSUED, body=body, document=document, about=about)
+
+    def all_issued(self, body: str) -> tuple[Issued, ...]:
+        return self._all(ISSUED, _SELECT_ALL_ISSUED, body=body)
 
     def papers_kept(self, body: str) -> tuple[str, ...]:
         """Return the distinct references (`Issued.tree`) to the stored text of a body's issued documents."""

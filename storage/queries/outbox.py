@@ -217,6 +217,12 @@ _RELEASE = Prepared(
 _DISCARD = Prepared(delete(TABLE).where(TABLE.c.team == bindparam("by_team"), among(TABLE.c.key, "by_keys"), _is_held))
 _of_key = (*_sent_or_waiting, TABLE.c.key == bindparam("by_key"))
 _REDRAW_ONE = Prepared(update(TABLE).where(*_of_key).values(REDRAW_VALUES))
+_REDRAW_PLACE = Prepared(
+    update(TABLE)
+    .where(TABLE.c.team == bindparam("by_team"), TABLE.c.to == bindparam("by_to"), _was_sent)
+    .where(TABLE.c.sent_channel == bindparam("by_channel"), TABLE.c.sent_ts == bindparam("by_ts"))
+    .values({**REDRAW_VALUES, "sent_hash": literal_column(f"'{UNKNOWN}'")})
+)
 _FIND_LOCATION = Prepared(select(TABLE.c.sent_channel, TABLE.c.sent_ts).where(*_of_key, _was_sent))
 _DETACH = Prepared(update(TABLE).where(*_of_key).values(sent_channel="", sent_ts="", state="sent"))
 _PLACE = Prepared(
@@ -298,6 +304,12 @@ def redraw(link: DbConnection, team: str, now: datetime, *, decision: str = "", 
         link.change(_REDRAW_TO, by_team=team, by_decision=decision, by_to=to)
     else:
         link.change(_REDRAW, by_team=team, by_decision=decision)
+    link.posted = True
+
+
+def redraw_place(link: DbConnection, parcel: OutboxMessage, channel: str, ts: str) -> None:
+    """Queue an edit of whichever message is now at a place in Slack, even if it seems to change nothing."""
+    link.change(_REDRAW_PLACE, by_team=parcel.team, by_to=parcel.to, by_channel=channel, by_ts=ts)
     link.posted = True
 
 

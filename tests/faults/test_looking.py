@@ -123,7 +123,7 @@ async def test_looking_may_take_longer_than_the_lease_which_is_renewed_meanwhile
         return True
 
     await owed.tries(Sender(office.clients[0]), Lease(0.0, -1.0, renew), minutes=1)
-    assert len(renewed) == 6, "the message was found on the sixth page"
+    assert len(renewed) == 6 + 1, "the message was found on the sixth page, and then edited"
     assert sum(office.came(since).values()) == 1
 
 

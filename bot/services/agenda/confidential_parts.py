@@ -16,6 +16,7 @@ from bot.services.agenda.later_business import (
 from bot.services.agenda.numbering import store_letters
 from bot.services.agenda.order import gather_parts, is_listed, place_item
 from bot.services.common.messages import get_body, refresh_result, send_confidential_copies
+from bot.services.common.sent_files import recall_files_about
 from bot.services.matters.headings import find_motion_scope, find_scope, list_parts
 from bot.services.people.at_meeting import (
     load_meeting,
@@ -66,7 +67,7 @@ def mark_everywhere(
 
 
 def _hide_business(tx: Transaction, source: MeetingFacts, business: Business, reason: str) -> None:
-    """Make confidential whatever is still open. Each is read again, because an item takes others with it."""
+    """Mark whatever is still open, and recall the files. Each is read again, because an item takes others with it."""
     for ident in business.items:
         item = tx.item(ident)
         if item and item.confidential is None and (meeting := load_meeting(tx, item.meeting)) is not None:
@@ -79,6 +80,7 @@ def _hide_business(tx: Transaction, source: MeetingFacts, business: Business, re
             _mark_decision(tx, decision, reason)
     for petition in list_petitions_about(tx, source.body.id, business.decisions.values()):
         hide_petition(tx, source.body, petition, reason)
+    recall_files_about(tx, source.body.id, business.items.values(), business.decisions.values())
 
 
 def _mark_with_parts(

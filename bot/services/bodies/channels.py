@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.bodies.holders import today
+from bot.services.common.files import RECALL
 from bot.services.common.looking import get_viewer_roles
 from bot.services.common.messages import describe_body, notify, notify_channel, refresh_card
 from bot.services.common.permissions import check_role
@@ -167,7 +168,8 @@ def undelivered(tx: Transaction, command: Undelivered) -> bool:
     in_channel = command.to == body.channel
     if not in_channel and command.to == tx.previous_channel_id(body.id):
         return False  # It was in flight when the ID changed, and is already queued again for the new one.
-    if command.why not in (_WHY if in_channel else _NOBODY) or (command.to[0] in "CG" and not in_channel):
+    is_unreachable = command.kind != RECALL and command.why in (_WHY if in_channel else _NOBODY)
+    if not is_unreachable or (command.to[0] in "CG" and not in_channel):
         _alert_message(tx, body, command)
     elif not in_channel:
         return _alert_unreachable(tx, body, command.to)
@@ -231,6 +233,7 @@ def _alert_message(tx: Transaction, body: Body, command: Undelivered) -> None:
     """Alert officers to an undeliverable message, at most once a day for each type and reason."""
     terms = tx.terms(body.terms)
     data = {**describe_body(body, terms), "to": command.to, "code": command.why, "number": command.number}
+    data |= {"is_recall": True} if command.kind == RECALL else {}
     tx.log(body.id, "slack:message:undelivered", {"kind": command.kind, "why": command.why, "number": command.number})
     about = f"{body.id}:{command.kind}:{command.why}:{today(tx.now(), terms)}"
     tell_those_in_charge(tx, "message-alert", body, about, data)

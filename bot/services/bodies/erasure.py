@@ -13,6 +13,7 @@ from bot.services.bodies.erasure_preview import ErasurePreview, Remains, list_pl
 from bot.services.common.fields import REASON_LIMIT, TEXT_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.common.sent_files import recall_erased_files
 from bot.services.minutes.erasing import Erasure, erase_from_minutes, erase_from_paper, find_in_minutes
 from bot.services.people.addresses import unlink_account
 from bot.services.people.in_body import bodies_for, has_active_part
@@ -107,6 +108,9 @@ def erase(tx: Transaction, command: Erase) -> WordsErased | FieldErrors | Refusa
         erase_from_minutes(tx, ident, erasure)
     unlink_account(tx, command.person)
     erased = tx.apply_erasure(prepared.plan)
+    renamed = {cell.row["id"] for cell in prepared.plan.cells if cell.table == "uploads"}
+    for ident in sorted({body.id, *erased.bodies, *prepared.papers}):
+        recall_erased_files(tx, ident, renamed)
 
     places = sum(place.count for place in preview.places)
     data = {"reason": tx.text(prepared.reason), "person": command.person or None}

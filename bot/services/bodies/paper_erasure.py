@@ -13,6 +13,7 @@ from bot.services.agenda.uploads import GONE, detach_from_votes, detach_upload
 from bot.services.bodies.erasure import WordsErased, check_authority
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.common.sent_files import recall_erased_paper
 from bot.services.decisions.paper_changes import tell_of_change
 from bot.services.people.at_meeting import load_meeting
 from bot.services.record.changed_papers import record_changed_papers
@@ -73,6 +74,7 @@ def erase_paper(tx: Transaction, command: ErasePaper) -> WordsErased | FieldErro
     for tree in tx.agendas_issued_since(upload):
         if (stored := tx.text_of(tree)) is not None and title.is_in(said_in(unpacked(stored))):
             tx.forget_text(tree)
+    recall_erased_paper(tx, upload)
     tx.forget_text(upload.mark)
     tx.delete_upload(upload.id)
     data = {"upload": upload.id, "reason": tx.text(reason)}

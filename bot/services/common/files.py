@@ -16,6 +16,10 @@ if TYPE_CHECKING:
 
 FILE = "file"
 """The outbox kind of a message that delivers files."""
+RECALL = "file-recall"
+"""The outbox kind that deletes from Slack the files that one such message delivered."""
+PROGRESS = "under_way"
+"""The key in a file message's data under which delivery saves what it has uploaded."""
 ORIGINAL = "original"
 """The format of an uploaded paper or file of minutes, which is delivered as it came."""
 AFTERWARDS = timedelta(seconds=1)

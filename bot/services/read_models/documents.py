@@ -126,6 +126,13 @@ class DocumentBrief:
         return (about if isinstance(about, MeetingBrief | Asked) else about.asked).terms.currency
 
     @property
+    def is_confidential(self) -> bool:
+        """Whether the document has confidential words, which no message or title in Slack may repeat."""
+        if isinstance(self.about, FinancialLog | Registers | NoticeBrief | EvidenceBrief):
+            return self.about.is_confidential
+        return self.part_two
+
+    @property
     def minutes_file(self) -> FileBrief | None:
         """The secretary's own file, if the document is its note and the reader may have the file too."""
         file = self.about.file if self.document is Document.MINUTES and isinstance(self.about, MeetingBrief) else None

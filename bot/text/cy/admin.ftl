@@ -168,6 +168,8 @@ channel-alert-shared = Mae sianel { $body } yn cael ei rhannu â man gwaith Slac
 person-alert-seat = Rôl: { $seats }. Mae pleidleisiau sydd wedi’u bwrw yn dal i gyfrif.
 person-alert-mend = Teipiwch /quorate appoint i gofnodi olynydd neu swydd wag.
     .away = Cofnodwch olynydd neu swydd wag yn y rhestr aelodau.
+recall-alert = Ynghylch { $body }: nid yw Slack wedi dileu ffeil a gafodd { $who }. Gall ddangos rhywbeth sydd bellach yn gyfrinachol neu wedi’i ddileu.
+    .mend = Gofynnwch i’ch gweinyddwr Slack ei thynnu. Os gofynnwch i weinyddwr Quorate, rhowch y rhif hwn: { $number }.
 message-alert-late = Ynghylch { $body }: nid yw neges wedi cyrraedd { $who } ar ôl 15 munud. Nid yw hyn yn effeithio ar y cofnod, ac mae Quorate yn dal i geisio.
 message-alert-channel = y sianel
 message-alert-code = Rheswm Slack: { $code }.
@@ -227,7 +229,7 @@ erase-person = Neu berson i’w ddileu
     .hint = Mae hyn yn dileu’r enw a’r buddiannau. Rhaid bod y person wedi gadael pob pwyllgor yma.
 erase-reason = Rheswm
     .hint = Bydd pawb yn gweld hyn yn lle’r testun, felly peidiwch ag ailadrodd y testun.
-erase-done = Wedi’i ddileu. Bydd eich enw a’ch rheswm yn aros ar gofnod.
+erase-done = Wedi’i ddileu. Bydd eich enw a’ch rheswm yn aros ar gofnod. Ni ellir galw hysbysiadau, e-byst na chopïau a lawrlwythwyd yn ôl.
 erased-here = [Dilëwyd { MEDDAL($day) }: { $reason }]
 
 ## Letterheads

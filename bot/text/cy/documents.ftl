@@ -294,6 +294,7 @@ file-tongue = Iaith
 file-in-mine = Cymraeg
 file-in-other = Saesneg
 file-in-both = Cymraeg a Saesneg, mewn ffeiliau ar wahân
+file-recalled = Tynnwyd y copi hwn, gan fod busnes ynddo wedi’i wneud yn gyfrinachol neu wedi’i ddileu. Gallwch ofyn amdano eto.
 file-not-made = Nid yw eich ffeil wedi’i hanfon. { $reason }
 file-at-address = { $what }, { $body }. Ni all Quorate atodi ffeiliau yma, felly defnyddiwch y ddolen breifat hon o fewn { $hours } awr:
 file-address-yours = Peidiwch â rhannu’r ddolen. Gall unrhyw un sydd â hi ddarllen y ddogfen.

@@ -196,8 +196,8 @@ confidential-intro = Dim ond aelodau all weld eitem gyfrinachol, oni bai bod rha
 confidential-marked = { $title } (cyfrinachol)
 confidential-reason = Rheswm
     .hint = Gall pawb weld y rheswm. Gadewch yn wag os nad yw’r eitem yn gyfrinachol mwyach.
-confidential-done = Mae’r eitem yn gyfrinachol nawr, gyda’i phapurau, ei phenderfyniadau a’i chofnodion.
-confidential-done-with-later = Mae’r eitem yn gyfrinachol nawr, gyda’i phapurau, ei phenderfyniadau a’i chofnodion. Felly hefyd yr hyn a ddeilliodd ohoni: { $later }.
+confidential-done = Mae’r eitem yn gyfrinachol nawr, gyda’i phapurau, ei phenderfyniadau a’i chofnodion. Ni ellir galw hysbysiadau, e-byst na chopïau a lawrlwythwyd yn ôl.
+confidential-done-with-later = Mae’r eitem yn gyfrinachol nawr, gyda’i phapurau, ei phenderfyniadau a’i chofnodion. Felly hefyd yr hyn a ddeilliodd ohoni: { $later }. Ni ellir galw hysbysiadau, e-byst na chopïau a lawrlwythwyd yn ôl.
 confidential-later-items = busnes yn y cyfarfod ar { $date }
 confidential-ended = Nid yw’r eitem yn gyfrinachol. Gall pawb sy’n gweld yr agenda ei darllen.
 

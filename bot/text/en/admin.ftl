@@ -168,6 +168,8 @@ channel-alert-shared = The { $body } channel is now shared with another workspac
 person-alert-seat = Role: { $seats }. Votes already cast still count.
 person-alert-mend = Type /quorate appoint to record a replacement or a vacancy.
     .away = Record a replacement or a vacancy in the list of members.
+recall-alert = Slack has not deleted a file about { $body } that was sent to { $who }. It may show something that is now confidential or erased.
+    .mend = Ask your Slack administrator to remove it. If you ask Quorate’s administrator, quote { $number }.
 message-alert-late = A message about { $body } has not reached { $who } after 15 minutes. The record is not affected, and Quorate is still trying.
 message-alert-channel = the channel
 message-alert-code = Slack’s reason: { $code }.
@@ -227,7 +229,7 @@ erase-person = Or a person to erase
     .hint = This erases their name and declared interests. They must have left every committee here.
 erase-reason = Reason
     .hint = Everyone sees this instead of the erased text, so don’t repeat that text.
-erase-done = Erased. Your name and reason stay on record.
+erase-done = Erased. Your name and reason stay on record. Notifications, emails and downloaded copies can’t be recalled.
 erased-here = [Erased on { $day }: { $reason }]
 
 ## Letterheads

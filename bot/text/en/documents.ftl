@@ -294,6 +294,7 @@ file-tongue = Language
 file-in-mine = English
 file-in-other = Welsh
 file-in-both = English and Welsh, as separate files
+file-recalled = This copy was removed, because business in it was made confidential or erased. You can ask for it again.
 file-not-made = Your file was not sent. { $reason }
 file-at-address = { $what }, { $body }. Quorate can’t attach files here, so use this private link within { $hours } hours:
 file-address-yours = Do not share the link. Anyone who has it can read the document.

@@ -195,8 +195,8 @@ confidential-intro = Only members can see a confidential item, unless they must 
 confidential-marked = { $title } (confidential)
 confidential-reason = Reason
     .hint = Everyone can see the reason. Leave it empty if the item is no longer confidential.
-confidential-done = The item is now confidential, with its papers, decisions and minutes.
-confidential-done-with-later = The item is now confidential, with its papers, decisions and minutes. So is what followed from it: { $later }.
+confidential-done = The item is now confidential, with its papers, decisions and minutes. Notifications, emails and downloaded copies can’t be recalled.
+confidential-done-with-later = The item is now confidential, with its papers, decisions and minutes. So is what followed from it: { $later }. Notifications, emails and downloaded copies can’t be recalled.
 confidential-later-items = business at the meeting on { $date }
 confidential-ended = The item is not confidential. Anyone who can see the agenda can read it.
 

@@ -65,12 +65,13 @@ def _render_contact_alert(data: Data, words: Words) -> Message:
 def message_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell the officers that a message is delayed or undeliverable, with what to do and the incident number."""
     to, code = text_of(data, "to"), text_of(data, "code")
-    late = "-late" if code == LATE else ""
+    key = "recall-alert" if data.get("is_recall") else "message-alert"
+    is_late = code == LATE and not data.get("is_recall")
     who = words.say("message-alert-channel") if to[:1] in ("C", "G", "") else person(to)
-    lines = [words.say(f"message-alert{late}", body=_get_body_name(data), who=who)]
+    lines = [words.say("message-alert-late" if is_late else key, body=_get_body_name(data), who=who)]
     if code not in (LATE, NOT_DRAWN):
         lines.append(words.say("message-alert-code", code=own(code, 60)))
-    return note([*lines, words.say("message-alert.mend", number=text_of(data, "number"))])
+    return note([*lines, words.say(f"{key}.mend", number=text_of(data, "number"))])
 
 
 def body_moved(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:

@@ -118,7 +118,7 @@ def file_name(brief: DocumentBrief, words: Words, ending: str, *, is_original: b
         label += f"-{words.say('file-draft', number=len(list_redrafts(brief.about)) + 1)}" if draft else ""
         label += f"-{words.say('file-note')}" if brief.about.file is not None and not is_original else ""
     if paper is not None:
-        label += f"-{paper.upload.title[:MAX_TITLE]}"
+        label += f"-{paper.upload.title[:MAX_TITLE] if paper.is_open else paper.upload.id}"
         label += "" if paper.is_open else f"-{words.say('download-name-confidential')}"
     elif is_original and (file := brief.minutes_file) is not None:
         label += f"-{words.say('download-name-confidential')}" if file.is_suspended else ""

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.papers import Paper
 from bot.papers.kept import unpacked
 from bot.services.read_models.meeting import MeetingBrief
+from bot.services.read_models.outside import NoticeBrief
 from bot.text import own
 from bot.text.clean import escape
 from bot.views.components.blocks import (
@@ -38,8 +39,10 @@ NAME, CHANGED = 100, 600
 SCOPE = "missing_scope"
 
 
-def title_of(document: Paper | Book) -> str:
-    """Return the title shown for a document's file in a Slack message."""
+def title_of(brief: DocumentBrief, document: Paper | Book) -> str:
+    """Return the title shown for a document's file in a Slack message. A notice's subtitle is its decision's title."""
+    if isinstance(brief.about, NoticeBrief) and brief.is_confidential:
+        return f"{document.title}: {brief.about.decision.ref}"
     return f"{document.title}: {document.subtitle}" if isinstance(document, Paper) else document.title
 
 
@@ -88,6 +91,11 @@ def elsewhere(_brief: object, data: Mapping[str, object], words: Words) -> Messa
     return message(
         [*changed, lead], [*above, *fitted(text, BLOCKS_IN_MESSAGE - 4, room, words.say("cut-agenda")), *below]
     )
+
+
+def render_recalled(languages: Sequence[Words]) -> Message:
+    """Render what replaces the message of a file that was deleted."""
+    return note([words.say("file-recalled") for words in languages])
 
 
 def barred(_brief: object, data: Mapping[str, object], words: Words) -> Message:

@@ -95,7 +95,8 @@ async def test_an_item_that_becomes_confidential_takes_its_papers_and_their_name
         assert await download(world, person, paper) is None
         assert await list_titles(world, person, meeting) == []
         assert "ota" not in str(read_pages(await download(world, person, meeting, Document.PACK, part_two=True)))
-    assert (await download(world, LEAD, paper)).name.endswith("winter-rota-confidential.pdf")
+    name = (await download(world, LEAD, paper)).name
+    assert (name.endswith("-confidential.pdf"), "rota" in name) == (True, False)
     assert "Winter rota" not in said_in((await download(world, LEAD, meeting, Document.PACK)).document)
     pages = read_pages(await download(world, LEAD, meeting, Document.PACK, part_two=True))
     rota = find_page(pages, "Rota one")
