@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
 from bot.imports.cells import Cell, Sheet
@@ -82,6 +82,8 @@ class Lines:
     review: Review = field(default_factory=Review)
     date_order: DateOrder = DateOrder.DAY_FIRST
     """The order of every date in the lines."""
+    confidential: tuple[Line, ...] = ()
+    """The confidential rows, without their amounts. They are read only to find any record that they have already."""
 
 
 def lines_in(
@@ -113,7 +115,19 @@ def lines_in(
         faults=tuple(reader.faults),
         review=reader.review,
         date_order=date_order,
+        confidential=tuple(line for table, _ in reader.tables for line in _read_confidential(table, date_order)),
     )
+
+
+def _read_confidential(table: Table, order: DateOrder) -> Iterator[Line]:
+    """Read what identifies each confidential row. No question or note is about them, as they are not imported."""
+    table = replace(table, rows=dict(table.confidential), review=Review())
+    settle_days([table], order)
+    names = [name for name in table.columns if name not in _UNSTORED | SUMS]
+    for number, cells in table.rows.items():
+        filled = {name: [cells[at] for at in table.columns[name] if at in cells] for name in names}
+        texts = {name: _join(name, filled[name], table.currency) for name in names}
+        yield Line(part=table.part, sheet=table.sheet.name, row=number, cells=texts)
 
 
 def _from_text(name: str, rows: Sequence[Sequence[str]]) -> Sheet:

@@ -122,6 +122,7 @@ def leave_out_confidential(table: Table) -> None:
         elif not answer:
             table.rows = {number: cells for number, cells in table.rows.items() if number not in doubtful}
     if marked:
+        table.confidential = {number: table.rows[number] for number in sorted(marked)}
         table.skip("confidential", *sorted(marked))
 
 

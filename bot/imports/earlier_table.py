@@ -58,6 +58,8 @@ class Table:
     """The text of each title, subtitle and note, by row."""
     over: set[int] = field(default_factory=set)
     """The rows below a heading such as "Completed actions"."""
+    confidential: dict[int, Cells] = field(default_factory=dict)
+    """The rows that were taken out of `rows` because they are confidential."""
     other_headings: list[int] = field(default_factory=list)
     """The rows that start another table with different columns."""
     states_remaining: bool = False

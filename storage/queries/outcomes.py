@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 from itertools import takewhile
 
-from sqlalchemy import bindparam, select, union_all
+from sqlalchemy import bindparam, delete, select, union_all
 
 from storage import tables as t
 from storage.database.connection import Prepared
@@ -32,6 +32,9 @@ DECIDED = RowMapper(EarlierDecision, t.EarlierDecisions)
 _d = DECIDED.table.c
 _SELECT_EARLIER_DECISIONS = Prepared(
     DECIDED.select().where(_d.body == bindparam("body")).order_by(_d.decided_on.desc(), _d.id)
+)
+_DELETE_EARLIER_DECISION = Prepared(
+    delete(DECIDED.table).where(_d.team == bindparam("by_team"), _d.id == bindparam("by"))
 )
 _SELECT_EARLIER_MEETINGS = Prepared(
     MEETINGS.select().where(_m.body == bindparam("body"), _m.earlier.is_not(None)).order_by(_m.held_at, _m.id)
@@ -141,6 +144,9 @@ class OutcomeQueries(MandateQueries):
     def correct_earlier_decision(self, decision: EarlierDecision) -> None:
         names = ("ref", "title", "decided_on", "result", "amount_pence", "earlier")
         DECIDED.update(self._link, self.team, decision.id, {name: getattr(decision, name) for name in names})
+
+    def delete_earlier_decision(self, decision: str) -> None:
+        self._link.change(_DELETE_EARLIER_DECISION, by_team=self.team, by=decision)
 
     def earlier_decisions(self, body: str) -> tuple[EarlierDecision, ...]:
         """Return the imported decisions from before a body used Quorate, newest first."""

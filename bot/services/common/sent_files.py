@@ -10,9 +10,11 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
+from bot.papers.kept import said_in, unpacked
 from bot.services.common.files import PROGRESS, RECALL
 from storage.facts import ItemState
 from storage.message_keys import make_key
+from storage.proof.matching import Phrase
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Mapping
@@ -142,6 +144,15 @@ def recall_erased_paper(tx: Transaction, upload: Upload) -> None:
         return file.document == "evidence" or (is_minutes and file.document == "pack") or file.may_be_among(issued)
 
     _recall(tx, upload.body, has_paper)
+
+
+def recall_files_with(tx: Transaction, body: str, texts: Collection[str]) -> None:
+    """Recall the documents that have any of these texts."""
+    issued, phrase = tx.all_issued(body), Phrase(*texts)
+    stored = {tree: tx.text_of(tree) for tree in {file.tree for file in issued}}
+    trees = {tree for tree, text in stored.items() if text is None or phrase.is_in(said_in(unpacked(text)))}
+    matching = [file for file in issued if file.tree in trees]
+    _recall(tx, body, lambda file: file.document != "paper" and file.may_be_among(matching))
 
 
 def _list_erased_issues(tx: Transaction, body: str) -> list[Issued]:

@@ -132,7 +132,7 @@ class EarlierReader:
         for name in NEEDED[line.part]:
             if line.part is Part.ACTIONS and name == "who":
                 continue
-            if not line.cells[name] or (name in DAYS | SUMS and _is_left_out(line.cells[name])):
+            if not line.cells.get(name) or (name in DAYS | SUMS and _is_left_out(line.cells[name])):
                 self._report(line.row, name, line.sheet, code="earlier-cell-missing", column=name)
         self._cross_check(line, entry)
         return entry

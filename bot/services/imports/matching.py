@@ -67,13 +67,7 @@ def match_rows(body: str, entries: Sequence[Entry], records: Sequence[Record]) -
         pool = _Pool(body, rows, dict.fromkeys(stored))
         if not (pool.rows and pool.records):
             continue
-        matches.unchanged |= pool.pair(lambda entry: make_mark(body, entry.said), lambda record: record.mark)
-        for columns in dict.fromkeys(entry.columns for entry in pool.rows.values()):
-            matches.unchanged |= pool.pair_equal(columns)
-        for key in _SAME[part]:
-            matches.certain |= pool.pair_by(key)
-        if part is Part.ACTIONS:
-            matches.certain |= pool.pair_undated()
+        _pair_certainly(pool, part, matches)
         if part in _ALIKE:
             is_resent = len(pool.records) < len(stored)
             latest = max(record.entry.days.get("day", date.min) for record in stored) if is_resent else None
@@ -85,6 +79,26 @@ def match_rows(body: str, entries: Sequence[Entry], records: Sequence[Record]) -
                 if _is_likely_new(entries[at], record, latest) and not has_erased_text(body, record)
             }
     return matches
+
+
+def match_certainly(body: str, entries: Sequence[Entry], records: Sequence[Record]) -> dict[int, Record]:
+    """Pair rows with the records that they surely describe, by the position of the row. A row may be incomplete."""
+    matches = Matches()
+    for part in Part:
+        rows = {at: entry for at, entry in enumerate(entries) if entry.part is part}
+        stored = (record for record in records if record.entry.part is part)
+        _pair_certainly(_Pool(body, rows, dict.fromkeys(stored)), part, matches)
+    return matches.unchanged | matches.certain
+
+
+def _pair_certainly(pool: _Pool, part: Part, matches: Matches) -> None:
+    matches.unchanged |= pool.pair(lambda entry: make_mark(pool.body, entry.said), lambda record: record.mark)
+    for columns in dict.fromkeys(entry.columns for entry in pool.rows.values()):
+        matches.unchanged |= pool.pair_equal(columns)
+    for key in _SAME[part]:
+        matches.certain |= pool.pair_by(key)
+    if part is Part.ACTIONS:
+        matches.certain |= pool.pair_undated()
 
 
 def _is_likely_new(entry: Entry, record: Record, latest: date | None) -> bool:

@@ -17,7 +17,7 @@ from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_unknown
 from bot.services.imports.earlier import EarlierReader, Entry
 from bot.services.imports.known import KnownPeople
-from bot.services.imports.matching import Matches, match_rows
+from bot.services.imports.matching import Matches, match_certainly, match_rows
 from bot.services.imports.stored_records import Record, has_erased_text, load_records, make_mark, make_undated_mark
 from bot.services.people import in_body, places
 from bot.services.people.in_body import may_sit
@@ -44,6 +44,8 @@ class Change:
     record: Record | None = None
     keeps_wording: bool = False
     """Text was erased from the record, so the row's wording is not used."""
+    is_withdrawal: bool = False
+    """The row is now confidential, so its record is withdrawn."""
 
     @property
     def fields(self) -> list[str]:
@@ -74,7 +76,12 @@ class Preview:
         return make_mark(
             self.body.id,
             [
-                [change.entry.said, change.line.is_finished, change.record.entry.said if change.record else None]
+                [
+                    change.entry.said,
+                    change.line.is_finished,
+                    change.is_withdrawal,
+                    change.record.entry.said if change.record else None,
+                ]
                 for change in self.changes
             ],
         )
@@ -116,6 +123,11 @@ def build_preview(tx: Transaction, body: Body, lines: Lines) -> Preview:
         review.explain(sheet, reason, [row])
     rows += _read_finished(lines, reader.people, today)
     records = load_records(tx, body, zone)
+    if lines.confidential:
+        hidden = EarlierReader(reader.people, today, former=reader.former).read(
+            replace(lines, lines=lines.confidential)
+        )
+        records = _withdraw(preview, list(zip(lines.confidential, hidden, strict=True)), rows, records)
     matches = match_rows(body.id, [entry for _, entry in rows], records)
     new = _Planner(preview, rows).plan(matches)
     new = _drop_redundant(tx, preview, _ask_about_former(tx, preview, new, reader.former), records)
@@ -125,6 +137,31 @@ def build_preview(tx: Transaction, body: Body, lines: Lines) -> Preview:
     _point_out_twins(review, new)
     _point_out_unmatchable(preview, tx.terms(body.terms).organisations)
     return preview
+
+
+def _withdraw(
+    preview: Preview, hidden: Sequence[tuple[Line, Entry]], rows: Sequence[tuple[Line, Entry]], records: list[Record]
+) -> list[Record]:
+    """Plan to withdraw the records of the rows that are now confidential, and return the other records.
+
+    A record that an open row describes too is that row's.
+    """
+    body = preview.body.id
+    claimed = set(match_certainly(body, [entry for _, entry in rows], records).values())
+    unclaimed = [record for record in records if record not in claimed]
+    matched = match_certainly(body, [entry for _, entry in hidden], unclaimed)
+    for at, record in sorted(matched.items()):
+        line = hidden[at][0]
+        if record.is_withdrawn:
+            continue
+        # Spending may be charged to a budget, and a member answers for an interest that they have changed.
+        if line.part is Part.BUDGETS or (line.part is Part.INTERESTS and record.is_locked):
+            preview.review.skip(line.sheet, "confidential-kept", [line.row])
+        else:
+            change = Change(line=line, entry=record.entry, mark=record.mark, record=record, is_withdrawal=True)
+            preview.changes.append(change)
+    gone = set(matched.values())
+    return [record for record in records if record not in gone]
 
 
 def _read_finished(lines: Lines, people: KnownPeople, today: date) -> list[tuple[Line, Entry]]:
@@ -272,6 +309,6 @@ def _point_out_twins(review: Review, new: list[Change]) -> None:
 
 def _point_out_unmatchable(preview: Preview, organisations: Mapping[str, str]) -> None:
     for change in preview.changes:
-        words = change.entry.words
+        words = {} if change.is_withdrawal else change.entry.words
         if words.get("kind") in KINDS and not list_search_names(words.get("organisation", ""), organisations):
             preview.review.explain(change.line.sheet, "no-organisation", [change.line.row])

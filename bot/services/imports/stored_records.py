@@ -34,6 +34,8 @@ class Record:
     is_locked: bool = False
     """It was entered or changed in Quorate, so a workbook cannot correct it."""
     is_done: bool = False
+    is_withdrawn: bool = False
+    """It is an action that was removed, or minutes without a link, so no one can read its words."""
     is_undated: bool = False
     """It is an action whose row had no date, so its `day` is only the day of the import."""
 
@@ -98,7 +100,9 @@ def _load_minutes(tx: Transaction, held: dict[str, date]) -> Iterator[Record]:
         sitting = tx.sitting(meeting)
         if sitting is not None and sitting.minutes is not MinutesState.NONE:
             entry = Entry(part=Part.MINUTES, words={"link": sitting.place}, days={"day": day})
-            yield Record(meeting, entry, is_locked=sitting.minutes is not MinutesState.DRAFT)
+            yield Record(
+                meeting, entry, is_locked=sitting.minutes is not MinutesState.DRAFT, is_withdrawn=not sitting.place
+            )
 
 
 def _load_actions(tx: Transaction, body: Body, held: dict[str, date]) -> Iterator[Record]:
@@ -108,12 +112,23 @@ def _load_actions(tx: Transaction, body: Body, held: dict[str, date]) -> Iterato
             entry = Entry(part=Part.ACTIONS, words={"title": action.words, "who": action.owner}, days=days)
             is_undated = action.earlier == make_undated_mark(body.id, entry)
             is_locked, is_done = bool(action.changed_at or action.removed_at), action.done_at is not None
-            yield Record(action.id, entry, action.earlier, is_locked=is_locked, is_done=is_done, is_undated=is_undated)
+            yield Record(
+                action.id,
+                entry,
+                action.earlier,
+                is_locked=is_locked,
+                is_done=is_done,
+                is_undated=is_undated,
+                is_withdrawn=action.removed_at is not None,
+            )
 
 
 def _load_interests(tx: Transaction, body: Body, zone: ZoneInfo) -> Iterator[Record]:
     interests = tx.all_interests(body.id)
+    replaced = {interest.replaces for interest in interests}
     corrected = {interest.replaces for interest in interests if interest.earlier}
+    # An import withdraws an interest by ending it as changed, with nothing in its place.
+    corrected |= {row.id for row in interests if row.ended is InterestEnd.CHANGED and row.id not in replaced}
     for interest in interests:
         if interest.earlier and interest.id not in corrected:
             declared = interest.declared_at.astimezone(zone).date() if interest.has_declaration_date else None

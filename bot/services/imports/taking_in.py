@@ -14,6 +14,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.terms.interests import NOTHING
 from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.common.sent_files import recall_files_with
 from bot.services.imports.preview import build_preview, check_importer
 from bot.services.imports.stored_records import make_mark
 from bot.services.interests.publication import keep_withheld
@@ -26,12 +27,13 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Refusal
     from bot.services.imports.earlier import Entry
     from bot.services.imports.preview import Change, Preview
+    from bot.services.imports.stored_records import Record
     from storage.facts import Body
     from storage.transaction import Transaction
 
 NOON = time(12)
 """The time given to imported meetings and declarations, which have only a date."""
-RECORDED, CORRECTED = "setup:earlier:recorded", "setup:earlier:corrected"
+RECORDED, CORRECTED, WITHDRAWN = "setup:earlier:recorded", "setup:earlier:corrected", "setup:earlier:withdrawn"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -59,6 +61,7 @@ class EarlierTaken:
     before: int = 0
     unknown: tuple[str, ...] = ()
     corrected: int = 0
+    withdrawn: int = 0
 
 
 def take_earlier(tx: Transaction, command: TakeEarlier) -> EarlierTaken | FieldErrors | Refusal:
@@ -76,12 +79,24 @@ def take_earlier(tx: Transaction, command: TakeEarlier) -> EarlierTaken | FieldE
         return FieldErrors(errors=errors)
 
     writer = _Writer(tx, body)
+    withdrawn = [change.record for change in preview.changes if change.is_withdrawal and change.record]
+    for record in withdrawn:
+        writer.withdraw(record)
     for change in preview.changes:
-        writer.write(change)
+        if not change.is_withdrawal:
+            writer.write(change)
+    if withdrawn:
+        recall_files_with(
+            tx, body.id, [row.entry.words.get("title") or row.entry.words.get("link", "") for row in withdrawn]
+        )
     added = Counter(change.entry.part.value for change in preview.changes if change.record is None)
-    corrected = len(preview.changes) - added.total()
     return EarlierTaken(
-        body=body.id, taken=dict(added), before=preview.unchanged, unknown=lines.unknown, corrected=corrected
+        body=body.id,
+        taken=dict(added),
+        before=preview.unchanged,
+        unknown=lines.unknown,
+        corrected=len(preview.changes) - added.total() - len(withdrawn),
+        withdrawn=len(withdrawn),
     )
 
 
@@ -119,6 +134,21 @@ class _Writer:
             data["before"] = {"id": change.record.id, **self._describe(change.record.entry)}
             data["changed"] = ["done"] if change.line.is_finished else change.fields
         self.tx.log(self.body.id, RECORDED if change.record is None else CORRECTED, data)
+
+    def withdraw(self, record: Record) -> None:
+        """Take a record out of everything that people read. The log keeps what it said."""
+        tx, part = self.tx, record.entry.part
+        if part is Part.DECISIONS:
+            tx.delete_earlier_decision(record.id)
+        elif part is Part.MINUTES:
+            tx.update_sitting(record.id, place="")
+        elif part is Part.ACTIONS:
+            tx.update_action(record.id, removed_at=tx.now())
+        else:
+            tx.end_interest(record.id, InterestEnd.CHANGED, tx.now(), record.entry.days.get("ends"))
+            person = record.entry.words["who"]
+            self.nil_returns[person] = [other for other in self.nil_returns[person] if other.id != record.id]
+        tx.log(self.body.id, WITHDRAWN, {"what": part.value, "id": record.id})
 
     def _describe(self, entry: Entry) -> dict[str, object]:
         days = {name: day.isoformat() for name, day in entry.days.items()}

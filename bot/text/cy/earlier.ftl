@@ -28,6 +28,7 @@ preview-others = eraill
 preview-difference = { $field }: { $old } o’r blaen, { $new } nawr.
 preview-empty = gwag
 preview-done = Caiff ei nodi fel un sydd wedi’i wneud.
+preview-withdrawn = Mae’n gyfrinachol nawr, felly caiff ei dynnu’n ôl.
 preview-also-corrected = Cywirir y rhain hefyd.
 preview-too-long = Mae’r rhagolwg yn rhy hir i’w ddangos yn llawn. Canslwch, a rhannwch y llyfr gwaith.
 preview-too-many-questions = Copïwch y cofnodion i’r templed. Mae’r llyfr gwaith hwn yn codi gormod o gwestiynau.
@@ -37,6 +38,7 @@ preview-rejected = Ni chafodd dim ei fewnforio.
 preview-choose = Teipiwch rif:
 preview-confirm = Mewnforio’r cofnodion hyn? Teipiwch yes neu no:
 preview-declined = Nid oes dim wedi’i fabwysiadu na’i fewnforio.
+earlier-withdrawn = Cofnodion cyfrinachol a dynnwyd yn ôl: { $count }. Ni ellir galw e-byst na chopïau a lawrlwythwyd yn ôl.
 earlier-corrected = Cofnodion cynharach a gywirwyd: { $count }.
 
 ## What is not imported. Each follows the name of a sheet, and its rows if it has any.
@@ -50,7 +52,8 @@ unused-earlier-example = Enghraifft.
 unused-earlier-total = Cyfanswm rhesi eraill.
 unused-earlier-empty = Dim byd yn y colofnau a gaiff eu mewnforio.
 unused-earlier-chosen = Wedi’u hepgor, fel y dewisoch.
-unused-earlier-confidential = Cyfrinachol. Ni all Quorate nodi bod cofnodion a fewnforir yn gyfrinachol. Ni chaiff copi a fewnforiwyd eisoes ei dynnu.
+unused-earlier-confidential = Cyfrinachol. Ni all Quorate nodi bod cofnodion a fewnforir yn gyfrinachol.
+unused-earlier-confidential-kept = Mewnforiwyd eisoes, ac ni ellir ei dynnu’n ôl. I guddio ei eiriau, teipiwch /quorate erase.
 unused-earlier-finished = Wedi gorffen.
 unused-earlier-currency = Ddim mewn { $currency }.
 unused-earlier-amount = Y swm yng ngholofn { $column }, nad yw mewn { $currency }.

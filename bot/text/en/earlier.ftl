@@ -43,6 +43,7 @@ preview-others = others
 preview-difference = { $field }: was { $old }, now { $new }.
 preview-empty = empty
 preview-done = It will be marked as done.
+preview-withdrawn = It is now confidential, so it will be withdrawn.
 preview-also-corrected = Also corrected.
 preview-too-long = The preview is too long to show in full. Cancel, and split the workbook.
 preview-too-many-questions = Copy the records into the template. This workbook raises too many questions.
@@ -52,6 +53,7 @@ preview-rejected = Nothing was imported.
 preview-choose = Type a number:
 preview-confirm = Import these records? Type yes or no:
 preview-declined = Nothing was adopted or imported.
+earlier-withdrawn = Confidential records withdrawn: { $count }. Emails and downloaded copies can’t be recalled.
 earlier-corrected = { $count ->
     [one] 1 earlier record corrected.
    *[other] { $count } earlier records corrected.
@@ -68,7 +70,8 @@ unused-earlier-example = Example.
 unused-earlier-total = Total of other rows.
 unused-earlier-empty = Nothing in the columns that are imported.
 unused-earlier-chosen = Left out, as you chose.
-unused-earlier-confidential = Confidential. Quorate can’t mark imported records as confidential. Any copy imported before is not removed.
+unused-earlier-confidential = Confidential. Quorate can’t mark imported records as confidential.
+unused-earlier-confidential-kept = Imported before, and can’t be withdrawn. To hide its words, type /quorate erase.
 unused-earlier-finished = Finished.
 unused-earlier-currency = Not in { $currency }.
 unused-earlier-amount = The amount in column { $column }, which is not in { $currency }.

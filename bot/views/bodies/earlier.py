@@ -56,6 +56,9 @@ def taken(result: EarlierTaken, words: Words) -> str:
     if result.corrected:
         corrected = words.say("earlier-corrected", count=result.corrected)
         text = words.say("pair", first=text, second=corrected) if count else corrected
+    if result.withdrawn:
+        withdrawn = words.say("earlier-withdrawn", count=result.withdrawn)
+        text = words.say("pair", first=text, second=withdrawn) if count or result.corrected else withdrawn
     if not result.unknown:
         return text
     names = words.listing(own(sheet, NAME) for sheet in result.unknown)

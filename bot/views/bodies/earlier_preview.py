@@ -207,6 +207,8 @@ def _name_record(change: Change, preview: Preview, words: Words) -> str:
 
 
 def _list_differences(change: Change, preview: Preview, words: Words) -> str:
+    if change.is_withdrawal:
+        return words.say("preview-withdrawn")
     if change.line.is_finished or change.record is None:
         return words.say("preview-done")
     return " ".join(
