@@ -54,6 +54,7 @@ from bot.services.reminders.next_check import Look, LookAt, Looked, find_due_wor
 from bot.services.reminders.redrawn_digests import RedrawDigests, redraw_digests
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
 from bot.services.reminders.tomorrow import TellOfMeetings, tell_of_meetings
+from bot.services.setup.earlier_records import CheckRecords, ask_to_check_records, is_unchecked
 from bot.services.setup.offers import OfferTerms, offer_terms
 from bot.services.votes.calling import CallVote, call_due_vote
 from bot.services.web.deputy_addresses import ReviewAddresses, review_addresses
@@ -153,6 +154,15 @@ async def ask_to_check_members(store: Store) -> None:
             check = CheckSignatories(act=_system_act(body.team), body=body.id)
             if await store.read(has_unreported_contacts, check):
                 await _run_step(store, report_contacts, check)
+
+
+async def ask_to_check_earlier_records(store: Store) -> None:
+    """After an upgrade, ask each committee's officers once about its voters, signatories and public business."""
+    with contextlib.suppress(NotStoredError):
+        for body in await store.bodies():
+            command = CheckRecords(act=_system_act(body.team), body=body.id)
+            if await store.read(is_unchecked, command):
+                await _run_step(store, ask_to_check_records, command)
 
 
 async def store_outstanding_headings(store: Store) -> None:

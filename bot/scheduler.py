@@ -53,6 +53,7 @@ def list_jobs(
         Job("offer-new-terms", partial(jobs.offer_new_terms, store), _DAILY, is_housekeeping=True),
         Job("standing-deputies", partial(jobs.ask_about_standing_deputies, store), _DAILY, is_housekeeping=True),
         Job("changed-balances", partial(jobs.report_changed_balances, store), _DAILY, is_housekeeping=True),
+        Job("check-records", partial(jobs.ask_to_check_earlier_records, store), _DAILY, is_housekeeping=True),
         Job("check-members", partial(jobs.ask_to_check_members, store), _DAILY, is_housekeeping=True),
         Job("fingerprint-earlier-rows", partial(jobs.fingerprint_earlier_rows, store), _DAILY, is_housekeeping=True),
         Job("review-addresses", partial(jobs.review_address_requests, store), _DAILY, is_housekeeping=True),

@@ -34,6 +34,7 @@ from storage.queries.repeated_requests import has_newer_request
 from storage.queries.restoring import RestoreQueries
 from storage.queries.sent_files import SentFileQueries
 from storage.queries.stating import StatementQueries
+from storage.queries.unchecked import UncheckedBodyQueries
 from storage.queries.unsent import UnsentQueries
 from storage.queries.uploads import UploadQueries
 
@@ -64,6 +65,7 @@ class Transaction(
     RecordCorrectionQueries,
     DecisionSearchQueries,
     UnsentQueries,
+    UncheckedBodyQueries,
     AnnouncedStateQueries,
 ):
     """One service call's access to the database.

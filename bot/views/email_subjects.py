@@ -54,6 +54,7 @@ _KINDS_BY_TOPIC = {
         "office-over",
         "not-appointed",
         "check-members",
+        "check-records",
     ),
     "interests": ("confirmations-missing", "publication-notice"),
     "restore": ("record-restored", "restore-notice", "restore-votes", "restore-deadline"),

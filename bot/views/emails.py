@@ -72,7 +72,7 @@ IN_FULL = frozenset({
     "absent-asked", "agenda", "agenda-asked", "declare-asked", "invited", "invited-to-all", "invitation-ended",
     "action-given", "minutes-ready", "minutes-draft", "minutes-redrafted", "minutes-approved", "minutes-released",
     "welcome", "appointed", "appointment-over", "body-joined", "member-missed", "members-changed", "member-stops",
-    "office-over", "not-appointed", "check-members",
+    "office-over", "not-appointed", "check-members", "check-records",
     "seat-follows", "handover-asked", "handover-answered", "terms-coming", "terms-in-force", "terms-offer",
     "activation-request", "confirmation-prompt", "confirmations-missing", "publication-notice", "details-withheld",
     "practice-card", "practice-receipt", "practice-result", "petition", "petition-due", "person-alert",

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from bot.services.read_models.stored_words import CurrentData
 from bot.views.bodies import by_email, changes, channels, handovers, matters, publication, renewal, restored
 from bot.views.bodies.budgets import render_changed_balances
+from bot.views.bodies.earlier_records import render_check_records
 from bot.views.components.blocks import Message
 from bot.views.components.both import both
 from bot.views.components.repeated_requests import is_repeated, render_repeated
@@ -309,6 +310,7 @@ RENDER: Mapping[str, Render] = {
     "seat-follows": changes.seat_follows,
     "rules-left": left_rules.render_notice,
     "balances-changed": render_changed_balances,
+    "check-records": render_check_records,
     "terms-offer": renewal.terms_offer,
     "handover-asked": handovers.asked,
     "handover-answered": handovers.answered,

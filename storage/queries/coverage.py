@@ -32,6 +32,7 @@ WORKING_TABLES = frozenset(
         "practices",
         "reminders",
         "toldlines",
+        "uncheckedbodies",
     }
 )
 """Tables that keep the program running and are no part of a committee's record."""

@@ -75,6 +75,7 @@ from storage.tables.practices import Practices
 from storage.tables.proposals import Proposals
 from storage.tables.record_corrections import RecordCorrections
 from storage.tables.stating import Comments, MoneyWords, RecordedVotes, RuleAnswers, Statements, Steps, UnnamedCounts
+from storage.tables.unchecked import UncheckedBodies
 from storage.tables.uploads import UploadFiles, Uploads
 
 __all__ = [
@@ -176,6 +177,7 @@ __all__ = [
     "Texts",
     "ToldLines",
     "Translations",
+    "UncheckedBodies",
     "UnnamedCounts",
     "UploadFiles",
     "Uploads",

@@ -168,6 +168,13 @@ TABLE: tuple[Told, ...] = (
         kinds=("balances-changed",),
     ),
     Told(
+        what="An upgrade finds voters, signatories or public business to check",
+        who="the Chair and the secretary",
+        when=AT_ONCE,
+        weight=Weight.ALWAYS,
+        kinds=("check-records",),
+    ),
+    Told(
         what="A correction to the minutes would change a result, and again when it is settled",
         who="the channel; everyone who was told that spending could start; and everyone who was told to stop, if a "
         "refusal to ratify is reversed",

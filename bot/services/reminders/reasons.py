@@ -22,7 +22,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     **dict.fromkeys(("terms-coming", "activation-request", "activation-answered"), (ACTED, "")),
     "terms-in-force": (TIME, ""),
     "vote-changed": (ACTED, ""),
-    **dict.fromkeys(("terms-offer", "balances-changed"), (TIME, "")),
+    **dict.fromkeys(("terms-offer", "balances-changed", "check-records"), (TIME, "")),
     "rules-left": (ACTED, ""),
     **dict.fromkeys(("appointed", "body-joined", "members-changed", "seat-follows"), (ACTED, "membership")),
     "address-entered": (ACTED, ""),

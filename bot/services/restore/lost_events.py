@@ -66,6 +66,7 @@ EXCUSED = {
         "confirmation:overdue",
         "decision:reminded",
         "members:check-asked",
+        "records:check-asked",
         "message:undelivered",
         "person:unreachable",
     ),

@@ -52,6 +52,19 @@ election-undone = Ni chafodd { $who } ei ethol i’r rôl hon ({ $body }): { $pl
 election-fell = Gwiriwch pwy sydd yn y rôl hon ({ $body }): { $place }
     .in-office = Nid yw’r cynnig a etholodd { $who } yn sefyll mwyach, ond mae eisoes yn y swydd. Gall yr ysgrifennydd benodi rhywun arall.
 
+## Records from before 0.8.0
+
+check-records = Gwiriwch y cofnodion: { $body }
+    .why = Mae Quorate wedi’i uwchraddio, a gallai’r fersiwn flaenorol wneud y camgymeriadau isod. Os yw popeth yn iawn, nid oes angen gwneud dim.
+check-records-voters = Gallai rhestr wedi’i gludo roi pleidlais i ymwelydd neu glerc, cyfrif sefydliad ddwywaith, neu adael rhywun allan.
+    .organisations = Sefydliadau sy’n pleidleisio: { $names }.
+    .people = Aelodau sydd â phleidlais: { $names }.
+check-records-signatories = Gallai pwyllgor digyswllt benodi llofnodwr. Gwiriwch y dylai’r bobl hyn lofnodi: { $names }.
+check-records-public = Mae’r busnes hwn yn gyhoeddus, er iddo ddeillio o fusnes cyfrinachol: { $names }.
+    .how = I’w guddio, dewiswch Nodi’n gyfrinachol ar ei eitem agenda, neu ar yr eitem y daeth ohoni.
+check-records-item = eitem { $number } ar { $date }
+    .unnumbered = busnes ar { $date }
+
 ## A member who has two places
 
 title-check-members = Gwirio’r aelodau

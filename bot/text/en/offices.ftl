@@ -52,6 +52,19 @@ election-undone = { $who } was not elected { $place } of { $body }
 election-fell = Check who is { $place } of { $body }
     .in-office = The motion that elected { $who } no longer stands, but they have already taken office. The secretary can appoint someone else.
 
+## Records from before 0.8.0
+
+check-records = Check the records of { $body }
+    .why = Quorate has been upgraded, and its last version could make the mistakes below. If all is right, do nothing.
+check-records-voters = A pasted list could give a vote to a visitor or a clerk, count an organisation twice, or leave someone out.
+    .organisations = Organisations that vote: { $names }.
+    .people = Voting members: { $names }.
+check-records-signatories = An unrelated committee could appoint a signatory. Check that these people should sign: { $names }.
+check-records-public = This business is public, although it followed from confidential business: { $names }.
+    .how = To hide it, choose Mark confidential on its agenda item, or on the item that it came from.
+check-records-item = item { $number } on { $date }
+    .unnumbered = business on { $date }
+
 ## A member who has two places
 
 title-check-members = Check members

@@ -20,6 +20,7 @@ APART = frozenset(
             "drafts",
             "notedrafts",
             "announcedstates",
+            "uncheckedbodies",
             "recordcorrections",
             "feeds",
             "passes",

@@ -211,6 +211,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "body-joined": {**joining(own), "chair": "U0LEAD", "votes": True},
         "interest-suggestion": {"interest": "I1", "organisation": own, "kind": "indirect", "seat": "gp", "own": False},
         "check-members": {"body_name": own, "body_id": "B0"},
+        "check-records": {"body_name": own, "body_id": "B0", "organisations": [own], "items": [["2026-12-01", own]]},
         "confirmation-prompt": {**yearly, "confirms": "membership"},
         "confirmations-missing": {**yearly, "confirms": "declarations", "people": ["U0AHP", own]},
         "publishing-started": {"body": "B0", "body_name": own, "by": "U0LEAD"},

@@ -89,6 +89,9 @@ def told(own):
     yield "members-changed", {**body, **place, "ended": False}
     yield "office-over", {**body, **place, "stays_as": own}
     yield "check-members", {**body, "body_id": "B0"}
+    public = {"decisions": ["cluster-2026-1"], "items": [["2026-12-01", "4"], ["2026-12-01", ""]]}
+    doubts = ({"organisations": [own], "voters": ["U0GP", "U0AHP"]}, {"signatories": ["U0GP"]}, public)
+    yield from (("check-records", {**body, "body_id": "B0", **each}) for each in doubts)
     yield from (("not-appointed", {**body, **place, "why": why}) for why in ("fell", "no-place", "in-office", "undone"))
     told = [["reading", "3.1.1", own], ["part", "", "tie"], ["question", "2.2", own]]
     balances = [["cluster-2026-1", name, cause.value] for cause in Cause for name in (own, "")]
