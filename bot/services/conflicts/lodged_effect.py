@@ -10,11 +10,12 @@ from bot.services.matters.interests import get_interest_id
 from bot.services.matters.shared_interests import list_ruled_matters
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.proxy_instructions import find_instructions, read_choice
-from storage.facts import DecisionState
+from bot.services.people.recusals import list_bars_on
+from storage.facts import DecisionState, ItemConflict
 
 if TYPE_CHECKING:
     from bot.rules.facts.record import Ruling
-    from storage.facts import AgendaItem, Conflict, ItemConflict
+    from storage.facts import AgendaItem, Conflict
     from storage.transaction import Transaction
 
 SET_ASIDE, RESTORED = "set-aside", "restored"
@@ -42,6 +43,8 @@ def _has_vote_ahead(tx: Transaction, item: AgendaItem, member: str) -> bool:
 
 
 def _is_only_bar(tx: Transaction, item: AgendaItem, entry: Conflict | ItemConflict) -> bool:
-    entries = (entry if row.id == entry.id else row for row in tx.item_conflicts(item.meeting, item.id))
-    own = (row for row in entries if row.declared_by == entry.declared_by)
-    return {get_interest_id(row) for row in own if row.ruling and row.ruling.recuses} == {get_interest_id(entry)}
+    """The entry's new ruling may be stored already, so its earlier one is read from `entry` itself."""
+    bars = {get_interest_id(row) for row in list_bars_on(tx, item, entry.declared_by)}
+    if isinstance(entry, ItemConflict) and entry.item == item.id and entry.ruling and entry.ruling.recuses:
+        bars.add(get_interest_id(entry))
+    return bars == {get_interest_id(entry)}

@@ -92,6 +92,12 @@ def recusals_on_item(tx: Transaction, meeting: MeetingFacts, item: str) -> Recus
     return replace(own, for_alternates=own.for_alternates | (on_parts.for_alternates - own.seats))
 
 
+def list_bars_on(tx: Transaction, item: AgendaItem, person: str) -> list[ItemConflict]:
+    """Return a person's interests in an agenda item whose rulings bar them from voting."""
+    entries = (entry for entry in tx.item_conflicts(item.meeting, item.id) if entry.declared_by == person)
+    return [entry for entry in entries if entry.ruling and entry.ruling.recuses]
+
+
 def list_declared_on(tx: Transaction, decision: str) -> tuple[Conflict, ...]:
     """Return the interests in a vote that have not been withdrawn."""
     return tuple(conflict for conflict in tx.conflicts(decision) if conflict.in_error is not InError.AGREED)
