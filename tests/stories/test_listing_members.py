@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.rules.terms.reading import read_terms
 from tests.support.imports.ticks import tick
-from tests.support.stories.body_set_up import GENERAL, workspace
+from tests.support.stories.body_set_up import GENERAL, start_setup, workspace
 from tests.support.stories.forms import list_fields, read_page, submit
 from tests.support.stories.your_rules import USER, get_form, read_draft
 from tests.support.waiting import LoopLimit
@@ -49,3 +49,23 @@ async def test_a_school_ticks_who_votes_and_answers_one_question(workspace):
     assert [seat.shown_title for seat in terms.seats if seat.votes] == titles
     assert [seat.shown_title for seat in terms.seats if seat.id not in draft.seats] == ["Vice Chair", "Governor"]
     assert draft.attendees == {"business-manager": "Cai Wyn <cai@example.org>"}
+
+
+async def test_each_page_of_a_long_list_keeps_its_answers(workspace):
+    await start_setup(workspace, "company")
+    limit = LoopLimit()
+    while get_form(workspace) != "setup.people":
+        limit.count_turn()
+        assert not (await submit(workspace, USER)).errors
+    others = [f"Owen {first}{second}" for first in "ABCDEFGH" for second in "abcdefghij"]
+    await submit(workspace, USER, roster="\n".join(["Carys Llewellyn (Chair)", *others, "Huw Bevan"]))
+    for page in (1, 2):
+        assert f"page {page} of 2" in read_page(workspace, USER)
+        await tick(workspace, USER, left_out=["Owen"])
+    preview = read_page(workspace, USER)
+    assert f"Left out: {'; '.join(others)}" in preview
+    await workspace.slack.press_view(USER, "setup.to.voters")
+    for page in (1, 2):
+        assert len(list_fields(workspace, USER)[f"votes.{page}.0"]["element"]["initial_options"]) == 1
+        await submit(workspace, USER)
+    assert read_page(workspace, USER) == preview
