@@ -171,6 +171,8 @@ def test_only_a_few_files_name_a_message_to_redraw():
         "bot/services/reminders/redrawn_digests.py",
         "bot/services/restore/sent_messages.py",
         "storage/proof/erasing.py",
+        # A sender that lost its lease may have overwritten newer words.
+        "storage/store.py",
         # A ballot redraws only the messages of the people who are named.
         "bot/services/record/deputy_votes.py",
         "bot/services/decisions/quorum_warnings.py",

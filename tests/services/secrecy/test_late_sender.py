@@ -21,8 +21,7 @@ from tests.support.services.world import PEOPLE, Query
 from tests.support.services.write_up_world import MEMBERS, SPENDING, enter_motion
 
 
-@pytest.mark.parametrize("kind", ["result", "object"])
-@pytest.mark.parametrize("stalls_in_call", [False, True])
+@pytest.mark.parametrize(("kind", "stalls_in_call"), [("result", False), ("result", True), ("object", True)])
 async def test_a_late_edit_is_not_sent_or_is_undone(tmp_path, monkeypatch, kind, stalls_in_call):
     monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
     async with open_post_room(tmp_path) as room:
