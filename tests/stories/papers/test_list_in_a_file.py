@@ -19,7 +19,7 @@ async def test_somebody_sets_up_a_body_from_a_workbook(workspace):
     old = await slack.submit(user, {"file": [slack.hand_in("people.xlsx", b"\xd0\xcf\x11\xe0" + bytes(100))]})
     assert "Save the workbook as .xlsx without a password" in old.errors["file"]
     none = await slack.submit(user, {"file": [slack.hand_in("people.csv", bytes(range(4)) * 100)]})
-    assert "No table was found in this file" in none.errors["file"]
+    assert "This file is not UTF-8 text" in none.errors["file"]
 
     taken = {"roster": "lead, Huw Bevan", "file": [slack.hand_in("people.xlsx", workbook())]}
     assert (await slack.submit(user, taken)).result == "update"

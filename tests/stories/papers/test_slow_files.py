@@ -66,7 +66,7 @@ async def test_a_slow_letterhead_is_refused_on_its_form_and_then_saved(workspace
 
 async def test_a_slow_list_of_members_is_refused_on_its_form_and_then_read(workspace, submit_slowly):
     await set_up(workspace)
-    await submit_slowly("people.csv", bytes(range(4)) * 100, "No table was found")
+    await submit_slowly("people.csv", bytes(range(4)) * 100, "This file is not UTF-8 text")
     await submit_slowly("people.xlsx", workbook(), "Carys Llewellyn")
 
 
