@@ -11,6 +11,7 @@ from bot.views.bodies.budgets import render_changed_balances
 from bot.views.bodies.earlier_records import render_check_records
 from bot.views.components.blocks import Message
 from bot.views.components.both import both
+from bot.views.components.closed_window import render_returned
 from bot.views.components.repeated_requests import is_repeated, render_repeated
 from bot.views.console.requests import render_close_request, render_unsaved_warning
 from bot.views.corrections import messages as correction_messages
@@ -335,6 +336,7 @@ RENDER: Mapping[str, Render] = {
     "matter-marked": matters.marked,
     "file": files.elsewhere,
     "files-barred": files.barred,
+    "words-returned": render_returned,
     **sending.MESSAGES,
     "record-restored": restored.restored,
     "restore-deadline": _require_decision(restored.render_new_deadline),

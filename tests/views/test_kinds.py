@@ -6,9 +6,12 @@ import ast
 from collections import Counter
 from pathlib import Path
 
+from bot.services.read_models.stored_words import has_stored_words
 from bot.services.reminders.notification_policy import TABLE
 from bot.services.reminders.reasons import KINDS
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
+from storage.facts import OutboxMessage
+from storage.queries.redraws import WITH_STORED_WORDS
 from tests.authority import MESSAGES, written
 from tests.support.syntax import parse, walk
 from tests.support.views import every
@@ -89,3 +92,11 @@ def test_every_message_is_drawn_with_whatever_people_write():
         f"add {kind} to data() in tests/support/views/every.py" for kind in sorted(DRAWN - drawn - RENDER_DAILY.keys())
     ]
     assert not missing, "\n".join(["no test draws it", *missing])
+
+
+def test_a_message_that_reads_its_words_again_is_redrawn_when_they_become_confidential():
+    messages = (OutboxMessage(team="", id="", key="", kind=kind, body="", to="U0GP") for kind in DRAWN)
+    always_confidential = {"words-returned"}
+    assert {
+        message.kind for message in messages if has_stored_words(message)
+    } == WITH_STORED_WORDS | always_confidential

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
+from bot.services.agenda.returned_words import RETURNED
 from bot.services.common.visibility import WITHHELD
 from bot.services.decisions.proposals import openers
 from bot.services.matters.interests import find_entry
@@ -151,6 +152,10 @@ def _read_cover(tx: Transaction, message: OutboxMessage, _person: str) -> Data:
     return {**message.data, "item_title": ""} if is_confidential else message.data
 
 
+def _read_returned(_tx: Transaction, message: OutboxMessage, person: str) -> Data:
+    return message.data if person else {**message.data, "texts": []}
+
+
 _READERS: Mapping[str, _Reader] = {
     "item-ruled": _read_interest,
     "earlier-ruling": _read_interest,
@@ -160,4 +165,5 @@ _READERS: Mapping[str, _Reader] = {
     **dict.fromkeys(("petition", "petition-due"), _read_petition),
     "matter-marked": _read_mark,
     "task-reminder": _read_task,
+    RETURNED: _read_returned,
 }

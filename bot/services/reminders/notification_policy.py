@@ -59,7 +59,7 @@ TABLE: tuple[Told, ...] = (
     ),
     Told(
         what="A confidential decision",
-        who="each member, in full; the channel gets only its reference and status",
+        who="each member, in a window; the channel gets only its reference and status",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
         kinds=("matter-told",),
@@ -307,7 +307,7 @@ TABLE: tuple[Told, ...] = (
         who="the person who typed them",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
-        kinds=("notes-unsaved",),
+        kinds=("notes-unsaved", "words-returned"),
     ),
     Told(
         what="A meeting is over, or is reopened",

@@ -89,7 +89,7 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "confirmation-request": (OWED, "confirmation"),
     "write-up-request": (OWED, "meeting"),
     **dict.fromkeys(("entry-refused", "write-up-refused", "authority-recorded"), (ACTED, "meeting")),
-    "notes-unsaved": (TROUBLE, ""),
+    **dict.fromkeys(("notes-unsaved", "words-returned"), (TROUBLE, "")),
     "correction-request": (OWED, "meeting"),
     **dict.fromkeys(
         ("correction-settled", "record-corrected", "result-corrected", "meeting-reopened"), (ACTED, "meeting")

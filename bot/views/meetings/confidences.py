@@ -21,7 +21,6 @@ from bot.views.meetings.meeting import which
 if TYPE_CHECKING:
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief, OwnProxyVote
-    from bot.services.record.confirmation_requests import WaitingEntry
     from bot.text import Words
 
 REASON = 500
@@ -34,14 +33,10 @@ def redact_for_notification(brief: MeetingBrief) -> MeetingBrief | None:
     """
     ratified = (replace(entry, ratified=entry.ratified and to_everybody(entry.ratified)) for entry in brief.own_entries)
     hanging = tuple(replace(wait, decision=to_everybody(wait.decision)) for wait in brief.around.hanging)
-    secret = {entry.decision.id for entry in brief.motions_to_confirm if entry.decision.confidential is not None}
-    secret |= {other.entry.id for other in brief.entries_to_confirm if other.decision and other.decision.confidential}
     public = replace(
         _redact_items(brief),
         own_entries=tuple(ratified),
         own_proxy_votes=tuple(map(_redact_proxy_vote, brief.own_proxy_votes)),
-        motions_to_confirm=tuple(map(_redact_motion, brief.motions_to_confirm)),
-        interest_notes={ident: notes for ident, notes in brief.interest_notes.items() if ident not in secret},
     )
     public = replace(public, around=replace(public.around, hanging=hanging))
     return None if public == brief else public
@@ -66,12 +61,6 @@ def _redact_items(brief: MeetingBrief) -> MeetingBrief:
 
 def _redact_proxy_vote(vote: OwnProxyVote) -> OwnProxyVote:
     return replace(vote, entry=redact(vote.entry), former_title="") if is_confidential(vote.entry) else vote
-
-
-def _redact_motion(entry: WaitingEntry) -> WaitingEntry:
-    if entry.decision.confidential is None:
-        return entry
-    return replace(entry, decision=redact(entry.decision), item_title="", overspending=None)
 
 
 def redact_for_email(brief: MeetingBrief) -> MeetingBrief:

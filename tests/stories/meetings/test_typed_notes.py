@@ -137,6 +137,21 @@ async def test_notes_that_can_no_longer_be_saved_are_sent_back_by_direct_message
     assert await read_notes(workspace) == "Beds are short.\nSo are nurses."
 
 
+async def test_confidential_notes_that_are_sent_back_open_in_a_window(workspace, chair, secretary):
+    await workspace.slack.command("U0GP", chair.channel, "/quorate agenda")
+    await workspace.slack.press_view("U0GP", "agenda.add")
+    assert not (await workspace.fill_in("U0GP", title="A grievance", confidential="Staffing")).errors
+    await chair.open()
+    await chair.close_meeting(confirmed="yes")
+    await chair.press("minutes.send")
+    await secretary.choose("notes", "Nurse Pangolin was named.")
+    await secretary.submit(text=MOTION)
+    returned = await workspace.told(SECRETARY, "were not saved")
+    assert "Pangolin" not in str(workspace.slack.dms(SECRETARY))
+    await workspace.slack.dismiss(SECRETARY)
+    assert "Nurse Pangolin was named." in await workspace.open_message(SECRETARY, returned)
+
+
 @pytest.mark.parametrize("way", ["next", "go to"])
 async def test_moving_on_saves_everyones_notes_and_their_authors_can_go_on_typing(workspace, chair, secretary, way):
     await secretary.choose("notes", "Beds are shrot")

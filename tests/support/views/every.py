@@ -121,6 +121,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "restore-redo": {"body_name": own, "redo": ["erasure", "membership"]},
         "message-lost": {"what": "vote", "ref": "cluster-2026-3", "title": own},
         "terms-coming": {"body_name": own, "holds_from": "2027-01-04T00:00:00+00:00", "agreed": own},
+        "words-returned": {"lead": "Your notes were not saved.", "texts": [own]},
         "files-barred": {"body_name": own, "why": "missing_scope"},
         "report-came": {
             "from": own,
