@@ -30,6 +30,7 @@ class Stage:
 
     bot: Quorate
     session: aiohttp.ClientSession
+    body: str
     decision: str
     sent: dict[str, tuple[dict[str, Any], tuple[int, str]]] = field(default_factory=dict)
 
@@ -71,11 +72,16 @@ def vote(person: str, choice: str, at: int) -> Make:
     return make
 
 
-def fill_in(by: str, callback: str, at: int, **fields: str) -> Make:
+def cover(kind: str, **fields: str) -> Make:
     async def make(stage: Stage) -> dict[str, Any]:
-        return form(by, callback, stage.decision, at=at, **fields)
+        return form("U0GP", "away.send", f"{stage.body} vote:{stage.decision} {kind}", at=1, **fields)
 
     return make
+
+
+async def declare(stage: Stage) -> dict[str, Any]:
+    fields = {"about": f"vote:{stage.decision}", "kind": "financial", "nature": "I would rent the room out."}
+    return form("U0DENTAL", "interest.submit", stage.body, at=1, **fields)
 
 
 def answer(person: str, action: str, table: Any, at: int) -> Make:
@@ -85,7 +91,6 @@ def answer(person: str, action: str, table: Any, at: int) -> Make:
     return make
 
 
-DECLARE = fill_in("U0DENTAL", "conflict.declare", 1, kind="financial", nature="I would rent the room out.")
 SETS: dict[str, tuple[dict[str, Make], tuple[str, ...]]] = {
     "a mind changed twice": (
         {"a": vote("U0GP", "for", 1), "b": vote("U0GP", "against", 2), "c": vote("U0GP", "abstain", 3)}, ()
@@ -94,16 +99,16 @@ SETS: dict[str, tuple[dict[str, Make], tuple[str, ...]]] = {
         {"a": vote("U0GP", "for", 1), "b": vote("U0AHP", "for", 2), "c": vote("U0GP", "against", 3)}, ()
     ),
     "a conflict, its ruling, and a vote of another": (
-        {"a": DECLARE, "b": answer("U0LEAD", "conflict.rule.speak", t.Conflicts, 2), "c": vote("U0GP", "for", 3)},
+        {"a": declare, "b": answer("U0LEAD", "conflict.rule.speak", t.Conflicts, 2), "c": vote("U0GP", "for", 3)},
         ("a", "b"),
     ),
     "an alternate sent, who accepts and votes": (
-        {"a": fill_in("U0GP", "alternate.send", 1, person="U0ALTERNATE1"),
+        {"a": cover("deputy", person="U0ALTERNATE1"),
          "b": answer("U0ALTERNATE1", "alternate.accept", t.Nominations, 2), "c": vote("U0ALTERNATE1", "for", 3)},
         ("a", "b", "c"),
     ),
     "a proxy given and accepted, and the vote of another": (
-        {"a": fill_in("U0GP", "proxy.give", 1, holder="U0AHP", instruction="free"),
+        {"a": cover("proxy", holder="U0AHP", instruction="free"),
          "b": answer("U0AHP", "proxy.accept", t.Proxies, 2), "c": vote("U0DENTAL", "against", 3)},
         ("a", "b"),
     ),
@@ -157,7 +162,7 @@ async def test_whatever_the_order_and_number_of_deliveries_it_ends_as_each_once_
     body = (await bot.store.bodies())[0].id
     expected = None
     for order in ("abc", *tried):
-        stage = Stage(bot, session, await open_another(bot.store, body))
+        stage = Stage(bot, session, body, await open_another(bot.store, body))
         for letter in order:
             await stage.deliver(letter, acts[letter])
         state = await stage.state()

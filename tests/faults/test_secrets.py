@@ -59,8 +59,10 @@ def _acts(decision: str):
          ("U0DENTAL", "conflict.declare", decision), ("U0GP", "proxy.accept", "nothing")], start=1,
     ):  # fmt: skip
         yield tap(person, action, value, at=at, **hidden)
-    yield form("U0AHP", "conflict.declare", decision, at=20, kind="financial", nature="Rent") | hidden
-    yield form("U0AHP", "proxy.give", decision, at=21, instruction="no-such-choice") | hidden
+    yield (
+        form("U0AHP", "interest.submit", "", at=20, about=f"vote:{decision}", kind="financial", nature="Rent") | hidden
+    )
+    yield form("U0AHP", "away.send", f"any vote:{decision} proxy", at=21, instruction="no-such-choice") | hidden
     yield tap("U0GP", "vote.for", decision, at=22, **hidden) | {"actions": [{}]}
     yield {
         "type": "event_callback",

@@ -46,7 +46,6 @@ TITLES = re.compile(
 WORD = re.compile(r"[^\W_][\w’'.,:/-]*")
 BLOCK_TYPES = frozenset({"header", "section", "context", "actions", "input", "divider", "rich_text"})
 RETIRED_FORMS = {act.removesuffix("+") for act in RETIRED if act.endswith("+")}
-RETIRED_FORMS |= {"conflict.declare", "interest.declare", "item.declare"}
 RETIRED_FORMS -= {"meeting.close-vote", "ratification.ratified"}  # An earlier release's buttons still open these.
 """Forms of earlier releases, which can still be submitted but are never rendered."""
 RUN_MEETING_FIELDS = 4

@@ -8,13 +8,12 @@ import pytest
 
 from bot.handlers.core.stored_minutes import confirm_and_store
 from bot.rules.facts.record import Choice, Ruling
+from bot.services.alternates.mandate_answers import EndMandate, end_mandate
 from bot.services.alternates.nominations import (
     AnswerNomination,
     CancelNomination,
-    NominateAlternate,
     answer_nomination,
     cancel_nomination,
-    nominate_alternate,
 )
 from bot.services.bodies.appointments import Appoint, EndAppointment
 from bot.services.bodies.channels import MoveBody, move_body
@@ -36,6 +35,7 @@ from bot.services.console.steps import Stage
 from bot.services.decisions.casting_vote import ConfirmResult, confirm_result
 from bot.services.decisions.entry_answers import AnswerEntries
 from bot.services.matters.interests import list_ruled_out
+from bot.services.meetings.absences import ReportAbsence, report_absence
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
 from bot.services.meetings.coming_back import ComeBack, come_back
 from bot.services.meetings.everybody import NoteEverybody, note_everybody
@@ -46,7 +46,9 @@ from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.petitions.joining import Join, join
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
+from bot.services.votes.proxies import RevokeProxy, revoke_proxy
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
+from storage import tables as t
 from storage.facts import DecisionState, ItemState, PresenceState
 from storage.facts.record_corrections import AttendanceChange, HowDecided, ResultChange
 from tests.services.alternates.helpers import returning
@@ -56,6 +58,7 @@ from tests.services.secrecy.helpers.deputies_and_leavers import SECRET, reads_vo
 from tests.services.secrecy.helpers.deputies_and_leavers import cover as addresses_cover
 from tests.services.votes.helpers import stopping
 from tests.services.votes.helpers.seconding import proposes, seconds
+from tests.support.faults.slack_requests import rows
 from tests.support.services.alternates.alternate_confirmations import answers
 from tests.support.services.corrections.correcting import (
     confirm,
@@ -86,14 +89,40 @@ async def put_right(world, meeting, change):
         accepted(await confirm(world, meeting))
 
 
+async def find_offer(world, table):
+    (offer,) = await rows(world.store, table, "id", team=world.act("").team, state="offered")
+    return offer["id"]
+
+
+async def ask_for_cover(world, target, cover, person, **more):
+    facts = {"body": world.body, "target": target, "cover": cover, "person": person}
+    accepted(await world.do(report_absence, ReportAbsence, DENTIST, **facts, **more))
+
+
 async def test_a_deputy_for_one_vote_is_cancelled_and_asked_again(world):
     decision = await world.opened()
     for _ in range(2):
-        asked = await world.do(nominate_alternate, NominateAlternate, DENTIST, decision=decision, person=COLLEAGUE)
-        await world.do(answer_nomination, AnswerNomination, COLLEAGUE, nomination=asked.nomination, accept=True)
+        await ask_for_cover(world, f"vote:{decision}", "deputy", COLLEAGUE)
+        asked = await find_offer(world, t.Nominations)
+        await world.do(answer_nomination, AnswerNomination, COLLEAGUE, nomination=asked, accept=True)
         assert await can_vote(world, decision, COLLEAGUE)
-        await world.do(cancel_nomination, CancelNomination, DENTIST, nomination=asked.nomination)
+        await world.do(cancel_nomination, CancelNomination, DENTIST, nomination=asked)
         assert not await can_vote(world, decision, COLLEAGUE)
+
+
+async def test_cover_that_was_ended_is_asked_for_again(world):
+    for _ in range(2):
+        await ask_for_cover(world, "period", "deputy", COLLEAGUE, last="2026-12-20")
+        asked = await find_offer(world, t.Mandates)
+        accepted(await world.do(end_mandate, EndMandate, DENTIST, mandate=asked))
+
+
+async def test_a_proxy_that_was_taken_back_is_given_again(world):
+    decision = await world.opened()
+    for _ in range(2):
+        await ask_for_cover(world, f"vote:{decision}", "proxy", PEOPLE["gp"])
+        given = await find_offer(world, t.Proxies)
+        accepted(await world.do(revoke_proxy, RevokeProxy, DENTIST, proxy=given))
 
 
 async def test_a_named_deputy_is_removed_and_named_again(world):

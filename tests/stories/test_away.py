@@ -9,7 +9,6 @@ import pytest
 from bot.rules.facts.findings import Finding
 from bot.services.common.fields import FieldErrors
 from bot.services.meetings.absences import LaterStepRefusedError, ReportAbsence, report_absence
-from bot.views.components import form
 from storage.facts import Act
 from tests.stories.helpers.away import CHAIR, DEPUTY, HOLDER, MEMBER, TASKS, away
 from tests.stories.reminders import send_digest, send_reminder
@@ -27,7 +26,6 @@ WAYS_IN = {
     "away.open vote": ("vote", "deputy"),
     "away.open meeting": ("meeting", "deputy"),
     "alternate.send VOTE": ("vote", "deputy"),
-    "proxy.give VOTE": ("vote", "proxy"),
     "view.share VOTE": ("vote", "none"),
     "acting.name BODY": ("period", "deputy"),
     "acting.proxy BODY": ("period", "proxy"),
@@ -210,44 +208,6 @@ async def test_someone_in_attendance_can_only_send_apologies(away):
     assert not {"cover", "words"} & set(away.fields("U0FINANCE"))
     await away.send("U0FINANCE")
     assert await away.stored() == {"apologies": ["U0FINANCE"]}
-
-
-async def test_changing_how_long_in_an_old_form_turns_it_into_this_one(away):
-    await away.enter(MEMBER, "/apologies")
-    scope = form.chosen(form.Field(name="scope", label="Scope", action="acting.scope"), [("meeting", "One meeting")])
-    old = form.modal("acting.proxy-for-a-time", "Old form", [scope], close="Cancel", submit="Ask", about=away.body.id)
-    await away.workspace.demo.bot.client.views_update(view_id=away.slack.view(MEMBER)["id"], view=old)
-    await away.slack.press_view(MEMBER, "acting.scope", "meeting")
-    assert away.presets(MEMBER)[1:] == [away.targets["meeting"], "proxy"]
-
-
-async def test_forms_that_were_open_during_the_upgrade_still_work(away):
-    forms = (
-        ("alternate.send", away.decision.id, {"person": DEPUTY}),
-        ("proxy.give", away.decision.id, {"holder": HOLDER, "instruction": "for"}),
-        ("view.share", away.decision.id, {"words": "Parking"}),
-        ("meeting.share-view", away.meeting.id, {"words": "Buses"}),
-        ("acting.name-alternate", away.body.id, {"person": DEPUTY, "scope": "standing"}),
-        (
-            "acting.proxy-for-a-time",
-            away.body.id,
-            {"holder": HOLDER, "scope": "period", "last": away.last_day, "instruction": "for"},
-        ),
-    )
-    for callback, about, values in forms:
-        await away.enter(MEMBER, "/apologies")
-        blocks = [form.typed(form.Field(name=name, label=name)) for name in values]
-        old = form.modal(callback, "Old form", blocks, close="Cancel", submit="Ask", about=about)
-        await away.workspace.demo.bot.client.views_update(view_id=away.slack.view(MEMBER)["id"], view=old)
-        assert not (await away.slack.submit(MEMBER, values)).errors, callback
-        if away.slack.view(MEMBER):
-            await away.slack.close(MEMBER)
-    assert {name: len(rows) for name, rows in (await away.stored()).items()} == {
-        "deputies": 1,
-        "proxies": 1,
-        "views": 2,
-        "mandates": 2,
-    }
 
 
 @pytest.mark.parametrize("misses_meeting", [False, True])

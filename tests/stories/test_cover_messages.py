@@ -223,7 +223,7 @@ async def test_the_form_names_the_person_who_was_asked_to_cover_a_vote(away):
 
 async def test_a_member_who_has_sent_a_deputy_to_a_vote_is_not_offered_as_a_proxy(away):
     async def is_offered():
-        await away.enter(MEMBER, "proxy.give VOTE")
+        await away.enter(MEMBER, "/proxy")
         return HOLDER in str(away.fields(MEMBER)["holder"])
 
     assert await is_offered()

@@ -245,26 +245,6 @@ async def test_every_entry_point_for_an_agenda_item_stores_the_same_declaration(
     assert NATURE not in (await workspace.told(LEAD, NATURE))["text"]
 
 
-@pytest.mark.parametrize("callback", ["conflict.declare", "interest.declare", "item.declare"])
-async def test_a_form_from_an_earlier_release_still_declares(workspace, callback):
-    await called(workspace)
-    await open_form(workspace, "declare")
-    vote = find_option(workspace, MEMBER, "about", "Wound-care").partition(":")[2]
-    await choose(workspace, MEMBER, "about", "An agenda item")
-    values = {**INTEREST, "item": list_fields(workspace, MEMBER)["item"]["element"]["options"][0]["value"]}
-    body = workspace.slack.stage.modals.top(MEMBER).given["private_metadata"]
-    about = {"conflict.declare": vote, "interest.declare": body, "item.declare": ""}[callback]
-    workspace.slack.stage.modals.top(MEMBER).given.update(callback_id=callback, private_metadata=about)
-    await submit(workspace, MEMBER, **values)
-    on_items = await read_store(workspace, lambda tx: tx.item_conflicts_of(body))
-    stored = {
-        "conflict.declare": await list_conflicts(workspace),
-        "interest.declare": await list_register(workspace),
-        "item.declare": on_items,
-    }
-    assert {name: len(rows) for name, rows in stored.items() if rows} == {callback: 1}
-
-
 async def test_a_deputy_is_asked_about_the_vote_in_which_they_deputise(workspace):
     deputy = "U0ALTERNATE1"
     await workspace.slack.command(MEMBER, CHANNEL, "/quorate away on leave")

@@ -10,7 +10,6 @@ from bot.services.duties.home import JUST_VOTED
 from tests.clauses.cluster.held import NINE
 from tests.stories.deciding.talks import opens
 from tests.stories.helpers.home import press_row
-from tests.support.stories.old_home import OLD_MENU
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
 from tests.support.views.reading import buttons, read
 
@@ -44,16 +43,6 @@ async def choose(workspace, user, block, command, *, home):
     assert "fault" not in str(view), command
     await slack.close(user)
     return view["title"]
-
-
-async def test_the_menu_on_an_earlier_releases_home_opens_each_page_and_is_then_replaced(workspace):
-    menu, titles = OLD_MENU, set()
-    await workspace.slack.home(MEMBER)
-    for command in buttons([menu]):
-        home_blocks(workspace, MEMBER).append(menu)
-        titles.add(await choose(workspace, MEMBER, menu, command, home=True))
-        await workspace.until(lambda: menu not in home_blocks(workspace, MEMBER), "today's Home")
-    assert len(titles) == 6
 
 
 @pytest.mark.parametrize(

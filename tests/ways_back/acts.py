@@ -63,17 +63,16 @@ _UNDONE = {
     "backdate_interest > save_corrections": "corrections/test_late_entries.py::test_an_interest_that_changes_no_result_is_counted_at_once",
     "ask_to_abstain > rule_on_conflict": "conflicts/test_abstaining.py::test_it_can_be_taken_back",
     # Deputies and proxies.
-    "nominate_alternate answer_nomination > cancel_nomination": "test_undoing.py::test_a_deputy_for_one_vote_is_cancelled_and_asked_again",
+    "answer_nomination > cancel_nomination": "test_undoing.py::test_a_deputy_for_one_vote_is_cancelled_and_asked_again",
     "name_vote_stand_in > name_vote_stand_in": "alternates/test_vote_stand_ins.py::test_a_stand_in_is_replaced_only_before_responding",
-    "cancel_nomination > nominate_alternate": "test_undoing.py::test_a_deputy_for_one_vote_is_cancelled_and_asked_again",
     "name_deputy > end_cover_as_officer": "test_undoing.py::test_a_named_deputy_is_removed_and_named_again",
     "end_cover_as_officer > name_deputy": "test_undoing.py::test_a_named_deputy_is_removed_and_named_again",
-    "name_alternate answer_mandate > end_mandate": "alternates/test_cover_over.py::test_a_deputys_vote_stands_and_cannot_be_changed_once_cover_is_ended",
-    "end_mandate > name_alternate": "alternates/test_cover_over.py::test_a_deputy_who_is_named_again_can_change_their_vote",
-    "give_standing_proxy > end_mandate": "alternates/test_proxies_for_a_time.py::test_a_proxy_for_a_period_goes_with_each_decision_of_it",
-    "give_proxy answer_proxy > revoke_proxy": "votes/test_proxy_votes.py::test_taken_back_it_counts_no_more",
+    "answer_mandate > end_mandate": "alternates/test_cover_over.py::test_a_deputys_vote_stands_and_cannot_be_changed_once_cover_is_ended",
+    "answer_proxy > revoke_proxy": "votes/test_proxy_votes.py::test_taken_back_it_counts_no_more",
+    "cancel_nomination > report_absence": "test_undoing.py::test_a_deputy_for_one_vote_is_cancelled_and_asked_again",
+    "end_mandate > report_absence": "test_undoing.py::test_cover_that_was_ended_is_asked_for_again",
+    "revoke_proxy > report_absence": "test_undoing.py::test_a_proxy_that_was_taken_back_is_given_again",
     "withdraw_proxy_votes > report_absence": "meetings/test_lodged_votes.py::test_a_withdrawn_vote_can_be_lodged_again",
-    "revoke_proxy > give_proxy": "votes/test_proxies.py::test_the_grantor_takes_it_back_until_the_close_and_the_holder_is_told",
     "report_absence > come_back": "participation/test_deputies.py::test_an_absence_needs_no_acceptance_or_last_day_and_ends_when_the_member_is_back",
     "record_absence > come_back": "participation/test_stored_absences.py::test_coming_back_from_cover_ends_the_absence_and_tells_the_officer",
     "start_held_cover > end_mandate": "participation/test_called_deputies.py::test_only_the_member_starts_cover_that_rests_on_the_deputys_own_entry[absence]",
@@ -82,13 +81,11 @@ _UNDONE = {
     "answer_return > note_acting": "test_undoing.py::test_a_deputy_takes_the_seat_back_from_a_member_who_did_not_return",
     # Meetings.
     "start_meeting > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[start]",
-    "note_everybody > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[everybody]",
     "enter_again > enter_again": "tests/write_ups/test_changed_decisions.py::test_the_minutes_are_the_same_as_without_the_slips",
     "remove_motion go_back_to_motion > put_or_note": "tests/write_ups/test_changed_decisions.py::test_the_minutes_are_the_same_as_without_the_slips",
     "correct_ticks > correct_ticks": "corrections/test_own_entries.py::test_two_names_are_swapped_without_losing_the_quorum",
     "save_attendance > correct_ticks": "corrections/test_own_entries.py::test_a_tick_is_undone_by_saying_that_the_list_was_wrong",
     "change_recorded_interest > record_interest": "corrections/test_own_entries.py::test_an_interest_that_was_removed_can_be_recorded_again",
-    "backdate_arrivals > save_corrections": "corrections/test_late_entries.py::test_a_member_who_was_left_out_was_there_for_the_declarations",
     "note_self > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[self]",
     "take_seat > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[appointed]",
     "note_acting answer_sending_and_release > save_corrections": "test_undoing.py::test_attendance_is_corrected_however_it_was_entered[deputy]",
@@ -206,18 +203,18 @@ OTHERS = {
     """,
     "Drafts and requests, which take effect only through another act": """
         draft_change draft_votes draft_wording discard_change accept_objection correct propose decline ask_to_return
-        ask_to_declare ask_for_meeting ask_chair_for_meeting decline_request start_draft keep_answers choose_terms
+        ask_for_meeting ask_chair_for_meeting decline_request start_draft keep_answers choose_terms
         fill_blanks seat_people take_list name_officers set_first_days submit_draft discard_draft record_attempt
         tick_voters
         convert_draft check_action change_rule date_change keep_document draft_meeting withdraw_proposal
         withdraw_request record_nomination
     """,
     "Statements that are never counted": """
-        confirm_yearly declare_nothing nobody_declares share_view share_views state_position declare_interest
+        confirm_yearly declare_nothing nobody_declares state_position declare_interest
         change_interest end_interest end_uncovered_absence begin_practice try_vote end_practice add_comment
     """,
     "Arranging and running a meeting, without deciding anything": """
-        call_meeting move_meeting stand_down answer_short_notice begin prepare_agenda add_item add_items edit_item
+        call_meeting move_meeting stand_down answer_short_notice prepare_agenda add_item add_items edit_item
         describe_check
         edit_heading
         move_item remove_item leave_out agree_agenda send_agenda bring_to_meeting add_paper upload_paper remove_paper

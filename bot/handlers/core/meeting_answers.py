@@ -39,8 +39,6 @@ from bot.views.votes import decision_forms, refused
 from bot.views.votes.refused import knowing
 from storage.facts import SittingState
 
-_AGENDA_PAGES = ("page.agenda", "page.edit-agenda")
-"""The second may still be open from an earlier release."""
 _PAGE_BY_CALLBACK: dict[str, Callable[[MeetingBrief, Words, str], Block]] = {
     "page.minutes": drafted.minutes,
     "console.agenda": render_agenda,
@@ -233,7 +231,7 @@ async def show_result_page(desk: HandlerContext, tap: Interaction, result: objec
     render = _PAGE_BY_CALLBACK.get(str(tap.view.get("callback_id")))
     if isinstance(result, Refusal):
         page = await _render_refusal(desk, tap, result.finding)
-    elif tap.view.get("callback_id") in _AGENDA_PAGES and (brief := await read_meeting_brief(desk, tap, meeting)):
+    elif tap.view.get("callback_id") == "page.agenda" and (brief := await read_meeting_brief(desk, tap, meeting)):
         page = await render_agenda_page(desk, tap, brief, words.say(key))
     elif render and (brief := await read_meeting_brief(desk, tap, meeting)):
         page = render(brief, words, words.say(key))

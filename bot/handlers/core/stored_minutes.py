@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 import structlog
 
 from bot.services.corrections.drafts import save_corrections
-from bot.services.corrections.late_entries import backdate_arrivals, backdate_interest
+from bot.services.corrections.late_entries import backdate_interest
 from bot.services.corrections.late_proxies import disown_and_withdraw, lodge_and_recount
 from bot.services.corrections.sending_answers import answer_sending_and_release
 from bot.services.corrections.settling import count_doubts, settle_doubt
@@ -58,7 +58,6 @@ save_corrections_and_store = partial(save_corrections, store_copies=_store_copie
 answer_corrections_and_store = partial(answer_corrections, store_copies=_store_copies)
 drop_correction_and_store = partial(drop_correction, store_copies=_store_copies)
 backdate_interest_and_store = partial(backdate_interest, store_copies=_store_copies)
-backdate_arrivals_and_store = partial(backdate_arrivals, store_copies=_store_copies)
 lodge_and_store = partial(lodge_and_recount, store_copies=_store_copies)
 disown_and_store = partial(disown_and_withdraw, store_copies=_store_copies)
 settle_and_store = partial(settle_doubt, store_copies=_store_copies)

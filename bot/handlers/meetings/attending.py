@@ -15,19 +15,17 @@ from bot.handlers.core.meeting_answers import (
     refuse_if_forbidden,
     respond_to_meeting_form,
 )
-from bot.handlers.core.stored_minutes import backdate_arrivals_and_store
+from bot.handlers.core.out_of_date import answer_out_of_date
 from bot.handlers.core.typed_people import describe_typed_address, run_for_person
 from bot.handlers.meetings.correcting import open_entry, respond_to_draft
 from bot.rules.facts.findings import Refusal
 from bot.services.common.refusals import refuse_unknown
 from bot.services.console.reading import read_console
 from bot.services.console.steps import Stage
-from bot.services.corrections.late_entries import BackdateArrivals
 from bot.services.corrections.mistaken_ticks import CorrectTicks, correct_ticks, save_attendance
 from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, guest_key, note_acting
 from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.deputy_cover import NO_ONE, find_plain_cover
-from bot.services.meetings.everybody import NobodyDeclares, NoteEverybody, nobody_declares, note_everybody
 from bot.services.meetings.recorded_nominations import RecordNomination, record_nomination
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meetings import NamedMeeting, named_meeting
@@ -101,9 +99,10 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     """Save only the attendance that was changed in the form, because someone else may have changed the rest."""
     if any(block["block_id"].startswith(DEPARTURE) for block in tap.view["blocks"]):
         return await _settle_departures(desk, tap)
+    if _find_element(tap, FROM_START) or _find_element(tap, NEVER_THERE):  # Their ticks would be lost.
+        return await answer_out_of_date(desk, tap)
     (was_present, present), (was_away, away) = (_read_ticked(tap, name) for name in (HERE, APOLOGIES))
-    _, from_start = _read_ticked(tap, FROM_START)
-    present = (present | from_start) - (was_present & (away - was_away))
+    present -= was_present & (away - was_away)
     gone = was_present - present
     if errors := _check_changes(tap, (present - was_present) & (away - was_away), gone, await desk.words(tap)):
         return {"response_action": "errors", "errors": errors}
@@ -131,8 +130,6 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     arriving = {value for value in present if value.startswith(ARRIVING)}
     seats |= dict.fromkeys(present - was_present - arriving, "present")
     seats |= {guest_key(who): "present" for seat, who in staying.items() if (seat, who) in meeting.ruled_deputies}
-    _, never_there = _read_ticked(tap, NEVER_THERE)
-    seats |= {seat.removeprefix(DEPUTY): "expected" for seat in never_there - away}
     departed = tuple(seat.removeprefix(DEPUTY) for seat in sorted(gone) if tap.entered(views.WHY) == views.HAS_MOVED)
     changes = NoteOthers(
         act=tap.act, meeting=tap.value, seats=seats, departed=departed, members_left=tuple(sorted(members_left))
@@ -142,8 +139,7 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def _save_lists(desk: HandlerContext, tap: Interaction, changes: NoteOthers, arriving: set[str]) -> Answer:
     """Save the changes, seat the deputies who are `arriving`, and ask about any departure that is unclear."""
-    _, from_start = _read_ticked(tap, FROM_START)
-    present = _read_ticked(tap, HERE)[1] | from_start
+    present = _read_ticked(tap, HERE)[1]
     result = await desk.run(save_attendance, changes)
     doubts = result.doubts if isinstance(result, Noted) and not changes.departed else ()
     for number, value in enumerate(sorted(arriving)):
@@ -156,20 +152,13 @@ async def _save_lists(desk: HandlerContext, tap: Interaction, changes: NoteOther
             text = await explain_partial_save(desk, tap, result, "attendance-done.partly")
             await refresh_parent_modal(desk, tap, text)
             return {"response_action": "update", "view": pages.page(await desk.words(tap), "attendance", [text])}
-    done = "attendance-done"
-    if from_start and isinstance(result, Noted):
-        act = replace(tap.act, request=f"{tap.act.request}:{FROM_START}")
-        reason = (await desk.words(tap)).say("attendance-missed-reason")
-        command = BackdateArrivals(act=act, meeting=tap.value, seats=tuple(sorted(from_start)), reason=reason)
-        if not isinstance(await desk.run(backdate_arrivals_and_store, command), Noted):
-            done = "attendance-done.from-now"
     removed = (row for row in _find_element(tap, HERE).get("initial_options", ()) if row["value"] not in present)
     unclear = {row["value"]: row["text"]["text"] for row in removed if row["value"].removeprefix(DEPUTY) in doubts}
     if unclear and isinstance(result, Noted):
         words = await desk.words(tap)
-        await refresh_parent_modal(desk, tap, words.say(done))
+        await refresh_parent_modal(desk, tap, words.say("attendance-done"))
         return {"response_action": "update", "view": views.ask_departures(tap.value, unclear, words)}
-    return await respond_to_meeting_form(desk, tap, result, done)
+    return await respond_to_meeting_form(desk, tap, result, "attendance-done")
 
 
 def _check_changes(tap: Interaction, both: set[str], gone: set[str], words: Words) -> dict[str, str]:
@@ -236,20 +225,6 @@ async def acting(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_meeting_form(desk, tap, result, "acting-done")
 
 
-async def everybody(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Mark everyone as present. Anyone who is absent can be unticked afterwards."""
-    result = await desk.run(note_everybody, NoteEverybody(act=tap.act_on_page, meeting=tap.value))
-    await refresh_run_modal(desk, tap, result, "everybody-done")
-    return None
-
-
-async def nobody(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Record that no one present has an interest to declare."""
-    result = await desk.run(nobody_declares, NobodyDeclares(act=tap.act_on_page, meeting=tap.value))
-    await refresh_run_modal(desk, tap, result, "nobody-declares-done")
-    return None
-
-
 async def chair(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record who is in the chair at a meeting."""
     result = await desk.run(preside, Preside(act=tap.act, meeting=tap.value, seat=tap.entered("seat")))
@@ -273,8 +248,6 @@ async def on_nomination(desk: HandlerContext, tap: Interaction) -> Answer:
 ACTIONS = {
     "meeting.nomination": on_nomination,
     "meeting.mistake": open_correction,
-    "meeting.everybody": everybody,
-    "meeting.nobody-declares": nobody,
     "meeting.attendance": _make_people_form_opener(views.attendance, "attendance"),
     "meeting.acting": _make_people_form_opener(views.acting, "attendance"),
     "meeting.preside": _make_people_form_opener(views.preside, "presiding"),

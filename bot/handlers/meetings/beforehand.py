@@ -1,4 +1,4 @@
-"""Slack handlers for before a meeting: having nothing to declare, and sharing an absent member's views."""
+"""Slack handlers for having nothing to declare before a meeting."""
 
 from __future__ import annotations
 
@@ -7,12 +7,10 @@ from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
     append_meeting_name,
     resolve_meeting,
-    respond_to_meeting_form,
     show_result_page,
 )
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
-from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.read_models.meeting import MeetingBrief
 
 
@@ -37,12 +35,5 @@ async def type_nothing(desk: HandlerContext, tap: Interaction) -> Answer:
     )
 
 
-async def view(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Save an absent member's views on an agenda item."""
-    command = ShareView(act=tap.act, meeting=tap.value, item=tap.entered("item"), words=tap.entered("words"))
-    return await respond_to_meeting_form(desk, tap, await desk.run(share_view, command), "view-shared-done")
-
-
 ACTIONS = {"meeting.nothing-to-declare": nothing}
-VIEWS = {"meeting.share-view": view}
 VERBS = {"nothing": type_nothing}

@@ -11,7 +11,6 @@ from bot.handlers.core.meeting_answers import (
     append_meeting_name,
     make_meeting_handler,
     read_meeting_brief,
-    refresh_run_modal,
     render_agenda_page,
     resolve_meeting,
     respond_to_meeting_form,
@@ -24,7 +23,6 @@ from bot.handlers.meetings.edit_agenda import read_added_items
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
 from bot.services.meetings.attendance import Noted, NoteSelf, note_self
-from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallingQuery, CallMeeting, MeetingCalled, call_meeting, calling
 from bot.services.meetings.consent import AnswerShortNotice, answer_short_notice
 from bot.services.meetings.dates import DatesQuery, find_where_to_enter, where_to_call
@@ -36,7 +34,6 @@ from bot.services.meetings.recorded_apologies import (
     list_removable_apologies,
     record_apologies,
 )
-from bot.services.meetings.running import TakeItem, take_item
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.meetings.venue import VenueChanged
 from bot.services.people.meeting_facts import MeetingQuery
@@ -292,21 +289,6 @@ async def type_me(desk: HandlerContext, tap: Interaction) -> Answer:
     return append_meeting_name(brief, _describe_reply(state, result, words), words)
 
 
-async def start(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Start a meeting, and refresh "Run meeting"."""
-    result = await desk.run(begin, Begin(act=tap.act_on_page, meeting=tap.value))
-    await refresh_run_modal(desk, tap, result, "meeting-begun-done")
-    return None
-
-
-async def take(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Move the meeting on to the agenda item that was selected."""
-    chosen = next((value for name, value in tap.all_entered.items() if name.startswith("rest.")), "")
-    result = await desk.run(take_item, TakeItem(act=tap.act_on_page, item=chosen))
-    await refresh_run_modal(desk, tap, result, "item-taken-done", str(tap.view.get("private_metadata", "")))
-    return None
-
-
 async def ask_move(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open the form that reschedules the button's meeting."""
     await _open_move_form(desk, tap, tap.value)
@@ -369,8 +351,6 @@ ACTIONS = {
     "meeting.leave": note_me,
     "meeting.consent": answer_consent,
     "meeting.withdraw-consent": answer_consent,
-    "meeting.begin": start,
-    "meeting.take": take,
     "meeting.move": ask_move,
     "move.date": redraw_move,
     "move.time": redraw_move,

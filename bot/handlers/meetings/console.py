@@ -26,11 +26,9 @@ from bot.services.agenda.summons import AnswerSummons, answer_summons
 from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_unknown
 from bot.services.console.commands import (
-    ProgressSet,
     SetProgress,
     TakeStep,
     change_progress,
-    set_progress,
     take_step,
 )
 from bot.services.console.note_drafts import (
@@ -49,8 +47,7 @@ from bot.services.console.steps import Stage
 from bot.services.console.undoing import undo_deferral
 from bot.services.meetings.mistaken_hands import ClearHands, clear_hands
 from bot.services.meetings.running import TakeItem, take_item
-from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
-from bot.services.read_models.meeting import meeting_of_item
+from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting_to_run import find_meetings_to_run
 from bot.services.read_models.meetings import MeetingsQuery
 from bot.services.votes.counts import COUNT_FIELD
@@ -59,7 +56,6 @@ from bot.views.components.boxes import TYPING, add_spare_boxes, restore_boxes
 from bot.views.console import forms
 from bot.views.console.business import PRESENT, WELCOME, list_apologies
 from bot.views.console.motions import DETAILS, HANDS_FORM, MOTION_TYPING, NAMES, NUMBERS
-from bot.views.console.position import Position
 from bot.views.console.screen import CALLBACK, NOTES, has_long_menu, read_step
 from bot.views.console.write_up import is_agenda
 from bot.views.meetings import left_rules, pages
@@ -72,7 +68,7 @@ if TYPE_CHECKING:
     from bot.handlers.core.interactions import Interaction, Payload
 
 _STAGE_BY_ACTION = {"console.discuss": Stage.DISCUSSION, "console.hands": Stage.HANDS, "console.slack": Stage.VOTE}
-_ABOUT_CURRENT_ITEM = frozenset({"meeting.put", "meeting.settle", "meeting.action", "meeting.preside", "console.defer"})
+_ABOUT_CURRENT_ITEM = frozenset({"meeting.settle", "meeting.action", "meeting.preside", "console.defer"})
 """Actions that open a form for the item on the screen, which must still be the current one."""
 
 
@@ -285,33 +281,6 @@ async def open_console(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
-async def open_motion(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Show the screen at an item, for a button or form with which an earlier version put a motion under it.
-
-    The form's wording and cost are carried over, but the motion is not put.
-    """
-    context = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
-    meeting, is_submitted = context[0].meeting.id if context else tap.value, tap.act.via == "form"
-    result: object = None
-    if context is not None and context[0].sitting.item != tap.value:
-        act = replace(tap.act_on_page, request=f"{tap.act.request}:item", on_page=True)
-        result = await desk.run(take_item, TakeItem(act=act, item=tap.value))
-    if tap.view.get("callback_id") == "meeting.put" and not isinstance(result, Refusal):
-        text, cost = tap.entered("text"), tap.entered("amount")
-        command = SetProgress(act=tap.act_on_page, item=tap.value, stage=Stage.MOTION, text=text, cost=cost)
-        result = await desk.run(set_progress, command)
-    if is_submitted and (get_meeting_below(tap) or isinstance(result, FieldErrors)):
-        return await respond_to_meeting_form(desk, tap, result, "console-motion-kept", meeting)
-    if isinstance(result, FieldErrors):
-        return None  # The form stays as it is, and shows the error when it is submitted.
-    done = (await desk.words(tap)).say("console-motion-kept") if isinstance(result, ProgressSet) else ""
-    view = await render_current(desk, tap, result, done=done, meeting=meeting, position=Position())
-    if is_submitted:
-        return {"response_action": "update", "view": view}
-    await (desk.update_modal if tap.view.get("type") == "modal" else desk.open_modal)(tap, view)
-    return None
-
-
 async def on_run_command(desk: HandlerContext, tap: Interaction) -> Answer:
     meetings = await desk.read(find_meetings_to_run, MeetingsQuery(act=tap.act, channel=tap.channel))
     if len(meetings.meant) != 1:
@@ -414,8 +383,6 @@ ACTIONS = {
     "console.recount": enter_count_again,
     "console.supporters": ask_about_supporters,
     "console.details": ask_about_details,
-    "meeting.put": open_motion,
-    "put.more": open_motion,
     "console.discuss": change_stage,
     "console.hands": change_stage,
     "console.slack": change_stage,
@@ -425,5 +392,5 @@ ACTIONS = {
     "console.agenda": make_meeting_handler(forms.render_agenda, "item"),
     "console.left": make_meeting_handler(left_rules.render_page),
 }
-VIEWS = {"meeting.run": submit, "meeting.put": open_motion, "console.agenda": go_to_item}
+VIEWS = {"meeting.run": submit, "console.agenda": go_to_item}
 VERBS = {"run": on_run_command}

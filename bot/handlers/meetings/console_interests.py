@@ -13,11 +13,10 @@ from bot.handlers.core.meeting_answers import (
     refresh_parent_modal,
     respond_to_meeting_form,
 )
+from bot.handlers.core.out_of_date import answer_out_of_date
 from bot.handlers.core.stored_minutes import backdate_interest_and_store
 from bot.handlers.meetings.correcting import respond_to_draft
-from bot.handlers.votes.declaring import render_declaration
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.declaration_options import DeclarationQuery
 from bot.services.conflicts.recording import (
     ConfirmLateInterest,
     InterestRecorded,
@@ -25,20 +24,18 @@ from bot.services.conflicts.recording import (
     confirm_late_interest,
     record_interest,
 )
-from bot.services.console.commands import AskToDeclare, ask_to_declare
 from bot.services.corrections.drafts import CorrectionsSaved, Drafted
 from bot.services.corrections.interest_changes import ChangeRecordedInterest, change_recorded_interest
 from bot.services.corrections.late_entries import BackdateInterest
 from bot.text import person
 from bot.views.console.interest_form import BEFORE, NONE, WHEN, render_change, render_declarer, render_when
-from bot.views.people.declaration_form import MEETING
 
 
 async def submit_interest(desk: HandlerContext, tap: Interaction) -> Answer:
     if WHEN in tap.all_entered:
         return await _submit_when(desk, tap)
-    if "kind" not in tap.all_entered:
-        return await choose_declarer(desk, tap)
+    if "kind" not in tap.all_entered:  # The form once only named a member.
+        return await answer_out_of_date(desk, tap)
     command = RecordInterest(
         act=tap.act,
         item=tap.entered("item"),
@@ -99,16 +96,6 @@ def _choose_confirmation(result: InterestRecorded, recorder: str) -> str:
     if result.asked not in (None, recorder):
         return "console-interest-done.waiting"
     return "console-interest-done.again" if result.was_declared else "console-interest-done"
-
-
-async def choose_declarer(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Submit 0.2.0's form, which only names a member. They declare the interest themselves, in their own form."""
-    member = tap.entered("member")
-    if member == tap.act.person:
-        query, about = DeclarationQuery(act=tap.act, meeting=tap.value), {"about": f"{MEETING}:{tap.value}"}
-        return {"response_action": "update", "view": await render_declaration(desk, tap, query, about)}
-    result = await desk.run(ask_to_declare, AskToDeclare(act=tap.act, meeting=tap.value, person=member))
-    return await respond_to_meeting_form(desk, tap, result, "console-declare-asked", who=person(member))
 
 
 ACTIONS = {"console.declare": make_meeting_handler(render_declarer, "item"), "console.change-interest": open_change}

@@ -1,32 +1,23 @@
-"""Deputies and proxies for a meeting or period: list, answer and end them, and return to a meeting.
-
-The two forms here can no longer be opened, but may have been open during an upgrade.
-"""
+"""Deputies and proxies for a meeting or period: list, answer and end them, and return to a meeting."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral
-from bot.handlers.core.slack_people import fetch_person_if_unknown
 from bot.handlers.core.stored_minutes import answer_sending_and_store
 from bot.handlers.votes.own_vote import show_outcome
 from bot.rules.facts.record import Choice
 from bot.rules.parsing.references import body_typed
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
-from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
 from bot.services.alternates.overview import ActingQuery, read_cover_list
 from bot.services.alternates.returns import AnswerReturn, AskToReturn, answer_return, ask_to_return
 from bot.services.alternates.standing_deputies import AnswerStanding, answer_standing
-from bot.services.alternates.standing_in import StandInNamed
 from bot.services.meetings.alternate_confirmations import AnswerSending
 from bot.services.votes.proxy_votes import CastForProxy, ProxyVoteCast, cast_for_proxy
-from bot.text import person
 from bot.views.components import home_pages
-from bot.views.components.fields import AUTHORITY, FREE
 from bot.views.people import overview as views
 
 _CHOICES = {f"proxyvote.{choice.value}": choice for choice in Choice}
@@ -63,42 +54,6 @@ async def on_standing_answer(desk: HandlerContext, tap: Interaction) -> Answer:
     command = AnswerStanding(act=tap.act, mandate=tap.value, only_when_away=tap.name == "standing.change")
     await desk.run(answer_standing, command)
     return None
-
-
-async def send_alternate(desk: HandlerContext, tap: Interaction) -> Answer:
-    await fetch_person_if_unknown(desk, tap, tap.entered("person"))
-    command = NameAlternate(
-        act=tap.act,
-        body=tap.value,
-        person=tap.entered("person"),
-        scope=tap.entered("scope"),
-        seat=tap.entered("seat"),
-        meeting=tap.entered("meeting"),
-        first=tap.entered("first"),
-        last=tap.entered("last"),
-        place=int(tap.entered("place") or 0),
-        authority=AUTHORITY.get(tap.entered("authority")),
-    )
-    result = await desk.run(name_alternate, command)
-    if isinstance(result, StandInNamed):
-        return await respond_to_form(desk, tap, result, "away-chair-named", who=person(result.person))
-    return await respond_to_form(desk, tap, result, "mandate-given-done")
-
-
-async def send_proxy(desk: HandlerContext, tap: Interaction) -> Answer:
-    instruction = tap.entered("instruction")
-    command = GiveStandingProxy(
-        act=tap.act,
-        body=tap.value,
-        holder_person=tap.entered("holder"),
-        scope=tap.entered("scope"),
-        instruction=None if instruction == FREE else Choice(instruction),
-        seat=tap.entered("seat"),
-        meeting=tap.entered("meeting"),
-        first=tap.entered("first"),
-        last=tap.entered("last"),
-    )
-    return await respond_to_form(desk, tap, await desk.run(give_standing_proxy, command), "mandate-given-done")
 
 
 async def answer(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -160,5 +115,4 @@ ACTIONS = {
     "proxyvote.against": choose,
     "proxyvote.abstain": choose,
 }
-VIEWS = {"acting.name-alternate": send_alternate, "acting.proxy-for-a-time": send_proxy}
 VERBS = {"acting": show}

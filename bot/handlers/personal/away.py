@@ -140,14 +140,6 @@ async def end_cover(desk: HandlerContext, tap: Interaction) -> Answer:
     return await redraw_form(desk, replace(tap, value=tap.view["private_metadata"]))
 
 
-async def redraw_old_form(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Replace an earlier version's form with this one when its "For how long?" changes."""
-    cover = DEPUTY if tap.view.get("callback_id") == "acting.name-alternate" else PROXY
-    query = AwayQuery(act=tap.act, body=tap.value, target=MEETING if tap.entered("scope") == MEETING else PERIOD)
-    await desk.update_modal(tap, await _render(desk, tap, query, cover))
-    return None
-
-
 async def submit_form(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record the form. If it was submitted before a changed choice had redrawn it, redraw it instead."""
     body, target, cover = drawn = tap.value.split()
@@ -310,9 +302,7 @@ ACTIONS = {
     "away.cancel": cancel_request,
     "acting.name": open_for_deputy,
     "acting.proxy": open_for_proxy,
-    "acting.scope": redraw_old_form,
     "alternate.send": open_for_vote_deputy,
-    "proxy.give": _make_opener(VOTE, PROXY, names_target=True),
     "proxyvotes.change": _make_opener(MEETING, PROXY, names_target=True),
     "view.share": open_for_vote_views,
     "meeting.share-view": _make_opener(MEETING, VIEWS_ONLY, names_target=True),

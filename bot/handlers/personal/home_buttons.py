@@ -18,9 +18,10 @@ from bot.handlers.bodies import (
     written_terms,
 )
 from bot.handlers.core.context import find_origin
+from bot.handlers.core.out_of_date import answer_out_of_date
 from bot.handlers.decisions import decision_log, looking_up
-from bot.handlers.meetings import action_log, calling, files, uploads
-from bot.handlers.personal import acting, attendance, calendars, duties, interests, notices
+from bot.handlers.meetings import action_log, files, uploads
+from bot.handlers.personal import acting, attendance, calendars, duties, notices
 from bot.handlers.votes import recording
 from bot.page_links import can_serve_pages
 from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
@@ -48,11 +49,9 @@ async def _open_settings(desk: HandlerContext, tap: Interaction) -> Answer:
 
 _HANDLER_BY_ACTION: Mapping[str, Handler] = {
     "home.duties": duties.show,
-    "home.meetings": calling.meetings,
     "home.calendar": calendars.show,
     "home.acting": acting.show,
     "home.votes": recording.votes,
-    "home.interests": interests.show,
     "home.members": members.show,
     "home.decisions": decision_log.open_log,
     "home.help": looking_up.help_,
@@ -84,28 +83,23 @@ _PAGES: Mapping[str, Handler] = {
 async def page(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open a command's page. If the command answers with a message, show that in a modal."""
     if tap.name == GO:
-        name, handler = tap.value, _PAGES.get(tap.value)
+        name, handler = tap.value, _PAGES.get(tap.value, answer_out_of_date)
         command = replace(tap, name=name, channel=find_origin(tap), text="", value="")
     else:
         name, handler = tap.name.removeprefix("home."), _HANDLER_BY_ACTION[tap.name]
         command = replace(tap, channel=tap.channel if name == "help" else "", text="", value="")
-    answer: Any = await handler(desk, command) if handler else None
+    answer: Any = await handler(desk, command)
     if answer is not None:
         blocks = answer["blocks"] if isinstance(answer, dict) else home_pages.sentence(answer)
         await desk.open_modal(tap, home_pages.page(name, blocks, await desk.words(tap)))
-    if tap.view.get("type") == "home":
-        # An earlier release's Home has a menu, which keeps its choice until Home is published again.
-        desk.run_in_background(looking_up.redraw_home(desk, tap))
     return None
 
 
 ACTIONS = {
     "home.duties": page,
-    "home.meetings": page,
     "home.calendar": page,
     "home.acting": page,
     "home.votes": page,
-    "home.interests": page,
     "home.members": page,
     "home.decisions": page,
     "home.help": page,

@@ -35,7 +35,7 @@ from bot.views.components import fields, pages
 from bot.views.components.blocks import section
 from bot.views.decisions.open_votes import FIELD, NO_VOTE, DeclaredIn, render_confirmation, render_problems
 from bot.views.people import interests
-from bot.views.people.declaration_form import CALLBACK, MEETING, REGISTER, VOTE, render_form
+from bot.views.people.declaration_form import MEETING, REGISTER, VOTE, render_form
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -84,8 +84,6 @@ async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def submit(desk: HandlerContext, tap: Interaction) -> Answer:
-    if tap.name != CALLBACK:
-        return await _submit_earlier_form(desk, tap)
     scope, _, subject = tap.entered("about").partition(":")
     body = tap.entered("body") or tap.value
     if body != tap.value or not scope or (scope == MEETING) != ("item" in tap.all_entered):
@@ -98,21 +96,6 @@ async def submit(desk: HandlerContext, tap: Interaction) -> Answer:
         votes=[subject] if scope == VOTE else [],
         item=tap.entered("item"),
         entry=entry if scope == REGISTER or tap.entered(REGISTER) else None,
-    )
-
-
-async def _submit_earlier_form(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Submit a form that was opened before the upgrade, when a vote, an item and the register each had their own."""
-    if tap.name == "conflict.declare":
-        return await record(desk, tap, votes=[tap.value])
-    entry = DeclareInterest(act=tap.act, body=tap.entered("body") or tap.value, **read_register_fields(tap))
-    is_item = tap.name == "item.declare"
-    return await record(
-        desk,
-        tap,
-        votes=list_chosen_votes(tap),
-        item=tap.entered("item") if is_item else "",
-        entry=None if is_item else entry,
     )
 
 
@@ -269,9 +252,4 @@ ACTIONS = {
     "interest.about": redraw,
     "interest.register": redraw,
 }
-VIEWS = {
-    "interest.submit": submit,
-    "conflict.declare": submit,
-    "item.declare": submit,
-    "interest.declare": submit,
-}
+VIEWS = {"interest.submit": submit}

@@ -1,24 +1,10 @@
-"""Slack handlers for giving, accepting, declining and revoking a proxy for one vote."""
+"""Slack handlers for accepting, declining and revoking a proxy for one vote."""
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.rules.facts.record import Choice
-from bot.services.votes.proxies import AnswerProxy, GiveProxy, RevokeProxy, answer_proxy, give_proxy, revoke_proxy
-from bot.views.components.fields import FREE
-
-
-async def give(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Give a proxy for one vote to another member, from the submitted form."""
-    command = GiveProxy(
-        act=tap.act,
-        decision=tap.value,
-        holder_person=tap.entered("holder"),
-        instruction=None if tap.entered("instruction") == FREE else Choice(tap.entered("instruction")),
-    )
-    return await respond_to_form(desk, tap, await desk.run(give_proxy, command), "mandate-given-done")
+from bot.services.votes.proxies import AnswerProxy, RevokeProxy, answer_proxy, revoke_proxy
 
 
 async def answer(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -38,4 +24,3 @@ ACTIONS = {
     "proxy.decline": answer,
     "proxy.revoke": revoke,
 }
-VIEWS = {"proxy.give": give}

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
-from bot.handlers.core.answers import make_modal_handler, respond_to_form, show_outcome
+from bot.handlers.core.answers import make_modal_handler, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.naming import build_ephemeral, make_decision_command
@@ -73,16 +71,6 @@ async def objects(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_form(desk, tap, await desk.run(object_to_vote, command), "objected-done")
 
 
-async def withdraws(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Withdraw a member's objection to a recorded vote, from the button that earlier releases posted."""
-    decision, _, ballot = tap.value.partition(" ")
-    command = WithdrawObjection(act=tap.act_on_page, decision=decision, ballot=ballot)
-    result = await desk.run(withdraw_objection, command)
-    if command.act.on_page:
-        await show_outcome(desk, replace(tap, value=decision), result, "object-withdrawn-done")
-    return None
-
-
 async def votes(desk: HandlerContext, tap: Interaction) -> Answer:
     """List the user's own votes and receipts privately (`/quorate votes`)."""
     message = message_of(await desk.read(my_votes, VotesQuery(act=tap.act)), await desk.words(tap))
@@ -95,7 +83,6 @@ ask_objection = make_modal_handler(render_objection)
 ACTIONS = {
     "vote.record": ask,
     "vote.object": ask_objection,
-    "objection.withdraw": withdraws,
     "conflict.record": make_modal_handler(recorded_interests.render_form),
 }
 VIEWS = {"vote.record": record, "vote.object": objects, "conflict.record": record_interest}

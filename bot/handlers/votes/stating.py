@@ -18,10 +18,8 @@ from bot.services.votes.comments import AddComment, Commented, add_comment
 from bot.services.votes.my_votes import MeantQuery, meant
 from bot.services.votes.statements import (
     LackAuthority,
-    ShareViews,
     StatePosition,
     lack_authority,
-    share_views,
     state_position,
 )
 from bot.views.decisions import comments
@@ -59,12 +57,6 @@ async def state(desk: HandlerContext, tap: Interaction) -> Answer:
         organisation=tap.entered("organisation"),
     )
     return await respond_to_form(desk, tap, await desk.run(state_position, command), "position-done")
-
-
-async def share(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Record a member's views on a decision."""
-    command = ShareViews(act=tap.act, decision=tap.value, words=tap.entered("words"))
-    return await respond_to_form(desk, tap, await desk.run(share_views, command), "views-done")
 
 
 async def save_comment(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -133,7 +125,6 @@ VIEWS = {
     "money.back": commits_none,
     "money.committed": save_committed,
     "position.state": state,
-    "view.share": share,
 }
 VERBS = {
     "money": make_decision_command(ask_money, offered_for="money"),

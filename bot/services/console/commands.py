@@ -8,10 +8,8 @@ from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
-from bot.services.agenda.declarations import seat_at
 from bot.services.agenda.drafts import forget_motions, save_meeting_drafts
 from bot.services.common.fields import TEXT_LIMIT, FieldErrors, check_words, clean_text, parse_amount
-from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.write_ups import is_too_late_for_card
 from bot.services.console.heading_parts import find_current_item, finish_with_heading
@@ -32,7 +30,6 @@ from bot.services.record.outcomes import ended, list_motions
 from bot.services.votes.counts import RecordCount
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, HandsRecorded, RecordHands, find_show_of_hands
 from storage.facts import Act, ItemState, PresenceState
-from storage.message_keys import name_repeat
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -89,19 +86,6 @@ class ConfirmAndFinish:
     decision: str
     item: str
     outcome: ItemState
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class AskToDeclare:
-    act: Act
-    meeting: str
-    person: str
-
-
-@service_result
-@dataclass(frozen=True, slots=True, kw_only=True)
-class AskedToDeclare:
-    person: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -252,18 +236,3 @@ def change_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refu
     if isinstance(result, ProgressSet) and meeting and item and step and step.stage in STOPS_MOTION:
         separate_item(tx, meeting, item)
     return result
-
-
-def ask_to_declare(tx: Transaction, command: AskToDeclare) -> AskedToDeclare | Refusal:
-    """Send a member the button to declare an interest. Only they can declare it."""
-    meeting = load_meeting(tx, command.meeting)
-    if meeting is None:
-        return refuse_unknown("no-such-meeting-here")
-    finding = unfit_at(tx, "item", meeting, command.act.person)
-    if finding is None and seat_at(tx, meeting, command.person) is None:
-        finding = not_met(meeting.terms, "no-seat-to-declare-for", "conflicts")
-    if finding is not None:
-        return refuse_at(tx, "item", finding, meeting)
-    about = name_repeat(meeting.meeting.id, tx.new_id())
-    tell_at(tx, "declare-asked", meeting, command.person, about, asked_by=command.act.person)
-    return AskedToDeclare(person=command.person)

@@ -6,24 +6,19 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
-from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.corrections.applying import preview_corrections
 from bot.services.corrections.checks import check_seat_can_pass
 from bot.services.corrections.drafts import CorrectionsSaved, Drafted, build_draft, list_missing, store_draft
 from bot.services.corrections.interests import list_declared
-from bot.services.corrections.timeline import list_entries
-from bot.services.corrections.waiting import enter_corrections, list_waiting
-from bot.services.meetings.attendance import noted
+from bot.services.corrections.waiting import enter_corrections
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.record.ratification_roll import load_as_held
-from storage.facts import PresenceState
-from storage.facts.record_corrections import AttendanceChange, InterestChange, RecordCorrection
+from storage.facts.record_corrections import InterestChange, RecordCorrection
 
 if TYPE_CHECKING:
     from bot.services.common.fields import FieldErrors
-    from bot.services.meetings.attendance import Noted
     from bot.services.minutes.stored import StoreCopies
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import Act
@@ -38,16 +33,6 @@ class BackdateInterest:
     act: Act
     item: str
     person: str
-    reason: str = ""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class BackdateArrivals:
-    """The members in `seats`, who are marked as present, were there from the start."""
-
-    act: Act
-    meeting: str
-    seats: tuple[str, ...]
     reason: str = ""
 
 
@@ -76,34 +61,6 @@ def backdate_interest(
     return CorrectionsSaved(meeting=item.meeting, is_waiting=enter_corrections(tx, meeting, [draft], store_copies))
 
 
-def backdate_arrivals(
-    tx: Transaction, command: BackdateArrivals, store_copies: StoreCopies | None = None
-) -> Noted | Refusal:
-    """Record members as present for every item so far, for an attendance form from before the upgrade.
-
-    It is refused if it would wait for votes or for someone's word, because attendance can still change meanwhile.
-    """
-    meeting = load_meeting(tx, command.meeting)
-    if meeting is None:
-        return refuse_unknown("no-such-meeting-here")
-    if finding := unfit_at(tx, "item", meeting, tx.act.person):
-        return refuse_at(tx, "attendance", finding, meeting)
-    members = {seat: meeting.there.get(seat, "") for seat in command.seats}
-    if not members or any(person != meeting.holders.get(seat) for seat, person in members.items()):
-        return refuse_unknown("step-changed")
-    drafts = [
-        _make_draft(
-            tx, meeting, AttendanceChange(seat=seat, person=person, state=PresenceState.PRESENT), command.reason
-        )
-        for seat, person in members.items()
-    ]
-    states = {entry.state for seat in members for entry in list_entries(tx, command.meeting, seat)}
-    if states & {PresenceState.LEFT, PresenceState.ACTING} or not _can_apply_now(tx, meeting, drafts):
-        return refuse_at(tx, "attendance", not_met(meeting.terms, "arrival-needs-correction", "meeting"), meeting)
-    enter_corrections(tx, meeting, drafts, store_copies)
-    return noted(tx, meeting)
-
-
 def _preview(tx: Transaction, meeting: MeetingFacts, drafts: list[RecordCorrection]) -> Preview:
     for draft in drafts:
         tx.add_record_correction(draft)
@@ -111,12 +68,6 @@ def _preview(tx: Transaction, meeting: MeetingFacts, drafts: list[RecordCorrecti
     for draft in drafts:
         tx.delete_draft_correction(draft.id)
     return preview
-
-
-def _can_apply_now(tx: Transaction, meeting: MeetingFacts, drafts: list[RecordCorrection]) -> bool:
-    preview = _preview(tx, meeting, drafts)
-    needs_more = preview.missing or preview.needs_second_person or preview.set_aside or preview.unchaired
-    return not needs_more and not list_waiting(tx, meeting.meeting.id)
 
 
 def _make_draft(tx: Transaction, meeting: MeetingFacts, change: Change, reason: str) -> RecordCorrection:

@@ -7,29 +7,20 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.services.common.write_ups import MAX_HOLD
 from bot.services.conflicts.recording import RecordInterest, record_interest
-from bot.services.console.reading import read_console
-from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.late_entries import (
-    BackdateArrivals,
     BackdateInterest,
-    backdate_arrivals,
     backdate_interest,
 )
-from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Preside, preside
-from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
-from bot.services.people.meeting_facts import MeetingQuery
 from storage.facts.record_corrections import InterestChange
 from tests.services.bodies.helpers.elections import read_minutes
 from tests.support.services.bodies.boards import sweep
-from tests.support.services.corrections.correcting import LEAD, confirm, correct, get_count, never_there, read
-from tests.support.services.meeting_world import HELD, close, put
+from tests.support.services.corrections.correcting import LEAD, confirm, correct, get_count, read
+from tests.support.services.meeting_world import close, put
 from tests.support.services.meetings.proxy_world import (
     DENTIST,
     OTHERS,
     SIGNATURE,
     WAITING,
-    agree,
     count_hands,
     plan,
     start,
@@ -46,12 +37,6 @@ async def stand_back(world, item, ruling=Ruling.WITHDRAW, by=SECRETARY):
     interest = {"kind": "financial", "nature": "Owns the van", "ruling": ruling}
     accepted(await world.do(record_interest, RecordInterest, SECRETARY, item=item, person=MEMBER, **interest))
     return await world.do(backdate_interest, BackdateInterest, by, item=item, person=MEMBER)
-
-
-async def add_from_start(world, meeting, seat="dental", by=SECRETARY):
-    await sweep(world)
-    accepted(await world.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats={seat: "present"}))
-    return await world.do(backdate_arrivals, BackdateArrivals, by, meeting=meeting, seats=(seat,))
 
 
 async def test_an_interest_that_changes_no_result_is_counted_at_once(world, tmp_path):
@@ -105,38 +90,3 @@ async def test_a_members_own_vote_is_not_set_aside_without_them(world):
     assert accepted(await stand_back(world, item)).is_waiting
     accepted(await confirm(world, meeting, MEMBER, shown=(await read(world, meeting, MEMBER)).waiting.fingerprint))
     assert await get_count(world, motion) == ("carried", 9, 0)
-
-
-async def test_a_member_who_was_left_out_was_there_for_the_declarations(world, tmp_path):
-    meeting, item, other = await plan(world)
-    await start(world, meeting, 10, late=LATER)
-    accepted(await world.do(nobody_declares, NobodyDeclares, SECRETARY, meeting=meeting))
-    accepted(await agree(world, meeting, item))
-    refused(await add_from_start(world, meeting, by=DENTIST), "not-running-it")
-    accepted(await add_from_start(world, meeting))
-    assert await get_count(world, await count_hands(world, meeting, other, text="Other", if_asked="different")) == (
-        "carried",
-        11,
-        0,
-    )
-    await finish_meeting(world, meeting)
-    minutes = await read_minutes(world, meeting)
-    assert ("from item" in minutes, "No declaration was received" in minutes) == (False, False)
-    assert not await audit(world, tmp_path)
-    await correct(world, meeting, never_there("dental"))
-
-
-async def test_a_member_is_not_added_to_a_show_of_hands_without_their_vote(world):
-    meeting, item, _ = await plan(world)
-    await start(world, meeting, 10, late=LATER)
-    await count_hands(world, meeting, item)
-    refused(await add_from_start(world, meeting), "arrival-needs-correction")
-
-
-async def test_a_chair_who_was_left_out_is_offered_the_chair(world):
-    meeting, *_ = await plan(world)
-    world.now = HELD + LATER
-    accepted(await world.do(start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=tuple(OTHERS)))
-    accepted(await world.do(preside, Preside, SECRETARY, meeting=meeting, seat="gp"))
-    accepted(await add_from_start(world, meeting, "lead"))
-    assert (await world.ask(read_console, MeetingQuery, SECRETARY, meeting=meeting)).late_officer == "lead"

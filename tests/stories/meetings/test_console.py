@@ -428,17 +428,9 @@ async def test_notes_typed_at_the_start_belong_to_the_welcome(workspace):
     assert [(item.standing, item.note) for item in items if item.note] == [("welcome", "The Chair welcomed Ann.")]
 
 
-async def test_the_buttons_of_a_page_that_was_open_at_the_upgrade_still_work(workspace):
-    await at_start(workspace)
-    screen = console(workspace)
-    await screen.open()
-    workspace.meeting = meeting = screen.view["private_metadata"]
-    for action, shown in (("begin", "1 present"), ("everybody", "12 present"), ("nobody-declares", "Next step")):
-        screen.show_earlier_page(button(f"meeting.{action}", action, meeting))
-        assert shown in await screen.press(f"meeting.{action}")
-    flu = {"text": {"type": "plain_text", "text": "Flu"}, "value": (await read_item(workspace, "Flu clinics")).id}
-    screen.show_earlier_page({"type": "static_select", "action_id": "meeting.take", "options": [flu]})
-    await workspace.slack.press_view(LEAD, "meeting.take", flu["value"])
+async def test_close_vote_on_a_page_that_was_open_at_the_upgrade_still_works(workspace, chair):
+    screen = chair
+    await screen.go_to("Flu clinics")
     await screen.put(MOTION)
     screen.show_earlier_page(button("meeting.close-vote", "Close vote", (await list_motions(workspace))[0].id))
     assert "Not carried" in await screen.fill_in("meeting.close-vote")

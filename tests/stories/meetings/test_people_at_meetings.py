@@ -42,16 +42,15 @@ async def test_only_what_was_changed_in_the_list_of_who_is_here_is_noted(workspa
     assert "Apologies: " in (await workspace.said("Left: "))["text"]
 
 
-async def test_someone_marked_present_by_mistake_is_not_recorded_as_leaving(workspace):
+async def test_an_attendance_form_with_a_list_that_is_no_longer_read_is_out_of_date(workspace):
     await begun(workspace)
     await workspace.slack.press_view(LEAD, "meeting.attendance")
     blocks = workspace.slack.stage.modals.top(LEAD).given["blocks"]
     apologies = next(block for block in blocks if block["block_id"] == "apologies")
     blocks[:] = [block for block in blocks if block["block_id"] != "why"]
     blocks.append({**apologies, "block_id": "never_there"})  # A form from before the upgrade has this list.
-    await workspace.slack.submit(LEAD, {"present": ["lead", *THERE[1:]], "never_there": list(THERE[:2])})
-    assert "5 present" in words(workspace.slack.view(LEAD))
-    assert "Left: " not in (await workspace.said("5 present"))["text"]
+    answer = await workspace.slack.submit(LEAD, {"present": ["lead", *THERE[1:]], "never_there": list(THERE[:2])})
+    assert "this form is out of date" in str(answer.errors)
 
 
 async def test_a_deputy_counts_and_somebody_else_presides(workspace):

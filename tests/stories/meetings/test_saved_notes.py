@@ -4,9 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from bot.views.components import form
-from bot.views.components.blocks import button
-from tests.support.stories.forms import read_store
 from tests.support.stories.meetings.running import GP, SECRETARY, begun, console, workspace
 
 __all__ = ["workspace"]
@@ -55,28 +52,6 @@ async def test_the_way_of_deciding_is_kept_through_the_declarations_for_that_mot
     await screen.discuss()
     await screen.submit(text="That the rota be kept.")
     assert "initial_option" not in screen.field("how")["element"]
-
-
-async def test_an_earlier_versions_button_and_form_lead_to_the_screen_at_their_item(workspace):
-    await begun(workspace)
-    screen = console(workspace, SECRETARY)
-    await screen.open()
-    meeting = screen.view["private_metadata"]
-    items = {item.title: item.id for item in await read_store(workspace, lambda tx: tx.items(meeting))}
-    screen.show_earlier_page(button("meeting.put", "Put a motion", items["Flu clinics"]))
-    await screen.press("meeting.put")
-    assert (screen.title.endswith("Flu clinics"), screen.submit_label) == (True, "Put motion")
-
-    text = form.typed(form.Field(name="text", label="Motion"))
-    old = form.modal(
-        "meeting.put", "Put a motion", [text], close="Cancel", submit="Put", about=items["Winter pressures"]
-    )
-    workspace.slack.stage.modals.open(SECRETARY, old)
-    assert "has not been put yet" in await screen.submit(text="That we do.")
-    assert screen.field("how") is None, "Declarations come first."
-    assert "That we do." in await screen.submit(interests="none")
-    assert screen.title.endswith("Winter pressures")
-    assert await read_store(workspace, lambda tx: tx.tabled_at(meeting)) == ()
 
 
 async def test_deferring_an_item_keeps_a_note_that_was_saved_while_the_form_was_open(workspace):

@@ -189,15 +189,12 @@ _STORIES = {
 }
 RETIRED = frozenset(
     {
-        *("alternate.send", "alternate.send+", "proxy.give", "proxy.give+", "view.share+", "meeting.share-view+"),
-        *("setup.defaults", "setup.questions+", "acting.name-alternate+", "acting.proxy-for-a-time+", "acting.scope"),
+        *("alternate.send", "setup.defaults", "setup.questions+"),
         *("setup.document+", "setup.interview+", "setup.summary+", "setup.to.questions"),
         *(f"setup.interview.{name}" for name in ("add", "back", "change", "document", "keep", "mark", "next")),
         *(f"setup.interview.{name}" for name in ("page", "parts", "previous", "refresh", "replace")),
         "vote.check",  # Only the warning that a vote is closing still has it.
         *("standing.change", "standing.keep"),  # Only an earlier version's form names a standing deputy.
-        *("meeting.put", "meeting.put+", "put.more", "objection.withdraw"),
-        *("meeting.begin", "meeting.everybody", "meeting.nobody-declares", "meeting.take"),
         *("meeting.close-vote", "meeting.close-vote+", "ratification.ratified", "ratification.ratified+"),
     }
 )
