@@ -414,7 +414,6 @@ CODES: Mapping[str, str] = {
     "proxy-not-cast": "These seats gave a free proxy that its holder has not cast. Facts: seats.",
     "item-attendance-unknown": "A write-up is out of turn, and must say who was there for the item.",
     "item-chair-unknown": "A write-up went back past a change of chair, and must say who chaired the item.",
-    "arrival-needs-correction": "Recording a member as there from the start would change what is already entered.",
     "chair-ruled-out": "The person in the chair is ruled out of the item, and must hand over first. Facts: seat.",
     "hands-recorder": "Only the person in the chair or a secretary records a show of hands. Facts: presiding.",
     "hands-ruled-out": "Someone who is ruled out of a matter cannot record its show of hands. Facts: none.",

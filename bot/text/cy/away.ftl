@@ -81,7 +81,6 @@ away-nothing-to-miss = Nid oes cyfarfod wedi’i drefnu yn y cyfnod hwnnw, felly
 button-cancel-request = Canslo’r cais
 away-back-done = Cofnodwyd eich bod yn ôl.
 away-cancelled = Rydych wedi canslo’r cais.
-mandate-given-done = Rydych wedi anfon y cais. Nid oes neb yn eich lle nes iddo gael ei dderbyn.
 
 ## Requests to a deputy or proxy
 

@@ -98,7 +98,6 @@ console-interest-done = Buddiant wedi’i gofnodi.
     .to-confirm = Buddiant wedi’i gofnodi. Mae’r cyfrif newydd heb { $who } i’w gadarnhau. Os mai dim ond rhifau a nodwyd, newidiwch nhw hefyd.
     .again = Roedd gan { $who } fuddiant yn yr eitem hon eisoes. Dim ond yr hyn a ddigwyddodd sydd wedi newid.
 console-declare-request = Mae { $who } wedi gofyn i chi ddatgan eich buddiant.
-console-declare-asked = Mae { $who } wedi cael y ffurflen i ddatgan buddiant.
 console-ruling = Eich dyfarniad
 
 ## Minutes and ratification

@@ -18,7 +18,6 @@ object-words = Manylion
     .hint = Gall pob aelod ddarllen hyn.
 object-words-secret = Manylion
     .hint = Gall pob aelod ddarllen hyn, felly peidiwch â dweud sut y gwnaethoch bleidleisio.
-object-withdrawn-done = Mae eich gwrthwynebiad wedi’i dynnu’n ôl.
 object-confirmed-done = Mae eich ateb wedi’i gofnodi.
 
 ## Messages

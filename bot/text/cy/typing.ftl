@@ -9,4 +9,3 @@ count-missing-confirmed = Ni wnaethant bleidleisio
 finding-count-incomplete = Cywirwch y niferoedd, neu cadarnhewch na wnaeth y lleill bleidleisio
 
 console-add-details = Manylion y cynnig
-console-motion-kept = Nid yw’r cynnig wedi’i roi eto. Nodwch sut y caiff ei benderfynu.

@@ -447,7 +447,6 @@ position-words = Sylwadau
     .hint = Gall pob aelod ddarllen eich safbwynt a’ch sylwadau.
 position-done = Safbwynt wedi’i gofnodi. Gall yr aelodau ei ddarllen yn Manylion.
 position-ahead = Nid oes pleidlais ar agor eto. I roi eich safbwynt ar gyfer cyfarfod y byddwch yn ei golli, dewiswch “Rwy’n absennol” ac anfonwch eich barn.
-views-done = Mae eich barn wedi’i rhannu. Nid yw’n cyfrif fel pleidlais.
 lacking-done = Cofnodwyd: mae angen awdurdod arnoch cyn cytuno â { $ref }.
 authority-given-done = Awdurdod wedi’i gadarnhau. Gallwch nawr bleidleisio ar { $ref }.
 approval-done = Cofnodwyd: rhaid i’ch sefydliad gymeradwyo { $ref } o hyd.

@@ -81,7 +81,6 @@ away-nothing-to-miss = No apologies were sent, because no meeting is planned in 
 button-cancel-request = Cancel request
 away-back-done = You’re recorded as back.
 away-cancelled = Request cancelled.
-mandate-given-done = Request sent. You’re not covered until it’s accepted.
 
 ## Requests to a deputy or proxy
 

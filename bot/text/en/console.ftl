@@ -101,7 +101,6 @@ console-interest-done = Interest recorded.
     .to-confirm = Interest recorded. The new count without { $who } is to be confirmed. If you entered only numbers, change them too.
     .again = { $who } already had an interest in this item. Only what happened has been changed.
 console-declare-request = { $who } has asked you to declare your interest.
-console-declare-asked = { $who } has been sent the form to declare an interest.
 console-ruling = Your ruling
 
 ## Minutes and ratification

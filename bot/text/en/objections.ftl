@@ -18,7 +18,6 @@ object-words = Details
     .hint = All members can read this.
 object-words-secret = Details
     .hint = All members can read this, so don’t say how you voted.
-object-withdrawn-done = Your objection is withdrawn.
 object-confirmed-done = Your answer is recorded.
 
 ## Messages

@@ -12,4 +12,3 @@ count-missing-confirmed = They did not vote
 finding-count-incomplete = Correct the numbers, or confirm that the others did not vote
 
 console-add-details = Add motion details
-console-motion-kept = The motion has not been put yet. Say how it is being decided.

@@ -484,7 +484,6 @@ position-words = Comments
     .hint = All members can read your position and comments.
 position-done = Position recorded. Members can read it in Details.
 position-ahead = No vote is open yet. To give your position for a meeting that you’ll miss, choose “I’m away” and send your views.
-views-done = Views shared. They don’t count as a vote.
 lacking-done = Recorded: you need authority before you can agree to { $ref }.
 authority-given-done = Authority confirmed. You can now vote on { $ref }.
 approval-done = Recorded: your organisation must still approve { $ref }.
