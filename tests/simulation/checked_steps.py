@@ -55,7 +55,7 @@ OPEN_TO_ANYONE = (
 )
 """Events that need no part: settings, downloads, answering what one was asked, and objecting to one's own record."""
 OPTIONAL = {
-    *("ruling.change", "ruling.change-part", "conflict.in-error", "duty.undo", "task.remind"),
+    *("ruling.change", "ruling.change-part", "ruling.extend", "conflict.in-error", "duty.undo", "task.remind"),
     *("alternate.send", "stand-in.name", "away.open", "mandate.end", "away.cancel", "away.back", "proxy.revoke"),
 }
 """Buttons that undo something, chase someone else or offer a deputy. No one is waiting for them to be pressed."""

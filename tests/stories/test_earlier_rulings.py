@@ -62,3 +62,18 @@ async def test_the_lead_lifts_a_ruling_for_one_sub_item(demo, visit):
     await window.send()
     await window.sees("except where it has been changed")
     assert "Flu clinics" in (await demo.told("U0DENTAL", "you can vote on this item"))["text"]
+
+
+async def test_the_lead_extends_a_ruling_to_the_next_line(demo, visit):
+    demo.now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
+    notice = await called(demo, matters="3 Planning\n4 Church Row\n5 Flu clinics")
+    await demo.slack.press("U0DENTAL", CHANNEL, notice["ts"], "item.conflict")
+    item = find_option(demo, "U0DENTAL", "item", "Planning")
+    await demo.fill_in("U0DENTAL", item=item, kind="financial", nature="I own the house.")
+
+    window = await visit("U0LEAD", CHANNEL)
+    await window.go("Quorate – Messages")
+    request = await window.sees("Stops before: 4 Church Row")
+    await request.locator("select").select_option(label="4 Church Row")
+    await window.tap(await window.sees("Stops before: 5 Flu clinics"), "item.rule.withdraw")
+    await demo.told("U0DENTAL", "also applies to its sub-item")

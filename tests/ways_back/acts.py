@@ -56,6 +56,7 @@ _UNDONE = {
     "declare_conflict > withdraw_interest": "participation/test_declared_in_error.py::test_the_ruling_applies_until_the_chair_agrees[True-remote]",
     "declare_on_item > withdraw_interest": "participation/test_declared_in_error.py::test_the_ruling_applies_until_the_chair_agrees[True-item]",
     "rule_on_conflict change_ruling > change_ruling": "test_undoing.py::test_a_ruling_is_changed_and_changed_back[remote]",
+    "extend_ruling > edit_item": "agenda/test_extent.py::test_a_line_that_was_covered_by_mistake_can_be_separated",
     "rule_on_item > change_ruling": "test_undoing.py::test_a_ruling_is_changed_and_changed_back[item]",
     "withdraw_interest > answer_withdrawal": "participation/test_declared_in_error.py::test_the_ruling_applies_until_the_chair_agrees[False-remote]",
     "record_vote_interest > withdraw_interest": "conflicts/test_received_interests.py::test_the_member_can_object_and_it_cannot_be_recorded_again",

@@ -227,7 +227,8 @@ async def change_part(desk: HandlerContext, tap: Interaction) -> Answer:
     error = check_words(clean_text(reason), name="reason", limit=REASON_LIMIT, required=to_part_two)
     if error is not None:
         return await _respond(desk, tap, FieldErrors(errors={"reason": error}), "agenda-item-saved")
-    result = await desk.run(keep_confidential, KeepConfidential(act=tap.act, item=tap.value, reason=reason))
+    command = KeepConfidential(act=tap.act, item=tap.value, reason=reason, down_to=tap.entered("down_to"))
+    result = await desk.run(keep_confidential, command)
     key, facts = describe_marking(result, await desk.words(tap))
     return await _respond(desk, tap, result, key, **facts)
 

@@ -10,6 +10,7 @@ from bot.handlers.votes.declaring import open_form
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.abstaining import AskedToAbstain, AskToAbstain, ask_to_abstain
 from bot.services.conflicts.changed_rulings import ChangeRuling, RulingQuery, change_ruling, find_ruling_to_change
+from bot.services.conflicts.covering import ExtendRuling, extend_ruling
 from bot.services.conflicts.declaration_options import DeclarationQuery, SubjectQuery, find_name
 from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
 from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
@@ -77,6 +78,13 @@ async def submit_ruling_form(desk: HandlerContext, tap: Interaction) -> Answer:
     if meeting := get_meeting_below(tap):
         return await respond_to_meeting_form(desk, tap, result, "change-ruling-done", meeting)
     return await respond_to_form(desk, tap, result, "change-ruling-done")
+
+
+async def extend(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Make the lines down to the chosen one parts of the item whose ruling is requested."""
+    conflict, _, last = tap.value.partition(" ")
+    await desk.run(extend_ruling, ExtendRuling(act=tap.act, conflict=conflict, last=last))
+    return None
 
 
 async def ask_for_item(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -161,6 +169,7 @@ ACTIONS = {
     "conflict.in-error.refuse": answer_request_to_withdraw,
     "ruling.change": open_ruling_form,
     "ruling.change-part": open_ruling_form,
+    "ruling.extend": extend,
 }
 VIEWS = {
     "abstain.ask": abstain,

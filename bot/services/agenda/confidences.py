@@ -9,12 +9,14 @@ from zoneinfo import ZoneInfo
 
 from bot.services.agenda.agreement import note_edit
 from bot.services.agenda.confidential_parts import find_confidential_heading, mark_everywhere
+from bot.services.agenda.extent import list_down_to, make_parts
 from bot.services.agenda.later_business import list_following_parts, trace_business
 from bot.services.agenda.sub_items import store_headings
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase, Role
+from bot.services.matters.headings import list_parts
 from bot.services.people.at_meeting import (
     load_meeting,
     out_of_phase,
@@ -26,7 +28,9 @@ from storage.facts import Act, SittingState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from bot.rules.facts.findings import Refusal
+    from collections.abc import Sequence
+
+    from bot.rules.facts.findings import Finding, Refusal
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import AgendaItem
     from storage.transaction import Transaction
@@ -41,6 +45,8 @@ class KeepConfidential:
     reason: str = ""
     is_marking: bool = False
     """The user chose Mark confidential, so an open item needs a reason."""
+    down_to: str = ""
+    """The ID of a later item. It and the lines above it first become parts of this one."""
 
 
 @service_result
@@ -81,6 +87,11 @@ def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refu
         return FieldErrors(errors={"reason": error})
     if not reason and (code := _find_bar_to_opening(tx, item)):
         return refuse_at(tx, "confidence", not_met(meeting.terms, code, "meeting"), meeting)
+    if command.down_to and reason:
+        lines = list_down_to(tx, item, command.down_to)
+        if (error := _check_lines(tx, meeting, lines)) is not None:
+            return FieldErrors(errors={"down_to": error})
+        make_parts(tx, item, lines)
 
     kept = Kept(item=item.id, meeting=meeting.meeting.id, title=item.title, confidential=bool(reason))
     if reason:
@@ -97,6 +108,17 @@ def _add_later_business(tx: Transaction, kept: Kept, item: AgendaItem) -> Kept:
     days = {meeting.held_at.astimezone(ZoneInfo(meeting.zone)).date() for meeting in meetings}
     refs = tuple(decision.ref for decision in later.decisions.values() if tx.tabled(decision.id) is None)
     return replace(kept, later_refs=refs, later_meetings=tuple(sorted(days)))
+
+
+def _check_lines(tx: Transaction, meeting: MeetingFacts, lines: Sequence[AgendaItem]) -> Finding | None:
+    """Having proposed an item gives no right to take someone else's along with it."""
+    if not lines:
+        return not_met(meeting.terms, "cannot-cover", "meeting")
+    items = tx.items(meeting.meeting.id)
+    moving = (item for line in lines for item in (line, *list_parts(items, line.id)))
+    if all(item.proposed_by == tx.act.person for item in moving):
+        return None
+    return check_role("confidence", roles_at(tx, meeting, tx.act.person), meeting.terms)
 
 
 def _find_bar_to_opening(tx: Transaction, item: AgendaItem) -> str:

@@ -7,19 +7,20 @@ from dataclasses import dataclass, replace
 
 from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.rules.terms.parts import Terms
+from bot.services.agenda.extent import Extent, find_extent, list_coverable
 from bot.services.common.visibility import Shown, can_see
 from bot.services.conflicts.standing_rulings import find_pending_entry
 from bot.services.conflicts.subjects import load_item, load_subject
 from bot.services.matters.interests import find_entry
 from bot.services.matters.ruling_sources import find_recorder, is_mistaken_entry
-from bot.services.people.confidence import can_read_item
+from bot.services.people.confidence import can_read_item, item_told
 from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.presiding import list_rulers
 from bot.services.people.ruling_requests import describe_item_request
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.decision_for_reader import describe_conflict
 from bot.services.read_models.register import BriefQuery, brief
-from storage.facts import Act, InError, ItemConflict
+from storage.facts import Act, AgendaItem, InError, ItemConflict
 from storage.transaction import Transaction
 
 REQUEST_KINDS = frozenset({"conflict-ruling", "item-ruling"})
@@ -43,6 +44,8 @@ class ItemRequest:
     reader: str
     rulers: tuple[str, ...]
     is_open: bool
+    extent: Extent | None
+    """What the ruling would cover, if the reader has yet to give it."""
 
 
 def read_ruling_request(tx: Transaction, query: RequestQuery) -> DecisionBrief | ItemRequest | None:
@@ -83,6 +86,19 @@ def _read_item_request(tx: Transaction, entry: ItemConflict, query: RequestQuery
     if heading is not None and can_read_item(tx, heading, reader):
         data["heading"] = heading.title
         data["confidential"] = data["confidential"] or heading.confidential is not None
-    return ItemRequest(
-        data=data, terms=item.terms, reader=reader, rulers=rulers, is_open=item.check_open(entry) is None
+    is_open = item.check_open(entry) is None
+    is_asked = is_open and entry.ruling is None and reader in rulers and can_read_item(tx, item.record, reader)
+    extent = _read_extent(tx, item.record, reader) if is_asked else None
+    return ItemRequest(data=data, terms=item.terms, reader=reader, rulers=rulers, is_open=is_open, extent=extent)
+
+
+def _read_extent(tx: Transaction, item: AgendaItem, reader: str) -> Extent:
+    """A request about a public item is not confidential, so it names only what anyone may read."""
+    audience = "" if item.confidential is None else reader
+    extent = find_extent(tx.items(item.meeting), item.id)
+    return replace(
+        extent,
+        parts=tuple(item_told(tx, part, audience) for part in extent.parts),
+        stops_before=extent.stops_before and item_told(tx, extent.stops_before, audience),
+        further=tuple(item_told(tx, line, audience) for line in list_coverable(tx, item)),
     )

@@ -3,6 +3,11 @@
 sub-item-under = { $title } (rhan o { $heading })
 sub-item-of-removed = Rhan o eitem a ddilëwyd: { $title }
 sub-items-to-part-two = Bydd ei his-eitemau’n symud i Ran II gyda hi.
+extent-stops = Yn gorffen cyn: { $line }
+extent-further = Cynnwys hefyd hyd at
+    .hint = Daw’r llinellau hynny’n is-eitemau i’r eitem hon.
+finding-cannot-cover = Ni ellir ychwanegu’r llinellau hynny at yr eitem hon mwyach
+    .next = Gwiriwch yr agenda, sydd wedi newid.
 sub-items-to-part-one = Bydd ei his-eitemau’n symud i Ran I hefyd, heblaw am unrhyw rai a wnaed yn gyfrinachol ar wahân.
 sub-items-stay = Bydd ei his-eitemau’n aros, gyda’r un buddiannau, pleidleisiau procsi a chyfrinachedd.
 finding-heading-confidential = Ni all yr eitem hon symud i Ran I, am fod ei phennawd yn gyfrinachol

@@ -3,6 +3,11 @@
 sub-item-under = { $title } (part of { $heading })
 sub-item-of-removed = Part of a removed item: { $title }
 sub-items-to-part-two = Its sub-items move to Part II with it.
+extent-stops = Stops before: { $line }
+extent-further = Also cover down to
+    .hint = Those lines become sub-items of this item.
+finding-cannot-cover = Those lines can no longer be added to this item
+    .next = Check the agenda, which has changed.
 sub-items-to-part-one = Its sub-items move to Part I too, except any that were made confidential separately.
 sub-items-stay = Its sub-items stay, with the same interests, proxy votes and confidentiality.
 finding-heading-confidential = This item can’t move to Part I, because its heading is confidential

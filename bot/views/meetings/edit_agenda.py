@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import PAPERS_LIMIT
+from bot.services.agenda.extent import find_extent
 from bot.services.agenda.order import list_part
 from bot.services.common.fields import ITEM_TITLE_LIMIT, REASON_LIMIT
 from bot.services.meetings.agenda_editing import OWN_KINDS
@@ -15,6 +16,7 @@ from bot.views.components.blocks import Block, section
 from bot.views.components.form import question
 from bot.views.meetings.agenda_lines import render_lines_field
 from bot.views.meetings.agenda_rows import number_items
+from bot.views.meetings.extent import list_further_lines, render_extent
 from bot.views.meetings.items import item_title, listed_title
 
 if TYPE_CHECKING:
@@ -97,7 +99,11 @@ def move_to_part_two(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Blo
     """Render the form that asks why an item should move to the confidential Part II."""
     parts = _warn_of_parts(brief, entry, "sub-items-to-part-two", words)
     reason = form.typed(question("reason", "agenda-reason", words), most=REASON_LIMIT)
-    blocks = [section(strong(listed_title(entry, brief, words)), parts), reason]
+    extent = find_extent([other.item for other in brief.items], entry.item.id)
+    blocks = [section(strong(listed_title(entry, brief, words)), parts), *render_extent(extent, words)]
+    if further := list_further_lines(extent, words):
+        blocks.append(form.chosen(question("down_to", "extent-further", words, optional=True), further))
+    blocks.append(reason)
     return form.sheet("agenda.part-two", "part-two", blocks, words, about=entry.item.id)
 
 

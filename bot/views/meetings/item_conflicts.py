@@ -7,13 +7,15 @@ from datetime import datetime
 
 from bot.rules.terms.interests import KINDS, NOT_DESCRIBED, UNSTATED
 from bot.rules.terms.parts import Terms
+from bot.services.agenda.extent import Extent
 from bot.services.conflicts.recording import list_recordable_rulings
 from bot.services.read_models.ruling_request import ItemRequest
 from bot.text import HOME_ZONE, Words, body_words, own, own_lines, person, strong
-from bot.views.components.blocks import Message, actions, button, message, quote, rich, section
+from bot.views.components.blocks import Block, Message, actions, button, message, quote, rich, section, select_menu
 from bot.views.components.message_data import text_of
 from bot.views.components.rulers import name_directors
 from bot.views.decisions.in_error import describe_withdrawal, render_ask_button
+from bot.views.meetings.extent import list_further_lines, render_extent
 from bot.views.votes.ended import list_vote_effects
 from bot.views.votes.ruling_request import Request, render_request
 from storage.facts import InError
@@ -63,9 +65,18 @@ def ruling_asked(about: object, data: Data, words: Words) -> Message:
         entered_by=_name_person(data, "entered_by", words) if text_of(data, "entered_by") else "",
         notes=parts if ruling else [words.say(effect, who=member), *parts],
         change_for_part=button("ruling.change-part", words.say("ruling-for-part"), conflict) if parts else None,
+        extent=_render_extent(current.extent, conflict, words) if current and current.extent else (),
         is_for_directors=is_for_directors,
     )
     return render_request(request, words)
+
+
+def _render_extent(extent: Extent, conflict: str, words: Words) -> list[Block]:
+    lines = [button("ruling.extend", name, f"{conflict} {line}") for line, name in list_further_lines(extent, words)]
+    blocks = render_extent(extent, words)
+    if lines:  # Slack keeps a choice under its block ID, even when that is no longer offered.
+        blocks.append(actions(f"extent.{extent.further[0].id}", select_menu(words.say("extent-further"), *lines)))
+    return blocks
 
 
 def _name_item(data: Data, words: Words) -> str:

@@ -66,6 +66,8 @@ class Request:
     details: Block | None = None
     change_later: Block | None = None
     change_for_part: Block | None = None
+    extent: Sequence[Block] = ()
+    """The lines of the agenda that the ruling would cover, and the menu that covers more."""
     is_recorded: bool = False
     """Someone entered what happened in the room, which has the effect of the ruling."""
     is_for_directors: bool = False
@@ -105,7 +107,7 @@ def render_request(request: Request, words: Words) -> Message:
 
 def _ask_for_ruling(request: Request) -> list[Part]:
     controls = [*request.choices, *filter(None, [request.details])]
-    return [*request.notes, actions("ruling", *controls[:MAX_BUTTONS], menu(*controls[MAX_BUTTONS:]))]
+    return [*request.notes, *request.extent, actions("ruling", *controls[:MAX_BUTTONS], menu(*controls[MAX_BUTTONS:]))]
 
 
 def _ask_to_withdraw(request: Request, words: Words) -> list[Part]:

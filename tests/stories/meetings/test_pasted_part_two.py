@@ -142,3 +142,16 @@ async def test_a_draft_from_an_earlier_release_is_asked_about_before_it_is_calle
     await workspace.slack.submit(LEAD, {})
     assert is_agenda_check(workspace.slack.view(LEAD))
     assert "Grievance" not in str(workspace.slack.messages(CHANNEL, LEAD))
+
+
+async def test_moving_an_item_to_part_two_shows_where_that_stops_and_can_cover_more(workspace):
+    await called(workspace, matters="2 Roof\n3 Planning\nTo object\n4 Church Row\nThe owner’s letter\n5 Hall")
+    screen = await open_screen(workspace, SECRETARY, "/quorate agenda")
+    row = next(block for block in screen.view["blocks"] if "accessory" in block and "Planning" in str(block["text"]))
+    (move,) = (option["value"] for option in row["accessory"]["options"] if "agenda.part-two" in option["value"])
+    await workspace.slack.press_view(SECRETARY, row["accessory"]["action_id"], move, block_id=row["block_id"])
+    assert screen.text.index("To object") < screen.text.index("Stops before: 4 Church Row")
+    assert screen.options("down_to") == ["4 Church Row", "The owner’s letter", "5 Hall"]
+    await screen.submit(down_to="Church Row", reason="Personal")
+    assert_part_two(screen, "Planning", "To object", "Church Row", "letter")
+    assert "Hall" in screen.text.partition("Part II (confidential)")[0]

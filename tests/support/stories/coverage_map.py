@@ -156,6 +156,7 @@ _STORIES = {
     "test_a_ruling_applies_to_the_next_vote_until_the_lead_changes_it": "ruling.change ruling.change+",
     "test_a_lead_who_is_ruled_out_names_a_member_to_stand_in": "stand-in.name stand-in.name+",
     "test_the_lead_lifts_a_ruling_for_one_sub_item": "ruling.change-part",
+    "test_the_lead_extends_a_ruling_to_the_next_line": "ruling.extend",
     "test_the_lead_records_what_was_committed_before_a_refusal": "money.committed money.committed+",
     "test_the_secretary_moves_spending_to_next_years_budget": "budget.move budget.move+",
     "test_a_member_seconds_a_decision_and_its_vote_opens": "petition.stop",
