@@ -79,6 +79,7 @@ def get_subject(title: str) -> str:
 
 def align_indents(text: str) -> str:
     """Indent each row by one tab for each level. A difference of one space is not a level."""
+    text = text.replace("\uf0a7", "▪")  # Cleaning would make Word's third level of bullet look like its first.
     rows = [_WORD_SUB_BULLET.sub("\t\t• ", row) for row in text.strip("\n").splitlines()]
     indents = {at: len(row[: -len(row.lstrip())].expandtabs(4)) for at, row in enumerate(rows) if row.strip()}
     if rows[2:] and len(indents) > 1 and not _BULLET.match(" ".join(rows[0].split())):  # A form may trim the first row.

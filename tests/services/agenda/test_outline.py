@@ -200,6 +200,7 @@ async def test_a_figure_that_an_earlier_release_took_as_a_number_stays_one(world
         "3. Planning|>AB/2031/0007 Barn|>>To object|>AB/2031/0019 Shed|4. Hall",
         "3. Staff|>Papers follow|>a) Rota|4. Next meeting|>5 May 2031",
         "• Rota|>To agree it|• Appeal|>To hear it|>    • Letter|>>From the caretaker|• Hall",
+        "\uf0b7\tStaff|>o\tAppeal|>>\uf0a7\tLetter|\uf0b7\tHall",
         "Staff|>  Appeal|>>    Letter|>  Rota|Hall",
     ],
 )
