@@ -190,7 +190,7 @@
     - {do: expect_meeting}
   steps:
     - number: 1
-      words: You’re Imran Sheikh, who votes for the NHS. The council’s plan for reablement beds can’t wait. Type “/quorate extraordinary”, enter a time and that agenda item, and tap “Call meeting”.
+      words: You’re Imran Sheikh, who votes for the NHS. The council’s plan for reablement beds can’t wait. Type “/quorate extraordinary”, enter a time and that agenda item, and tap “Call meeting”. Nothing is confidential, so choose “None” and tap “Call meeting”.
     - when: {meeting: .+}
       is_early: true
       words: The meeting has started without the guide, passed or been cancelled. Choose the tour again for a new one.
