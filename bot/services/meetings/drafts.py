@@ -87,6 +87,10 @@ def get_drafted_answers(request: Proposal) -> LineAnswers:
     )
 
 
+def has_confidential_lines(request: Proposal) -> bool:
+    return request.get_answer(PART_TWO) not in ("", PUBLIC)
+
+
 def call_drafted_meeting(tx: Transaction, command: RequestQuery) -> MeetingCalled | FieldErrors | Refusal:
     """Call a meeting exactly as it was drafted. Field errors say why that is no longer possible."""
     request = find_request(tx, command)

@@ -9,6 +9,7 @@ from bot.services.agenda.returned_words import RETURNED
 from bot.services.common.visibility import WITHHELD
 from bot.services.decisions.proposals import openers
 from bot.services.matters.interests import find_entry
+from bot.services.meetings.drafts import has_confidential_lines
 from bot.services.people.confidence import can_read_decision, is_item_hidden, marks_told, privy
 from bot.services.record.matter_questions import describe_question
 from bot.services.record.similar_matters import Occasion, can_read, find_occasion, show_occasion
@@ -116,7 +117,7 @@ def _read_proposal(tx: Transaction, message: OutboxMessage, person: str) -> Data
 def _read_petition(tx: Transaction, message: OutboxMessage, person: str) -> Data:
     petition = tx.petition(_get_text(message.data, "petition"))
     if petition is None:
-        return message.data
+        return _read_meeting_draft(tx, message, person)
     form = petition.form or {}
     vote = tx.decision(petition.decision or _get_text(form, "after"))
     is_readable = vote is None or can_read_decision(tx, vote, person)
@@ -125,6 +126,13 @@ def _read_petition(tx: Transaction, message: OutboxMessage, person: str) -> Data
     elif not petition.decision:
         return message.data
     return message.data if is_readable else {**message.data, "title": WITHHELD, "text": "", "confidential": True}
+
+
+def _read_meeting_draft(tx: Transaction, message: OutboxMessage, person: str) -> Data:
+    """It goes only to its sender and to those who can call the meeting, who must be able to read all of it."""
+    draft = tx.proposal(_get_text(message.data, "request"))
+    is_confidential = draft is not None and has_confidential_lines(draft)
+    return {**message.data, "matters": ""} if is_confidential and not person else message.data
 
 
 def _read_mark(tx: Transaction, message: OutboxMessage, person: str) -> Data:
@@ -163,6 +171,7 @@ _READERS: Mapping[str, _Reader] = {
     "matter-question": _read_question,
     **dict.fromkeys(("proposal-made", "proposal-sent", "proposal-answered"), _read_proposal),
     **dict.fromkeys(("petition", "petition-due"), _read_petition),
+    "meeting-draft-sent": _read_meeting_draft,
     "matter-marked": _read_mark,
     "task-reminder": _read_task,
     RETURNED: _read_returned,

@@ -29,7 +29,8 @@ _NAMING_OTHER_BUSINESS = """
     'ratification-prompt', 'confirmation-request', 'signature-request', 'agenda-asked'
 """
 _NOT_YET_DECISIONS = (
-    "'matter-question', 'proposal-made', 'proposal-sent', 'proposal-answered', 'petition', 'petition-due'"
+    "'matter-question', 'proposal-made', 'proposal-sent', 'proposal-answered', 'petition', 'petition-due',"
+    " 'meeting-draft-sent'"
 )
 _NOT_EDITABLE = "'file', 'minutes-copy', 'guest-in', 'guest-out'"
 REDRAW = f"""

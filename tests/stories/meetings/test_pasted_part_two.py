@@ -41,7 +41,9 @@ async def test_the_notice_of_a_called_or_drafted_meeting_leaves_out_part_two(wor
     assert "Give a reason" in await screen.try_submit(part_two=["In camera"])
     await screen.submit(part_two_reason="Personal")
     if user == SECRETARY:
-        await workspace.answer(LEAD, "Roof", "meeting.call-draft")
+        await workspace.told_in_confidence(SECRETARY, "Grievance", "meeting.withdraw-draft")
+        await workspace.answer_in_confidence(LEAD, "Grievance", "meeting.call-draft")
+        assert not any("Grievance" in str(workspace.slack.dms(person)) for person in (LEAD, SECRETARY))
     await workspace.said("Roof")
     own_copy = await workspace.told(GP, "Roof")
     assert "Grievance" in (await workspace.open_message(GP, own_copy)).partition("Part II (confidential)")[2]
