@@ -83,6 +83,7 @@ AT_MEETINGS: Mapping[str, str] = {
     "agenda-not-agreed": "Those who set the agenda have not agreed to it, so it cannot go out.",
     "not-editing-agenda": "Only the secretary and those who set the agenda or run the meeting can edit it.",
     "heading-confidential": "A sub-item can't be made open while its heading is confidential.",
+    "cannot-cover": "The lines that a safeguard was to cover have changed, or the ruling has been given.",
     "heading-fixed": "A new number would move a sub-item between two headings that both have safeguards. Facts: none.",
     "heading-spreads": "A renumbered sub-item would pass its old heading's safeguards to new parts. Facts: none.",
     "item-hidden": "The item is confidential, and this person may not read it.",
