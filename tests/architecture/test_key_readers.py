@@ -15,7 +15,7 @@ ROOT = Path(__file__).parents[2]
 READERS = {
     *("has_message", "posted_at", "parcel", "waiting_parcel", "standing", "is_owed", "delivered_at", "is_new_post"),
     *("amend_message", "replace_message_data", "release_messages", "discard_held_messages", "relocate_message"),
-    *("answer_in_place", "put_in_place", "overwrite", "reuse_summary"),
+    *("put_in_place", "overwrite", "reuse_summary"),
 }
 TAKE_KEY = {"post", "redraw", "limit_redraws", "change", "ParcelQuery", "OwnMessageQuery"}
 KEY_ARGUMENTS = {"key", "by_key", "last_receipt"}

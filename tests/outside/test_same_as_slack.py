@@ -7,11 +7,12 @@ import re
 from datetime import datetime
 
 from bot.rules.facts.record import Channel
-from bot.services.console.commands import AskToDeclare, ask_to_declare
 from bot.services.decisions.opening import open_decision
 from bot.services.decisions.proposal import OpenDecision
+from bot.services.people.at_meeting import load_meeting, tell_at
 from tests.support.outside.pages import act_of, count_rows, demo, find_huw, phone, run
 from tests.support.outside.phone import HUW, Phone, list_codes
+from tests.support.services.world import Query
 from tests.support.stories.meetings.console import at_start
 from tests.support.stories.meetings.running import THERE, console, day
 from tests.support.stories.workspace import text_of
@@ -59,7 +60,12 @@ async def test_during_a_meeting_the_page_leads_with_attendance_and_the_open_vote
     assert (await phone.open()).buttons[2].label == "I’m here"
     await phone.press("I’m here")
     meeting, huw = chair.view["private_metadata"], await find_huw(demo)
-    await demo.demo.bot.store.run(ask_to_declare, AskToDeclare(act=act_of(demo, "U0LEAD"), meeting=meeting, person=huw))
+
+    def queue_earlier_request(tx, _):
+        """Only an earlier release queued this message with the person who asked."""
+        tell_at(tx, "declare-asked", load_meeting(tx, meeting), huw, meeting, asked_by="U0LEAD")
+
+    await demo.demo.bot.store.run(queue_earlier_request, Query(act=act_of(demo, "U0LEAD")))
     asked = await phone.open(find_links(await demo.emailed(HUW, "asked you"))[0])
     assert "asked you" in asked.text
     await chair.open_business()
