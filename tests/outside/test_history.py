@@ -302,7 +302,7 @@ async def test_a_form_changes_language_with_its_answers_and_is_still_one_request
     await phone.press(welsh.buttons[-3], page=welsh)
     sent = count_rows(demo, "events", "proxies")
     repeat = await phone.press("Ask proxy", entries, english)
-    assert (count_rows(demo, *sent), sent["proxies"], "Request sent to Anita" in repeat.text) == (sent, 1, True)
+    assert (count_rows(demo, *sent), sent["proxies"], "Anita Desai holds your proxy." in repeat.text) == (sent, 1, True)
 
 
 async def test_back_after_a_change_of_language_shows_the_earlier_answers_in_that_language(phone):
@@ -316,14 +316,14 @@ async def test_back_after_a_change_of_language_shows_the_earlier_answers_in_that
     again = await phone.open(welsh.url)
     chosen = [item.label[:7] for item in again.items if {"checked", "selected"} & item.attributes.keys()]
     assert chosen == ["Anita D", "Against"]
-    assert "Request sent to Anita" in (await phone.press("Ask proxy")).text
+    assert "holds your proxy. Your instruction: Against." in (await phone.press("Ask proxy")).text
 
 
 async def test_a_form_that_does_two_things_reports_both_and_its_request_stays_in_view(demo, phone):
     await phone.press("Deputy or proxy")
     await phone.press("Continue")
     await phone.press("Continue", {"Who will cover": "A proxy"})
-    sent = await phone.press("Ask proxy", {"Proxy": "Anita Desai", "How": "Against", "Your views": "Too dear."})
+    sent = await phone.press("Ask proxy", {"Proxy": "Anita Desai", "How": "Let them decide", "Your views": "Too dear."})
     lines = ("Request sent to Anita Desai.", "not covered until Anita", "You shared your views")
     for page in (sent, await phone.open(sent.url), await phone.open(f"decision/{demo.demo.opened}")):
         assert [page.text.count(line) for line in lines] == [1, 1, 1]

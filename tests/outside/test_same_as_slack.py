@@ -86,7 +86,7 @@ async def test_during_a_meeting_the_page_leads_with_attendance_and_the_open_vote
 async def test_the_page_still_shows_a_vote_after_a_later_message(demo, phone):
     await phone.press("For")
     await demo.tap("U0OPTOMETRY", "away.open")
-    await demo.ask_proxy("U0OPTOMETRY", await find_huw(demo), "for")
+    await demo.ask_proxy("U0OPTOMETRY", await find_huw(demo), "free")
     page = await phone.open(f"decision/{demo.demo.opened}")
     assert page.text.count("You voted For.") == 1
     assert {"Accept", "Change vote"} <= {button.label for button in page.buttons}
