@@ -37,6 +37,7 @@ VOTES = frozenset(
 LISTS = frozenset({"members", "meetings", "register", "activation-request", "setup.review", "earlier.preview"})
 LISTS |= {"restore-notice", "restore-votes", "balances-changed"}  # These have a row for each decision.
 LISTS |= {"correct.save", "correct.settle"}  # These have a row for each correction.
+LISTS |= {"check-records"}  # This has a row for each kind of record.
 LISTS |= {"setup.differences"}  # This has a row for each example that differs.
 TITLES = re.compile(
     rf"“[^”]*”|^Clause .*|(?<=erification code: ).*|(?<=code on paper: )[^.]*|^[\w ]+ meeting, (?:\w+ )?\d+ .*|Wound-care clinic[\w …]*|{TITLE}|Holder of [\w-]+"
