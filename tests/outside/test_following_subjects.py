@@ -11,6 +11,8 @@ from bot.rules.facts.record import Choice, Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.bodies.erasure import Erase, erase
+from bot.services.bodies.matters import MarkMatter, mark_matter
+from bot.services.conflicts.abstaining import AskToAbstain, ask_to_abstain
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.decisions.signature import Sign, sign
 from bot.services.decisions.titles import EditTitle, edit_title
@@ -224,6 +226,29 @@ async def test_an_item_that_is_made_confidential_leaves_the_channel_and_stays_ou
     await act(room, keep_confidential, KeepConfidential, LEAD, item=item, reason="Staffing")
     await touch(room, meeting=meeting)
     assert list_showing(room, "Zebra", CHANNEL) == []
+
+
+async def test_messages_that_stored_an_items_words_lose_them_when_it_is_made_confidential(room):
+    world, nurse = room.world, PEOPLE["nursing"]
+    meeting = await called(world, kind="ordinary", date="2026-12-22", matters="")
+    item = (await add(world, meeting, "lead", "Zebra")).item
+    risk = MarkMatter(act=world.act(LEAD), body=world.body, calls="risk", item=item, person=nurse)
+    accepted(await world.store.run(mark_matter, risk))
+    await act(room, ask_to_abstain, AskToAbstain, LEAD, about=item, seat="gp", reason="Zebra is his partner.")
+    assert all(list_showing(room, "Zebra", person) for person in (nurse, GP, LEAD))
+    await act(room, keep_confidential, KeepConfidential, LEAD, item=item, reason="Staffing")
+    assert list_showing(room, "Zebra") == []
+    assert await list_opening(room, "Zebra", nurse)
+    assert await list_opening(room, "Zebra is his partner.", GP)
+
+
+async def test_a_former_members_messages_lose_words_that_are_made_confidential(room):
+    meeting = await send_agenda_to_each_member(room)
+    item = await agree_late_item(room, meeting, "Zebra")
+    await act(room, end_appointment, EndAppointment, SECRETARY, body=room.world.body, place="seat:gp", agreed="Retired")
+    assert list_showing(room, "Zebra", GP)
+    await act(room, keep_confidential, KeepConfidential, LEAD, item=item, reason="Staffing")
+    assert list_showing(room, "Zebra") == []
 
 
 async def test_a_member_who_is_ruled_out_does_not_see_a_confidential_title_change(room):

@@ -131,6 +131,7 @@ async def test_confidential_words_are_reported_if_an_outsider_or_a_ruled_out_mem
     assert not await steps.submit(LEAD, {"title": "zq1x", "text": "Review a complaint.", "confidential": "Staffing"})
     await send(steps, MEMBER, "zq1x")
     await declare(steps)
+    await press(steps, LEAD, "message.open")
     await press(steps, LEAD, "conflict.rule.withdraw")
     assert take_faults(steps) == []
     for reader in (GUEST, CHANNEL, MEMBER):

@@ -14,6 +14,7 @@ from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.cli.publish import publish
 from bot.delivery import outbox
+from bot.handlers.core import lost_buttons
 from bot.handlers.decisions import vote_papers
 from bot.services.bodies.publishing import SetPublic, set_public
 from bot.views.messages import render
@@ -283,3 +284,9 @@ async def test_a_window_shows_each_tap_and_checks_its_reader_again(room):
 
     await workspace.until(lambda: "Zebra" not in room.window("NURSING"), "the window to be redrawn")
     assert "can’t vote" in room.window("NURSING").splitlines()[0]
+
+
+async def test_a_restore_that_lost_something_else_leaves_the_button_working(room, monkeypatch):
+    monkeypatch.setattr(lost_buttons, "was_restored", lambda _tx, _query: True)
+    await start_vote(room)
+    assert "ZebraMotion" in await room.reads("GP", "ZebraTitle")

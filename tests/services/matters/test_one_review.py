@@ -4,10 +4,14 @@ from __future__ import annotations
 
 import pytest
 
+from bot.message_loading import load_message_data
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.common.visibility import WITHHELD
 from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
 from bot.services.people.on_decision import SECRETARIAT
+from bot.text import words
+from bot.views.confidential_messages import render_to_keep
+from storage.facts import OutboxMessage
 from tests.services.corrections.helpers.slip_joins import start
 from tests.services.duties.owing import owed
 from tests.support.services import meeting_world as m
@@ -16,7 +20,7 @@ from tests.support.services.corrections.slips import never_put
 from tests.support.services.inbox import Inbox
 from tests.support.services.meetings.proxy_world import write
 from tests.support.services.secrecy.months import accepted
-from tests.support.services.world import COLLEAGUE, SECRETARY
+from tests.support.services.world import COLLEAGUE, SECRETARY, TEAM
 from tests.support.services.write_up_world import record_hands
 
 ITEM, MOTION = "Equipment", "That we borrow a scanner"
@@ -83,12 +87,16 @@ async def test_the_item_is_asked_about_again_if_its_motion_is_removed(world):
 
 
 @pytest.mark.parametrize("is_earlier", [False, True])
-async def test_the_task_names_nothing_if_either_matter_is_confidential(world, is_earlier):
+async def test_the_task_and_its_message_name_nothing_if_either_matter_is_confidential(world, is_earlier):
     first, item = await add_item(world)
     accepted(
         await world.do(keep_confidential, KeepConfidential, LEAD, item=first.id if is_earlier else item, reason="Pay")
     )
     assert list(await map_tasks(world)) == [WITHHELD]
+    (row,) = await world.parcels("matter-question")
+    parcel = OutboxMessage(team=TEAM, id="M0", body=world.body, **row)
+    kept = render_to_keep(parcel, (await load_message_data(world.store, parcel))[0], (words(),))
+    assert [part in str(kept) for part in (first.title, ITEM, "message.open")] == [False, False, True]
 
 
 async def test_no_one_reviews_their_own_answer_about_an_item_by_reviewing_its_motion(world):
