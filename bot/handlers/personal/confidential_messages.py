@@ -12,7 +12,6 @@ from bot.services.read_models.decision import DecisionBrief
 from bot.services.web.own_messages import OwnMessageQuery, find_own_message
 from bot.views.components import pages
 from bot.views.components.blocks import divider
-from bot.views.components.message_window import OPEN_MESSAGE
 from bot.views.confidential_messages import render_window
 from bot.views.decisions.translation import read_in
 from bot.views.decisions.wording import running
@@ -69,4 +68,4 @@ def _has_voted(brief: DecisionBrief) -> bool:
     return running(brief) and brief.reader is not None and brief.reader.my_ballot is not None
 
 
-ACTIONS = {OPEN_MESSAGE: open_message}
+ACTIONS = {"message.open": open_message}
