@@ -90,7 +90,7 @@ async def _perform_step(window: Window, step: Step) -> None:
 
 async def _accept_agenda_check(window: Window, step: Step) -> None:
     """Accept a pasted agenda's presets, with nothing confidential, unless the step expects to see them."""
-    if AGENDA_CHECK not in step.shows and (step.fills.keys() & {"matters", "titles"} or step.taps.endswith("use-last")):
+    if AGENDA_CHECK not in step.shows:
         await window.answered()
         if await window.dialog.get_by_text(AGENDA_CHECK).count():
             await window.fill(part_two=("None",))
