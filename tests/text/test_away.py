@@ -21,8 +21,7 @@ NEVER_AWAY = {
     " finding-practice-elsewhere* language-channel link-how link-done",
     "posted only in the channel": "body-live body-moved channel-back",
     "a link that only messages in Slack have": "link-to-card",
-    "in a form that the page does not offer": "earlier-file.hint setup-channel* finding-channel-* invite-access*"
-    " unused-earlier-confidential-kept",
+    "in a form that the page does not offer": "earlier-file.hint setup-channel* finding-channel-* invite-access*",
 }
 ABOUT_SLACK = {
     "tells officers about the channel itself": "channel-alert-* message-alert-channel guest-by-hand-*"
