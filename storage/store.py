@@ -22,7 +22,7 @@ from storage.facts import Act, Body, Decision, OutboxMessage
 from storage.facts.feeds import Feed
 from storage.installed import Installations
 from storage.linked_accounts import LinkedAccounts
-from storage.migrations import migrate, read_revisions, schema_is_current
+from storage.migrations import migrate, read_revisions
 from storage.queries import everywhere, inbox, next_check, outbox
 from storage.queries.channels import PRACTICES_OVER
 from storage.queries.claiming import backlog, claim, list_retried_emails, next_message_at
@@ -161,9 +161,6 @@ class Store:
         if role:
             grant(self._engine.database, role)
 
-    def schema_is_current(self) -> bool:
-        return schema_is_current(self._engine.database)
-
     @property
     def keeps_erased_text(self) -> bool:
         """Whether text erased by this process may still be read in SQLite's files. Always False on PostgreSQL."""
@@ -217,10 +214,6 @@ class Store:
     async def next_check_at(self, now: datetime) -> datetime | None:
         """Return the time of the next scheduled check of any body."""
         return await self._read(lambda link: next_check.next_check_at(link, now))
-
-    async def open_decisions(self) -> tuple[Decision, ...]:
-        """Return the open decisions of all tenants, ordered by deadline."""
-        return await self._decisions(everywhere.OPEN)
 
     async def feed(self, feed: str) -> Feed | None:
         """Find a private calendar feed by ID in any tenant, even if it has been revoked."""

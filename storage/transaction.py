@@ -276,12 +276,6 @@ class Transaction(
         """Return a decision's messages of one kind, whether or not they have been sent."""
         return outbox.list_status_messages(self._link, self.team, decision, kind)
 
-    def amend_messages(self, decision: str, kind: str, to: str, data: Mapping[str, object]) -> None:
-        """Add to the data of a recipient's earlier messages of one kind about a decision that this act changes."""
-        for message in self.status_messages(decision, kind):
-            if message.to == to:
-                outbox.replace_data(self._link, self.team, message.key, {**message.data, **data})
-
     def amend_message(self, key: str, data: Mapping[str, object]) -> None:
         """Add to the data of an earlier message, if there is one, and redraw it."""
         if (message := self.parcel(key)) is not None and message.data:

@@ -21,7 +21,7 @@ from storage.facts import Act
 if TYPE_CHECKING:
     from storage.store import Store
 
-DONE, REFUSED, COULD_NOT = 0, 1, 2
+DONE, REFUSED = 0, 1
 Ask = Callable[[str], str]
 
 

@@ -34,7 +34,7 @@ from bot.terms.reading import calendar_problem, terms_of
 from bot.terms.strict_yaml import ReadingError, read_yaml
 from bot.text import Words, words
 
-WRITTEN, COULD_NOT = 0, 2
+COULD_NOT = 2
 _MAX_WIDTH = 120
 
 

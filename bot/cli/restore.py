@@ -41,8 +41,6 @@ if TYPE_CHECKING:
     from bot.services.restore.comparison import Step
 
 
-Logs = dict[tuple[str, str], int]
-"""The length of each body's log, by workspace and body."""
 _READ_ERRORS = (sqlite3.Error, SQLAlchemyError, ValueError, LookupError, TypeError)
 """What reading a damaged database can raise."""
 

@@ -31,11 +31,6 @@ def read_month(text: str) -> date | None:
     return day_typed(f"{year}-{month}-1" if len(year) > len("23") else f"1 {match['name']} {year}")
 
 
-def month_first(text: str) -> date | None:
-    """Parse a typed date whose figures have the month first, as in a US spreadsheet."""
-    return read_day(text, DateOrder.MONTH_FIRST)
-
-
 def list_day_readings(text: str) -> dict[DateOrder, date]:
     return list_readings(_BEFORE.sub("", text.strip())) if _FIGURES.search(text) else {}
 

@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Callable, Mapping, Sequence
-
-from bot.imports.rows import Row
+from collections.abc import Mapping
 
 PLACE, PERSON, FIRST, LAST, EMAIL, SINCE, OTHER = "place", "person", "first", "last", "email", "since", "other"
 
@@ -43,10 +41,7 @@ ROSTER: Vocabulary = {
 }
 _FILLERS = _words("of the in on at to and or a e for held date day address dyddiad cyfeiriad y yr r o ar yn i neu")
 """Filler words that may appear in a heading but identify nothing."""
-_PLAIN_PLACE = _words("place seat role post sedd swydd rol lle")
 _MAX_HEADING_LENGTH = 60
-_MAX_ROWS_SEARCHED = 15
-"""The number of rows searched for the headings. A title and a few notes may come first."""
 
 
 def folded(text: str) -> str:
@@ -66,21 +61,3 @@ def kind_of(cell: str, vocabulary: Vocabulary = ROSTER) -> str:
         if words and known.issuperset(words):
             return next((kind for kind, telling in vocabulary.items() if telling.intersection(words)), "")
     return ""
-
-
-def heading_of(
-    rows: Sequence[Row], known: Callable[[str], bool], vocabulary: Vocabulary = ROSTER
-) -> tuple[int, tuple[str, ...]]:
-    """Return the number of rows up to and including the headings, and each column's kind, or `(0, ())`.
-
-    `known` tells whether a cell could be data instead, such as a role called "Member".
-    """
-    for at, row in enumerate(rows[:_MAX_ROWS_SEARCHED]):
-        kinds = tuple(kind_of(cell, vocabulary) for cell in row.cells)
-        filled = [(cell, kind) for cell, kind in zip(row.cells, kinds, strict=True) if cell]
-        if any(known(cell) for cell, _ in filled):
-            return 0, ()
-        several = len({kind for _, kind in filled if kind}) > 1
-        if several or (len(filled) > 1 and folded(filled[0][0]) in _PLAIN_PLACE):
-            return at + 1, kinds
-    return 0, ()

@@ -31,7 +31,6 @@ LIMITS = {
     "too-many-rows": MAX_LIST_ROWS,
 }
 """The limit that each refusal names. Sizes are in megabytes."""
-REASONS = (*LIMITS, "old", "strict", "damaged", "encoding", "no-table")
 
 
 class UnreadableError(Exception):

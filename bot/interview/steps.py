@@ -21,11 +21,6 @@ RECEIPT, SUMMARY = "receipt", "summary"
 MAX_DOCUMENTS = 3
 
 
-def start_interview(name: str, members: str = "") -> Interview:
-    """Start an interview. The committee's name is asked for only if it isn't given."""
-    return Interview(answers={field: value for field, value in (("name", name), ("members", members)) if value})
-
-
 def add_document(interview: Interview, document: Document) -> Interview:
     """Add a document, such as standing orders. One that is already there is not added twice."""
     if any(known.sentences == document.sentences for known in interview.documents):

@@ -65,8 +65,3 @@ def terms_of(document: Document, fill: Mapping[str, object] | None = None) -> Te
 def load_terms(name_or_path: str, fill: Mapping[str, object] | None = None, relative_to: Path | None = None) -> Terms:
     """Load terms by a model's name or by path, and fill in their blanks."""
     return terms_of(read_terms_document(name_or_path, relative_to), fill)
-
-
-def parse_terms(text: str, fill: Mapping[str, object] | None = None, name: str = "terms") -> Terms:
-    """Parse terms from YAML text, and fill in their blanks. `name` labels the text in error messages."""
-    return terms_of(read_yaml(text, name), fill)

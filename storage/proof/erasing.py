@@ -6,7 +6,6 @@ import json
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import cache
-from itertools import chain, groupby
 from typing import Any
 
 from sqlalchemy import Text, bindparam, delete, insert, or_, select, type_coerce, update
@@ -16,7 +15,7 @@ from storage.database.connection import PURGE, Prepared
 from storage.message_keys import list_key_parts
 from storage.proof.matching import Phrase
 from storage.proof.searching import Cell, Plan, SearchQueries, Target
-from storage.proof.text_columns import COPIES, NOT_SEARCHED, SEARCHED
+from storage.proof.text_columns import COPIES, SEARCHED
 from storage.queries import outbox
 from storage.queries.addresses import DELETE_OF_PERSON
 from storage.tables.base import METADATA
@@ -25,11 +24,6 @@ OF_TEAM = {table: SEARCHED[table] for table in ("inbox", "translations")}
 """Like `TYPED`, for tables whose rows do not say which body they belong to."""
 TYPED = {table: columns for table, columns in SEARCHED.items() if table not in OF_TEAM}
 """The columns that hold typed text or text derived from it, by table."""
-NOT_TYPED = {
-    table: tuple(name.partition(".")[2] for name in names)
-    for table, names in groupby(sorted(chain(*NOT_SEARCHED.values())), lambda name: name.partition(".")[0])
-}
-"""The text columns that hold no typed text, or that are erased in another way, by table."""
 AFTER_ERASURE = "$erased"
 """A key in the data of an outbox message whose copy in Slack may show erased text."""
 _NOT_REFRESHED = frozenset({"file", "minutes-copy"})
@@ -133,10 +127,6 @@ class ErasureQueries(SearchQueries):
     def erase(self, body: str, words: str, instead: str) -> Erased:
         """Replace these words throughout a body's record, apart from its stored minutes and issued documents."""
         return self.apply_erasure(self.plan_erasure(Target(body=body, instead=instead, words=Phrase(words))))
-
-    def forget_person(self, body: str, person: str, instead: str) -> int:
-        """Replace a person's names, and what a body recorded about them. Return the number of places."""
-        return self.apply_erasure(self.plan_erasure(self.describe_target(body, "", person, instead))).places
 
     def forget_text(self, mark: str) -> None:
         """Delete the text behind a commitment in the log."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from typing import Any
 
 import rfc8785
@@ -24,16 +24,6 @@ def leaf_hash(written: bytes) -> bytes:
 def genesis(origin: str) -> str:
     """Return the hash, in hex, that a log's first event uses as its `prev`."""
     return hashlib.sha256(origin.encode()).hexdigest()
-
-
-def root(leaves: Sequence[bytes]) -> bytes:
-    """Return the RFC 6962 tree hash of a log's leaf hashes. With no leaves, it is the SHA-256 of no bytes."""
-    if not leaves:
-        return hashlib.sha256(b"").digest()
-    if len(leaves) == 1:
-        return leaves[0]
-    half = 1 << ((len(leaves) - 1).bit_length() - 1)
-    return hashlib.sha256(b"\x01" + root(leaves[:half]) + root(leaves[half:])).digest()
 
 
 def verify_chain(

@@ -13,7 +13,7 @@ from storage.facts.digests import Reminder, Shown, Standing, ToldLine
 from storage.queries.next_check import NextCheckQueries
 from storage.queries.row_mapper import RowMapper
 from storage.tables.digests import Reminders, ToldLines
-from storage.tables.ledger import ASKING, REQUESTS, RULING_REQUESTS
+from storage.tables.ledger import ASKING, REQUESTS
 
 REMINDERS, LINES = RowMapper(Reminder, Reminders, by="number"), RowMapper(ToldLine, ToldLines, by="number")
 _line_columns = tuple(name for name in LINES.names if name != "number")
@@ -73,11 +73,6 @@ _SELECT_REQUEST_DATA = Prepared(
         _outbox.team == bindparam("team"), _outbox.decision == bindparam("decision"), text(REQUESTS)
     )
 )
-_SELECT_RULING_REQUESTS = Prepared(
-    select(_outbox.key, _outbox.data).where(
-        _outbox.team == bindparam("team"), _outbox.body == bindparam("body"), text(RULING_REQUESTS)
-    )
-)
 _SELECT_SENT_REQUESTS = Prepared(
     select(_outbox.key, _outbox.sent_ts)
     .where(_outbox.team == bindparam("team"), _outbox.decision == bindparam("decision"), text(ASKING))
@@ -114,10 +109,6 @@ class DigestQueries(NextCheckQueries):
     def request_data(self, decision: str) -> dict[str, Mapping[str, object]]:
         """Return the data of each request to sign, confirm or break a tie in a decision, by message key."""
         return {row[0]: row[1] for row in self._link.rows(_SELECT_REQUEST_DATA, team=self.team, decision=decision)}
-
-    def ruling_requests(self, body: str) -> dict[str, Mapping[str, object]]:
-        """Return the data of each request for a ruling in a body, including reminders, by message key."""
-        return {row[0]: row[1] for row in self._link.rows(_SELECT_RULING_REQUESTS, team=self.team, body=body)}
 
     def sent_requests(self, decision: str, person: str) -> dict[str, str]:
         """Return Slack's timestamp of each request about a decision that a person has been sent, by message key."""

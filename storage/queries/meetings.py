@@ -54,11 +54,6 @@ _SELECT_TABLED = Prepared(
 _SELECT_CORRECTIONS = of_meeting(CORRECTIONS, "number")
 _a = ACTIONS.table.c
 _SELECT_ACTIONS = Prepared(ACTIONS.select().where(_a.body == bindparam("body")).order_by(_a.due, _a.entered_at, _a.id))
-_SELECT_ACTIONS_BY_OWNER = Prepared(
-    ACTIONS.select()
-    .where(_a.owner == bindparam("owner"), _a.removed_at.is_(None))
-    .order_by(_a.due, _a.entered_at, _a.id)
-)
 _s = SITTINGS.table.c
 _SELECT_IN_STATE = Prepared(
     select(_s.meeting).where(_s.team == bindparam("team"), _s.body == bindparam("body"), _s.state == bindparam("state"))
@@ -365,9 +360,6 @@ class MeetingQueries(OutcomeQueries):
 
     def all_actions(self, body: str) -> tuple[ActionPoint, ...]:
         return self._all(ACTIONS, _SELECT_ACTIONS, body=body)
-
-    def actions_of(self, owner: str) -> tuple[ActionPoint, ...]:
-        return self._all(ACTIONS, _SELECT_ACTIONS_BY_OWNER, owner=owner)
 
     def correct_action(self, action: ActionPoint) -> None:
         names = ("meeting", "words", "owner", "due", "earlier")

@@ -11,6 +11,7 @@ import pytest
 from bot.app import start_store
 from bot.cli.demo_database import prepare_empty_database
 from storage.store import open_store
+from tests.support.storage.looking import has_current_schema
 
 
 @pytest.mark.e2e
@@ -18,7 +19,7 @@ def test_each_copy_is_up_to_date_and_separate_and_nothing_is_left_behind():
     with prepare_empty_database() as empty, empty.copy() as first:
         file = Path(first.removeprefix("sqlite:///"))
         store = open_store(first)
-        assert store.schema_is_current()
+        assert has_current_schema(store)
         store.dispose()
         with closing(sqlite3.connect(file)) as connection:
             connection.execute("CREATE TABLE first_run (id)")

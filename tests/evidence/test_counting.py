@@ -26,7 +26,7 @@ from bot.rules.facts.record import (
     Entry,
     Record,
 )
-from bot.rules.terms.reading import canonical, read_terms
+from bot.rules.terms.reading import read_terms
 from bot.terms.reading import load_terms
 from tests.proofs import tries
 from tests.support.evidence.counting import (
@@ -35,6 +35,7 @@ from tests.support.evidence.counting import (
 )
 from tests.support.evidence.random_records import in_doubt, record, written
 from tests.support.rules.proof.small import body
+from tests.support.rules.terms_text import canonical
 from tests.support.services.world import FILL, terms_data
 
 

@@ -20,6 +20,7 @@ from storage.facts import Act
 from tests.support.cluster import open_cluster
 from tests.support.databases import new_database
 from tests.support.services.world import Query
+from tests.support.storage.looking import list_open_decisions
 from tests.support.waiting import TIMEOUT_SECONDS, until
 
 CLOSING, SWEEP = "close-due-votes", "reminders-and-ratification-prompts"
@@ -51,7 +52,7 @@ async def run_job(app, name):
 
 async def start_vote(slack, app):
     await open_cluster(app.store, slack.world.team_id)
-    (decision,) = await app.store.open_decisions()
+    (decision,) = await list_open_decisions(app.store)
     return decision
 
 
@@ -101,7 +102,7 @@ async def test_a_long_sweep_does_not_delay_a_deadline(tmp_path, monkeypatch):
         await is_checking.wait()
         app.clock.move_to(decision.closes_at + timedelta(seconds=1))
         await run_job(app, CLOSING)
-        assert not await app.store.open_decisions()
+        assert not await list_open_decisions(app.store)
         may_finish.set()
         await sweeping
 

@@ -13,6 +13,7 @@ from bot.delivery import retries
 from storage import tables as t
 from tests.faults.crashing import Crashing, posts
 from tests.support.faults.slack_requests import rows
+from tests.support.storage.looking import list_open_decisions
 from tests.support.stories.workspace import CHANNEL, delete_messages, open_workspace
 from tests.support.waiting import until
 
@@ -112,7 +113,7 @@ async def test_a_reminder_comes_once_across_crashes_and_never_to_somebody_who_vo
         voted = ("U0GP", "U0DENTAL")
         for voter in voted:
             await stage.vote(voter)
-        decision = next(one for one in await stage.store.open_decisions() if one.id == stage.decision)
+        decision = next(one for one in await list_open_decisions(stage.store) if one.id == stage.decision)
         offset = decision.closes_at - timedelta(days=1) + timedelta(minutes=1) - datetime.now(UTC)
         stage.through.clear()
         for _ in range(2):

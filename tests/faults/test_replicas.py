@@ -22,6 +22,7 @@ from tests.support.databases import postgres_url
 from tests.support.faults.bot_process import BotProcess
 from tests.support.faults.slack_requests import open_another, pending, rows
 from tests.support.services.world import DEADLINE, PEOPLE, SEATS, World
+from tests.support.storage.looking import list_open_decisions
 from tests.support.waiting import patient
 
 __all__ = ["patient"]
@@ -105,7 +106,7 @@ class Street:
         while len(self.decisions) < number:
             more = range(min(16, number - len(self.decisions)))
             self.decisions += await asyncio.gather(*(open_another(self.store, body.id, team=self.team) for _ in more))
-        return next(one for one in await self.store.open_decisions() if one.id == self.decisions[0]).closes_at
+        return next(one for one in await list_open_decisions(self.store) if one.id == self.decisions[0]).closes_at
 
     async def live(self, number, at):
         """Start so many bots whose clock stands at a moment."""

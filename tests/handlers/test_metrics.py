@@ -24,6 +24,7 @@ from tests.bench.servers import stand_in
 from tests.support.clock import read_now
 from tests.support.cluster import open_cluster
 from tests.support.databases import sqlite_url
+from tests.support.storage.looking import list_open_decisions
 
 CANARY = 'Merger"} 1\nquorate_canary{who="U0LEAD", 3.2.4 (a)'
 
@@ -100,7 +101,7 @@ async def test_messages_that_wait_and_deadlines_that_are_late_show_how_long(bot)
     await open_cluster(bot.store, TEAM)
     _, before = await _figures(bot)
     assert before["quorate_deadlines_overdue"] == before["quorate_sweep_lag_seconds"] == 0
-    (decision,) = await bot.store.open_decisions()
+    (decision,) = await list_open_decisions(bot.store)
     bot.clock.move_to(decision.closes_at + timedelta(hours=1))
     _, seen = await _figures(bot)
     assert seen["quorate_deadlines_overdue"] == 1

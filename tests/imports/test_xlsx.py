@@ -10,7 +10,7 @@ import pytest
 
 from bot.imports.cells import Cell
 from bot.imports.files import UnreadableError, read_workbook
-from bot.imports.limits import REASONS
+from bot.imports.limits import LIMITS
 from bot.text import words
 from bot.views.bodies.unreadable import explain_unreadable
 from tests.imports.helpers.xlsx import SHEET, edited, long_text, made, with_rows
@@ -92,7 +92,7 @@ def test_random_damage_is_refused_or_harmless():
 
 
 @pytest.mark.parametrize("language", ["en", "cy"])
-@pytest.mark.parametrize("why", REASONS)
+@pytest.mark.parametrize("why", [*LIMITS, "old", "strict", "damaged", "encoding", "no-table"])
 def test_every_refusal_names_its_limit(why, language):
     error = UnreadableError(why, row=3)
     assert not error.limit or f"{error.limit:,}" in explain_unreadable(error, words(language))

@@ -26,6 +26,7 @@ from storage.store import open_store
 from tests.support.cluster import open_cluster
 from tests.support.commands import ROOT
 from tests.support.databases import new_database, sqlite_url
+from tests.support.storage.looking import has_current_schema
 
 _OWED = Prepared(select(t.table_of(t.Outbox).c.kind))
 
@@ -62,7 +63,7 @@ def test_a_backup_has_all_that_was_committed_while_somebody_goes_on_writing(tmp_
         (held,) = there.execute("SELECT count(*) FROM noted").fetchone()
     assert before <= held <= after + 2
     assert copy.stat().st_mode & 0o077 == 0
-    assert open_store(f"sqlite:///{copy}").schema_is_current()
+    assert has_current_schema(open_store(f"sqlite:///{copy}"))
     assert main(["backup", str(copy), "--database", url]) == 2
     assert "never overwrites" in capsys.readouterr().err
 

@@ -19,6 +19,7 @@ from tests.bench import SECRET
 from tests.bench.servers import stand_in
 from tests.support.databases import sqlite_url
 from tests.support.services.world import DEADLINE, World
+from tests.support.storage.looking import list_open_decisions
 from tests.support.waiting import TIMEOUT_SECONDS, until
 
 TICK = timedelta(seconds=0.02)
@@ -164,11 +165,11 @@ async def test_a_vote_closes_at_its_deadline_and_not_before(tmp_path, start, row
     table = list_jobs(world.store, TICK, partial(jobs.sweep, world.store))[rows]
     scheduler = start(*(replace(job, run=partial(count, job.run)) for job in table))
     await until(lambda: len(runs) > 6, "several runs")
-    assert len(await world.store.open_decisions()) == 1
+    assert len(await list_open_decisions(world.store)) == 1
     world.now = DEADLINE
 
     async def is_closed():
-        return not await world.store.open_decisions()
+        return not await list_open_decisions(world.store)
 
     await until(is_closed, "the vote to close")
     await scheduler.stop(TIMEOUT_SECONDS)

@@ -7,7 +7,8 @@ from pathlib import Path
 
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
-from bot.terms.reading import load_terms, parse_terms
+from bot.terms.reading import load_terms
+from tests.support.rules.terms_text import parse_terms
 
 SEATS = ("chair", "vice", "union", "owner")
 HERE = Path(__file__).parent / "terms"

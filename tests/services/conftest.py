@@ -4,10 +4,10 @@ import pytest
 
 from bot.evidence.verifier import log as verifier_log
 from bot.services.duties import owed
-from bot.services.duties.names import SETTLED_BY
 from storage.proof import phrases
 from tests.support.beside_neighbour import beside_neighbour
 from tests.support.databases import skip_disk_flushes
+from tests.support.services.duties.names import SETTLED_BY
 from tests.support.services.logged import hold_to_the_log
 from tests.support.services.settled import settled
 from tests.support.tiers import SERVICE_DATABASES

@@ -38,7 +38,6 @@ from bot.services.matters.interests import list_ruled_out
 from bot.services.meetings.absences import ReportAbsence, report_absence
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
 from bot.services.meetings.coming_back import ComeBack, come_back
-from bot.services.meetings.everybody import NoteEverybody, note_everybody
 from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
 from bot.services.meetings.ratification_outcomes import Answer, ItemOutcome
 from bot.services.meetings.running import CloseMeeting, close_meeting
@@ -151,7 +150,7 @@ async def test_a_ruling_is_changed_and_changed_back(world, route):
     assert await is_ruled_out()
 
 
-@pytest.mark.parametrize("route", ["start", "everybody", "others", "self", "appointed", "deputy"])
+@pytest.mark.parametrize("route", ["start", "others", "self", "appointed", "deputy"])
 async def test_attendance_is_corrected_however_it_was_entered(world, route):
     await world.adopt(meetings=())
     if route == "start":
@@ -161,8 +160,6 @@ async def test_attendance_is_corrected_however_it_was_entered(world, route):
         meeting = await gathered(world)
     person = COLLEAGUE if route == "deputy" else PEOPLE["medicines"]
     match route:
-        case "everybody":
-            await world.do(note_everybody, NoteEverybody, LEAD, meeting=meeting)
         case "others":
             await attended(world, meeting, ["medicines"])
         case "self":

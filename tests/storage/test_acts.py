@@ -16,6 +16,7 @@ from storage.database.postgres import PostgresEngine
 from storage.store import open_store
 from tests.support.databases import postgres_url, sqlite_url
 from tests.support.storage.acting import BODY, DECISION, BallotIn, Cast, Do, act, ballot, cast, close
+from tests.support.storage.looking import list_open_decisions
 from tests.support.storage.raw import count, execute
 
 
@@ -187,7 +188,7 @@ async def test_due_decisions_come_in_the_order_of_their_deadlines(voting):
     assert [decision for _, decision in await voting.due(now)] == ["D-3", "D-2", "D-1"]
     await voting.run(close, Do(act=act(), what="D-2"))
     assert [decision for _, decision in await voting.due(now)] == ["D-3", "D-1"]
-    assert [found.id for found in await voting.open_decisions()] == ["D-3", "D-1", "D+1", DECISION]
+    assert [found.id for found in await list_open_decisions(voting)] == ["D-3", "D-1", "D+1", DECISION]
 
 
 async def test_a_drawn_reference_that_is_taken_is_drawn_again(voting, url, monkeypatch):

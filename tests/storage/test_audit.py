@@ -13,11 +13,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from storage.canonical import canonical, encode, plain
-from storage.queries.audit import genesis, leaf_hash, root, verify_chain
+from storage.queries.audit import genesis, leaf_hash, verify_chain
 from storage.queries.log import ROWS_WRITTEN
 from storage.store import open_store
 from tests.support.storage.acting import BODY, DECISION, TEAM, Cast, Do, act, cast, found_body
 from tests.support.storage.raw import execute
+from tests.support.storage.tree_hash import root
 
 RFC_6962_LEAVES = [
     bytes.fromhex(leaf)

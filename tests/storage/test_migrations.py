@@ -12,6 +12,7 @@ from storage.store import open_store
 from storage.tables import METADATA
 from tests.storage.helpers.migrations import LATER, empty, later, load_first, revisions
 from tests.support.storage.acting import BODY, DECISION, Cast, Do, act, cast, found_body, open_decision
+from tests.support.storage.looking import has_current_schema
 from tests.support.storage.raw import REFUSED, execute
 from tests.support.tiers import in_long_tier
 
@@ -39,9 +40,9 @@ def said(url):
 
 def test_the_revisions_make_the_tables_that_the_program_declares(empty):
     store = open_store(empty)
-    assert not store.schema_is_current()
+    assert not has_current_schema(store)
     store.migrate()
-    assert store.schema_is_current()
+    assert has_current_schema(store)
     with store._engine.database.connect() as connection:
         context = MigrationContext.configure(connection, opts={"compare_type": True, "compare_server_default": True})
         assert compare_metadata(context, METADATA) == []
@@ -77,7 +78,7 @@ async def test_a_later_revision_runs_on_a_database_that_is_in_use(empty, tmp_pat
     migrate(store._engine.database, settings=later(tmp_path))
     assert said(empty) == before
     assert execute(empty, "SELECT id, colour FROM decisions") == [(DECISION, "red")]
-    assert not store.schema_is_current()
+    assert not has_current_schema(store)
     with pytest.raises(REFUSED):
         execute(empty, "DELETE FROM ballots")
     store.dispose()
@@ -90,7 +91,7 @@ async def test_a_revision_that_fails_leaves_everything_as_it_was(empty, tmp_path
     before = said(empty)
     with pytest.raises(RuntimeError, match="half way"):
         migrate(store._engine.database, settings=later(tmp_path, FAILS))
-    assert store.schema_is_current()
+    assert has_current_schema(store)
     assert said(empty) == before
     await store.start()
     await store.run(cast, Cast(act=act("U9"), seat="m9"))
@@ -100,7 +101,7 @@ async def test_a_revision_that_fails_leaves_everything_as_it_was(empty, tmp_path
 async def test_programs_that_migrate_at_once_do_it_once(empty):
     stores = [open_store(empty) for _ in range(5)]
     await asyncio.gather(*[asyncio.to_thread(store.migrate) for store in stores])
-    assert all(store.schema_is_current() for store in stores)
+    assert all(has_current_schema(store) for store in stores)
     assert len(execute(empty, "SELECT uuid FROM instance")) == 1
     for store in stores:
         store.dispose()

@@ -14,6 +14,7 @@ from tests.storage.helpers.migrations import later
 from tests.storage.released.kept import EACH, RELEASES, opened
 from tests.storage.released.story import Told, play
 from tests.support.databases import sqlite_url
+from tests.support.storage.looking import has_current_schema
 from tests.support.storage.raw import REFUSED, count, execute
 
 ALWAYS_EMPTY = {"erasing"}
@@ -67,7 +68,7 @@ def test_every_row_of_every_table_is_kept_by_todays_revisions_and_by_a_later_one
     columns["outbox"] = [name for name in columns["outbox"] if name not in queueing]
     before = contents(database, columns)
     store.migrate()
-    assert store.schema_is_current()
+    assert has_current_schema(store)
     assert contents(database, columns) == before
     migrate(database, settings=later(tmp_path))
     assert contents(database, columns) == before

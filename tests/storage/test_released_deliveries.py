@@ -7,6 +7,7 @@ import pytest
 from storage.store import open_store
 from tests.storage.helpers.released_go_on import resume
 from tests.storage.released.kept import opened
+from tests.support.storage.looking import list_open_decisions
 from tests.support.storage.raw import execute
 
 pytestmark = pytest.mark.e2e
@@ -22,7 +23,7 @@ async def test_an_open_votes_card_keeps_its_time_and_downtime(kind, tmp_path):
     world = await resume(url)
 
     async def list_cards(ref):
-        vote = next(vote for vote in await world.store.open_decisions() if vote.ref == ref)
+        vote = next(vote for vote in await list_open_decisions(world.store) if vote.ref == ref)
         deliveries = await world.look(lambda tx: tx.deliveries(vote.id))
         return [(row.at.replace(microsecond=0), row.downtime) for row in deliveries if row.kind == "card"]
 

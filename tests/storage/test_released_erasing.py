@@ -82,7 +82,7 @@ async def test_a_former_members_name_goes_from_every_table(world):
     (body, *_) = await world.look(lambda tx: tx.bodies())
 
     def erase_although_still_a_deputy(tx, _):
-        tx.forget_person(body.id, person.id, "[Erased]")
+        tx.apply_erasure(tx.plan_erasure(tx.describe_target(body.id, "", person.id, "[Erased]")))
         tx.log(body.id, "terminal:record:erased", {"person": person.id})
 
     await world.do(erase_although_still_a_deputy, VerifyQuery, "")

@@ -77,6 +77,7 @@ from tests.support.services.registers.a_year import rows
 from tests.support.services.reminded import jumps_to
 from tests.support.services.residents import RESIDENTS
 from tests.support.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, SIGNATORY, TEAM, World, refused
+from tests.support.storage.looking import list_open_decisions
 
 __all__ = ["world"]
 
@@ -182,7 +183,7 @@ async def test_time_closes_what_nobody_finishes_and_every_message_that_was_owed_
         await jumps_to(world, DEADLINE)
         await world.carry()
     assert trouble == []
-    assert {one.stored_title for one in await world.store.open_decisions()} == {PLAN}
+    assert {one.stored_title for one in await list_open_decisions(world.store)} == {PLAN}
     assert await world.store.backlog(world.now) == (0, None)
 
 

@@ -9,6 +9,7 @@ from tests.storage.released.heath import REVERSED
 from tests.storage.released.kept import opened
 from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.world import PEOPLE
+from tests.support.storage.looking import list_open_decisions
 
 pytestmark = pytest.mark.e2e
 
@@ -20,7 +21,7 @@ async def test_after_an_upgrade_only_a_new_reversal_restores_a_vote(kind, tmp_pa
     store.migrate()
     store.dispose()
     world = await resume(url)
-    vote = next(vote.id for vote in await world.store.open_decisions() if vote.title == REVERSED)
+    vote = next(vote.id for vote in await list_open_decisions(world.store) if vote.title == REVERSED)
     before = await world.look(lambda tx: tx.ballots(vote))
     interest = await declare(world, vote, "gp")
     await rule(world, interest, Ruling.WITHDRAW)

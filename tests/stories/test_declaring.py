@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from tests.stories.reminders import open_vote_from_digest, send_digest, send_reminder
+from tests.support.storage.looking import list_open_decisions
 from tests.support.stories.forms import (
     choose,
     find_option,
@@ -110,7 +111,7 @@ async def test_every_entry_point_presets_the_open_vote_and_stores_the_same_decla
         await submit(workspace, user, **INTEREST)
         assert workspace.slack.view(user) is None
     assert await list_conflicts(workspace) == sorted((FIRST, user, NATURE) for user in routes.values())
-    (decision,) = await workspace.demo.bot.store.open_decisions()
+    (decision,) = await list_open_decisions(workspace.demo.bot.store)
     assert {it.kind for it in await read_store(workspace, lambda tx: tx.conflicts(decision.id))} == {"financial"}
     assert await list_register(workspace) == []
     await workspace.told(LEAD, NATURE)

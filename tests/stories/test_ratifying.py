@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.views.components.blocks import button
+from tests.support.storage.looking import list_open_decisions
 from tests.support.stories.forms import list_fields, read_page, read_store, submit, wait_for_confirmation
 from tests.support.stories.meetings.running import console
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
@@ -19,7 +20,7 @@ PRESENT = ["lead", "gp", "pharmacy", "dental", "optometry", "nursing", "ahp", "m
 @pytest.fixture
 async def workspace(tmp_path):
     async with open_prepared_workspace(tmp_path) as opened:
-        (opened.decision,) = await opened.demo.bot.store.open_decisions()
+        (opened.decision,) = await list_open_decisions(opened.demo.bot.store)
         for voter in ("U0DENTAL", "U0OPTOMETRY", "U0AHP", "U0THIRDSECTOR", "U0MENTALHEALTH"):
             await opened.tap(voter, "vote.for")
         await opened.move(moment=next(moment for moment in await opened.moments() if moment.endswith(":close")))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bot.rules.facts.record import Capacity, Choice
 from tests.stories.reminders import REQUEST, open_vote_from_digest, send_digest, send_reminder
+from tests.support.storage.looking import list_open_decisions
 from tests.support.stories.forms import read_store
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
 
@@ -26,7 +27,7 @@ async def test_the_card_home_a_request_the_command_a_digest_and_a_reminder_store
         await slack.press("U0MENTALHEALTH", slack.dm_channel("U0MENTALHEALTH"), reminder["ts"], AGAINST)
         await workspace.card_says("11 of 12 have voted")
 
-        (decision,) = await workspace.demo.bot.store.open_decisions()
+        (decision,) = await list_open_decisions(workspace.demo.bot.store)
         for seat in ("dental", "pharmacy", "optometry", "ahp", "third-sector", "mental-health"):
             vote = await read_store(workspace, lambda tx, seat=seat: tx.live_ballot(decision.id, seat))
             member = f"U0{seat.replace('-', '').upper()}"

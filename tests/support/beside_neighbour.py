@@ -36,8 +36,7 @@ def beside_neighbour(request, tmp_path):
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(databases, "get_template", _get_template)
         patch.setattr(databases, "on_copy", watch)
-        for name in ("bodies", "open_decisions"):
-            patch.setattr(Store, name, _without_neighbour(getattr(Store, name)))
+        patch.setattr(Store, "bodies", _without_neighbour(Store.bodies))
         yield
     for url in created:
         changed = find_changes(url)

@@ -13,12 +13,12 @@ from bot.cases.form import DecisionCase
 from bot.cases.reading import read_case_file
 from bot.rules.decision.who_counts import DEFAULT_WHO_COUNTS
 from bot.rules.engine.decide import decide
-from bot.rules.facts.findings import CODES as RULES
 from bot.rules.forecast.standing import outlook
-from bot.services.common.codes import CODES as SERVICES
 from bot.text import words
 from bot.text.catalogue import catalogue
 from bot.text.readings import Basis, find_explanation_basis
+from tests.support.rules.finding_codes import CODES as RULES
+from tests.support.services.refusal_codes import CODES as SERVICES
 from tests.support.text.written import parsed
 
 CASES = sorted((Path(__file__).parent.parent / "rules" / "cases").glob("*.yaml"))

@@ -14,15 +14,15 @@ import pytest
 from bot.rules.calendar.notice import check_notice
 from bot.rules.conduct import meetings, votes
 from bot.rules.conduct.actors import SECRETARIAT
-from bot.rules.facts.findings import CODES as RULES
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
 from bot.rules.terms.reading import TermsError, read_terms
-from bot.services.common.codes import CODES as SERVICES
 from bot.services.common.permissions import TERMS_SECTIONS, not_met
 from bot.terms.reading import MODELS, load_terms
 from bot.text import readings, words
 from bot.text.catalogue import catalogue
+from tests.support.rules.finding_codes import CODES as RULES
+from tests.support.services.refusal_codes import CODES as SERVICES
 from tests.support.services.world import terms_data
 
 NOW = datetime(2026, 11, 2, 9, tzinfo=UTC)

@@ -383,14 +383,6 @@ async def answer(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
-# These two tables are kept only because their names were released. The app reads `VIEWS`.
-QUESTION_VIEWS = {"setup.questions": leave_old_form}
-PEOPLE = {
-    "setup.people": submit_people,
-    "setup.list": submit_people_list,
-    "setup.officers": submit_officers,
-    "setup.days": submit_first_days,
-}
 ACTIONS = {
     "setup.new": begin,
     "setup.resume": resume,

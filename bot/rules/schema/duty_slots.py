@@ -28,7 +28,6 @@ CalendarDuty = Literal[
     "budget-plan",
     "budget-sign-off",
 ]
-DutyName = Literal[MeetingDuty, CalendarDuty]
 MEETING_DUTIES: tuple[str, ...] = get_args(MeetingDuty)
 CALENDAR_DUTIES: tuple[str, ...] = get_args(CalendarDuty)
 OTHER_DUTIES = (

@@ -37,8 +37,6 @@ _REPORTED_AS = {
     "ladders": "ladder",
 }
 
-PARTS = tuple(name for name in _COMPARED_WHOLE if name not in _REPORTED_AS)
-"""The parts that are reported as changed without detail. Each needs a `terms-part-...` message in every language."""
 
 _QUOTATION_KEYS = frozenset({"clause", "words", "reading"})
 

@@ -96,11 +96,6 @@ def _serialise(data: Mapping[str, Any], fill: Mapping[str, object]) -> bytes:
     ).encode()
 
 
-def canonical(terms: Terms) -> bytes:
-    """Return the terms and their blanks' values as deterministic bytes, which `from_canonical` reads back."""
-    return terms.source_bytes
-
-
 def from_canonical(text: bytes, edition: int = EDITION) -> Terms:
     """Rebuild terms from the bytes that `canonical` returned."""
     source = json.loads(text)

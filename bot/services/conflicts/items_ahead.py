@@ -15,10 +15,9 @@ from bot.services.matters.labels import label_items
 from bot.services.people.at_meeting import load_meeting, out_of_phase
 from bot.services.people.confidence import item_told
 from bot.services.people.current_meeting import is_past
-from bot.services.people.in_body import bodies_for
 from bot.services.people.looking_at_meetings import seen_at
 from bot.services.people.meeting_facts import MeetingFacts
-from storage.facts import Act, ItemKind, SittingState
+from storage.facts import ItemKind, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -32,15 +31,6 @@ DECIDED = frozenset({ItemKind.MATTER, ItemKind.RATIFICATION})
 A_DAY = timedelta(days=1)
 A_MONTH = timedelta(days=31)
 """How far back to look for meetings that are still in progress."""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ItemsQuery:
-    """Selects the items of `meeting`, of the body that meets in `channel`, or else of all the requester's bodies."""
-
-    act: Act
-    meeting: str = ""
-    channel: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -59,21 +49,6 @@ class ItemToDeclareOn:
     meeting: str = ""
     body_id: str = ""
     confidential: bool = False
-
-
-def items_to_declare_on(tx: Transaction, query: ItemsQuery) -> tuple[ItemToDeclareOn, ...]:
-    """Return the items of unfinished meetings on which the requester can declare an interest, earliest first.
-
-    The requester must hold or act in a seat at the meeting, and be allowed to see its agenda.
-    """
-    person = query.act.person
-    meeting = tx.meeting(query.meeting) if query.meeting else None
-    meeting_body = tx.body(meeting.body) if meeting else None
-    channel_body = tx.body_in_channel(query.channel) if query.channel else None
-    bodies = (meeting_body,) if meeting_body else (channel_body,) if channel_body else bodies_for(tx, person)
-    return tuple(
-        item for item in list_items(tx, person, bodies, query.channel) if meeting is None or item.meeting == meeting.id
-    )
 
 
 def list_items(tx: Transaction, person: str, bodies: Iterable[Body], channel: str) -> tuple[ItemToDeclareOn, ...]:

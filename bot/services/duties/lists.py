@@ -76,16 +76,8 @@ class BodyDuties:
     reader: str = ""
 
     @property
-    def by_duty(self) -> tuple[DutyLine, ...]:
-        """Return one line for each duty, overdue first.
-
-        A vote owed by twelve members is one line with twelve owners.
-        """
-        return merge_owners(_fold_ratifications(self.lines))
-
-    @property
     def others(self) -> tuple[DutyLine, ...]:
-        """Like `by_duty`, without the reader's own tasks or the ratifications that those cover."""
+        """Return one line for each of other people's duties, overdue first. A vote that twelve owe is one line."""
         return merge_owners(line for line in _fold_ratifications(self.lines) if not line.owed.concerns(self.reader))
 
 
@@ -124,14 +116,6 @@ def duties_of(tx: Transaction, query: DutiesQuery) -> DutiesBrief:
     mine += () if channel_body else _list_draft_lines(tx, person)
     later = frozenset((line.body.id, line.owed.key) for line in mine if not _is_near(line.owed, now))
     return DutiesBrief(mine=_deduplicate(mine), bodies=tuple(managed), said=tuple(completed), later=later)
-
-
-def duties_at_home(tx: Transaction, person: str, now: datetime) -> tuple[DutyLine, ...]:
-    """Return the person's tasks for Home: those that are actionable, overdue or due soon."""
-    lines = [
-        line for body in _load_bodies(tx, person) for line in _load_lines(tx, body, person, now, AT_HOME, own=True)
-    ]
-    return select_for_home(tx, lines, person, now)
 
 
 def select_for_home(tx: Transaction, lines: Iterable[DutyLine], person: str, now: datetime) -> tuple[DutyLine, ...]:

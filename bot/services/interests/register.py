@@ -71,14 +71,6 @@ class DeclaredBy:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class DeclareIn:
-    """A body in which the user may declare. `within` is the number of days that the terms allow, if they say."""
-
-    body: Body
-    within: int | None
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class Outstanding:
     """A yearly confirmation that was asked for, and who has not answered."""
 
@@ -150,13 +142,6 @@ def interest_of(tx: Transaction, query: InterestQuery) -> Interest | None:
 def reads_all(tx: Transaction, body: Body, reader: str) -> bool:
     """Return whether the reader may see everyone's declarations. A deputy for one decision sees only their own."""
     return can_see(Shown.INTERESTS, drop_one_off_alternate_role(tx, body.id, reader, roles_in(tx, body, reader)))
-
-
-def bodies_to_declare_in(tx: Transaction, query: InterestsQuery) -> tuple[DeclareIn, ...]:
-    """Return the user's bodies, starting with the one that meets in the channel."""
-    own = bodies_for(tx, query.act.person)
-    first = sorted(own, key=lambda body: not body.channel or body.channel != query.channel)
-    return tuple(DeclareIn(body=b, within=tx.terms(b.terms).conflicts.declare_within_days) for b in first)
 
 
 def _list_outstanding(tx: Transaction, body: Body) -> tuple[Outstanding, ...]:

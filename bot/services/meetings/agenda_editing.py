@@ -20,7 +20,7 @@ from bot.services.agenda.outside_minutes import (
     remove_outside_minutes,
 )
 from bot.services.agenda.paper_changes import replace_links
-from bot.services.agenda.pasted import MAX_ITEMS, check_lines, clean_agenda
+from bot.services.agenda.pasted import check_lines, clean_agenda
 from bot.services.agenda.removing import check_carried_over
 from bot.services.agenda.separating import separate_item
 from bot.services.agenda.sub_items import (
@@ -49,7 +49,6 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 EDIT = "agenda-edit"
-MAX_NEW_ITEMS = MAX_ITEMS
 MAX_MINUTES_ALLOWED = 480
 OWN_KINDS = (ItemKind.MATTER, ItemKind.STANDING)
 """The kinds of item that can be renamed, removed or moved to the other part. The rest have to be on the agenda."""

@@ -14,7 +14,7 @@ from bot.rules.parsing.links import PLACE_LIMIT, links_typed
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.items import matters_of
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
-from bot.services.agenda.pasted import MAX_ITEMS, check_lines, clean_agenda
+from bot.services.agenda.pasted import check_lines, clean_agenda
 from bot.services.alternates.settling_cover import settle_cover
 from bot.services.common.fields import (
     CLOCKS_CHANGE,
@@ -57,7 +57,6 @@ if TYPE_CHECKING:
 
 MATTERS_LIMIT = 1500
 """How much of a drafted agenda a message quotes."""
-MAX_MATTERS = MAX_ITEMS
 LENGTHS = (30, 45, 60, 75, 90, 105, 120, 150, 180, 210, 240, 300, 360, 420, 480)
 """The allowed lengths of a meeting, in minutes."""
 

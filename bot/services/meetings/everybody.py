@@ -1,4 +1,4 @@
-"""Shortcuts at a meeting: mark everyone as present, and record that no one has an interest to declare."""
+"""Record that no one at a meeting has an interest to declare."""
 
 from __future__ import annotations
 
@@ -8,31 +8,17 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.declarations import declarations_item, silent_seats
 from bot.services.agenda.items import note_outcome
-from bot.services.common.cover import list_meeting_cover
 from bot.services.common.refusals import refuse_unknown
-from bot.services.meetings.attendance import Noted, note, noted
 from bot.services.meetings.running import ItemSettled, SettleItem, not_yet, settle_item
 from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
-from bot.services.people.attendance import load_attendance_list
-from bot.services.people.away import find_away
-from storage.facts import Act, AgendaItem, ItemKind, ItemState, MandateKind, PresenceState
+from storage.facts import Act, AgendaItem, ItemKind, ItemState
 from storage.facts.around_meetings import NothingDeclared
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
-
     from bot.services.common.fields import FieldErrors
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.transaction import Transaction
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class NoteEverybody:
-    """Command to mark everyone as present. Anyone who is absent is corrected afterwards."""
-
-    act: Act
-    meeting: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -50,46 +36,6 @@ class NobodyDeclared:
 
     meeting: str
     seats: int
-
-
-def note_everybody(tx: Transaction, command: NoteEverybody) -> Noted | Refusal:
-    """Mark all members and attendees as present, except those whose attendance or absence is already known."""
-    meeting = load_meeting(tx, command.meeting)
-    if meeting is None:
-        return refuse_unknown("no-such-meeting-here")
-    finding = unfit_at(tx, "attendance", meeting, command.act.person)
-    if finding is not None:
-        return refuse_at(tx, "attendance", finding, meeting)
-
-    now = tx.now()
-    for seat, person, state in [*_list_unrecorded(tx, meeting)]:
-        note(tx, meeting, seat, person, state, now)
-    return noted(tx, meeting)
-
-
-def _list_unrecorded(tx: Transaction, meeting: MeetingFacts) -> Iterator[tuple[str, str, PresenceState]]:
-    """Yield the seat, person and state for everyone whose attendance is not yet recorded, including the actor.
-
-    People who sent apologies, are away, have left, or have a deputy for this meeting or period are skipped. So is
-    a member whose deputy is present in their other role.
-    """
-    attendance = load_attendance_list(tx, meeting.meeting.id, meeting.holders)
-    known = attendance.present | attendance.absent
-    recorded = {*known, *known.values()}
-    cover = list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE)
-    deputised = {mandate.seat for mandate in cover if mandate.is_for_absence}
-    skipped = {*recorded, *deputised, *meeting.unlisted_seats}
-    accounted_for = {*attendance.absent.values(), *(meeting.holders.get(seat) for seat in meeting.there)}
-    accounted_for |= find_away(tx, meeting.body.id, meeting.meeting)
-    for seat in meeting.terms.seats:
-        person = meeting.holders.get(seat.id)
-        if person is not None and seat.id not in skipped and person not in accounted_for:
-            yield seat.id, person, PresenceState.PRESENT
-    places = {place: who for place, who in tx.attendees(meeting.body.id).items() if recorded.isdisjoint((place, who))}
-    for place, who in places.items():
-        yield place, who, PresenceState.ATTENDING
-    if tx.act.person not in {*recorded, *meeting.holders.values(), *places.values()}:
-        yield "", tx.act.person, PresenceState.ATTENDING
 
 
 def nobody_declares(tx: Transaction, command: NobodyDeclares) -> NobodyDeclared | Refusal | FieldErrors:

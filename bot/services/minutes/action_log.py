@@ -70,11 +70,6 @@ class ActionLog:
     """There is one such meeting, and earlier actions can be ticked off in its minutes."""
 
 
-def actions_listed(tx: Transaction, query: ActionsQuery) -> tuple[ActionLine, ...]:
-    """Return open actions, overdue ones first. Someone who may not read the minutes sees only their own."""
-    return _sort_open(_list_lines(tx, _list_bodies(tx, query), query.act.person), query.meeting)
-
-
 def read_action_log(tx: Transaction, query: ActionsQuery) -> ActionLog:
     reader, bodies = query.act.person, _list_bodies(tx, query)
     everything = _list_lines(tx, bodies, reader)

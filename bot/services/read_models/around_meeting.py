@@ -103,14 +103,6 @@ class Around:
         return disavowed(self.sendings)
 
 
-def around(tx: Transaction, house: MeetingFacts, reader: str | None, then: MeetingFacts) -> Around:
-    """Return a meeting's details other than its agenda and attendance, for one reader.
-
-    `house` is the meeting with today's members and terms, and `then` is the meeting as it was held.
-    """
-    return add_readers_details(tx, house, load_details(tx, house, then), reader)
-
-
 def load_details(tx: Transaction, meeting: MeetingFacts, then: MeetingFacts) -> Around:
     """Return the part of `around` that does not depend on the reader. Nothing in it is redacted."""
     is_open = meeting.sitting.state in (SittingState.CALLED, SittingState.SITTING)

@@ -43,7 +43,6 @@ if TYPE_CHECKING:
     from storage.facts import CastBallotFact, Decision
     from storage.transaction import Transaction
 
-ALL = 1_000_000
 CAST = frozenset({"slack:ballot:cast", "slack:ballot:recorded"})
 OPENED = "slack:decision:opened"
 CLOSED = "clock:decision:closed"

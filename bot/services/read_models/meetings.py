@@ -159,11 +159,6 @@ def _find_due_copies(tx: Transaction, query: MeetingsQuery, last: MeetingBrief) 
     return None
 
 
-def last_minutes(tx: Transaction, query: MeetingsQuery) -> MeetingBrief | None:
-    """Return the most recent closed meeting across the bodies that match the query."""
-    return next(iter(minutes_meant(tx, query)), None)
-
-
 def _find_last_closed(tx: Transaction, body: Body) -> Meeting | None:
     for meeting in reversed(tx.meetings(body.id)):
         sitting = tx.sitting(meeting.id)

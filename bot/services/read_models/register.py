@@ -19,7 +19,6 @@ from bot.services.people.in_body import bodies_of, body_asked
 from bot.services.people.on_decision import SECRETARIAT, actors
 from bot.services.read_models.decision import DecisionBrief, RegisterLine
 from bot.services.read_models.decision_for_reader import brief_of
-from bot.services.read_models.decision_log import Search, choose_bodies, find_lines
 from bot.services.read_models.register_lines import build_lines
 from bot.services.record.budgets import budgets_now, find_ended_budget
 from bot.terms.bank_holidays import bank_holidays
@@ -54,17 +53,6 @@ class BriefQuery:
     owed: bool = False
     certainty: bool = True
     """Whether the forecast says if the result is already certain. That is slow, and no message shows it."""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class RegisterQuery:
-    """A request for the decisions of the body in `channel`, or else of all the user's bodies."""
-
-    act: Act
-    channel: str = ""
-    limit: int = LIMIT
-    words: str = ""
-    """Search terms, all of which a decision must contain."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -103,11 +91,6 @@ def brief(tx: Transaction, query: BriefQuery) -> DecisionBrief | None:
     return brief_of(
         tx, decision, query.reader, tx.now(), reckon=query.outlook, names=query.names, certainty=query.certainty
     )
-
-
-def register(tx: Transaction, query: RegisterQuery) -> tuple[RegisterLine, ...]:
-    """List decisions with their outcomes, newest first, filtered by any search terms."""
-    return find_lines(tx, choose_bodies(tx, "", query.channel), Search(words=query.words), query.limit)
 
 
 def bodies_to_open_in(tx: Transaction, query: BodiesQuery) -> tuple[OpeningBrief, ...]:

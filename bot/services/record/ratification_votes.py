@@ -23,7 +23,7 @@ from bot.services.matters.interests import find_interest
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.recusals import list_unanswered_at
 from bot.services.record.ruling_notices import find_ruler
-from storage.facts import ItemKind, ItemState, PresenceState
+from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
@@ -35,7 +35,6 @@ if TYPE_CHECKING:
 
 EVERYBODY = "everybody"
 """A placeholder in a list of seats, meaning everyone who did not send apologies."""
-THERE = frozenset({PresenceState.PRESENT, PresenceState.ACTING})
 _LATER_FIELDS = (
     "unruled", "terms", "stands_in", "proxies", "alternates", "voted", "not_voting", "needs_majority", "had_quorum",
     "lapsed", "officer_seats", "unruled_seconds", "casting",

@@ -95,12 +95,6 @@ class DecisionLine:
         return waits.intersection(self.status.steps) if waits else waits
 
     @property
-    def about_money(self) -> bool:
-        """Whether it involves spending, by its class, its amount or a member's statement."""
-        financial = self.terms.classes[self.decision.judged_as].financial
-        return (financial and not self.decision.rescinds) or self.decision.names_spending
-
-    @property
     def is_rescinded(self) -> bool:
         return self.dispute is not None and self.dispute.rescinded
 

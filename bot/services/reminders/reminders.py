@@ -44,7 +44,7 @@ SETTLING = timedelta(minutes=1)
 VOTES = frozenset({"vote", "consent", "consent-or-block", "vote-proxy"})
 ASKED_ONCE = frozenset({"begin", "no-meeting"})
 """Questions for the Chair alone, which are never escalated to the secretaries."""
-ITEMS, ASKED_APART = "items-asked", frozenset({"declarations", "accuracy"})
+ASKED_APART = frozenset({"declarations", "accuracy"})
 """Duties that members are asked for elsewhere: in the notice, before the meeting, or with the draft minutes."""
 DONE_AT_MEETING = frozenset({"begin", "minutes-approval"})
 _ASKED_YEARLY = frozenset(duty_of(confirms) for confirms in Confirms)

@@ -10,7 +10,6 @@ from bot.slack_simulator.api.methods import Call, method, page
 from bot.slack_simulator.errors import Json, SlackError, invalid_arguments
 from bot.slack_simulator.workspace.state import Channel
 
-READ = "channels:read"
 LIMITED_PAGE = 15
 
 

@@ -9,8 +9,6 @@ from typing import TYPE_CHECKING, Any
 from bot.text import as_markup, as_text, cut, elements, pieces, plainly, width
 
 if TYPE_CHECKING:
-    from datetime import datetime
-
     from bot.text import Words
 
 PIECE = 2900
@@ -188,15 +186,6 @@ def label_and(label: str, sentence: str, *, last: bool = False) -> Block:
     if not last:
         parts.append({"type": "text", "text": "\n"})
     return {"type": "rich_text_section", "elements": parts}
-
-
-def by_own_clock(at: datetime, official: str, words: Words) -> str:
-    """Return a Slack date token that shows a time in the reader's own time zone.
-
-    Return the text `official` instead if Slack cannot format dates in the reader's language.
-    """
-    token = words.say("date-token")
-    return f"<!date^{int(at.timestamp())}^{token}|{official}>" if token else official
 
 
 def markup(text: str) -> Block:

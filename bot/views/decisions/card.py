@@ -46,8 +46,6 @@ if TYPE_CHECKING:
 
 CARD_BLOCK = "card"
 """The ID of a card's first block, which tells it from other messages about the same decision."""
-TEXT = 900
-TEXT_SHORT = 600
 
 
 def card(brief: DecisionBrief, words: Words) -> Message:

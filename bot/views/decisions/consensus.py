@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Statement, Step
 
-MAX_TEXT_LENGTH, SHORT = 1000, 200
+MAX_TEXT_LENGTH = 1000
 IN_THE_WAY = ("concern", "block")
 IN_VAIN = frozenset({Result.NO_CONSENSUS, Result.LOST, Result.TIED, Result.INQUORATE})
 """The results after which the proposal can be put to a vote again."""

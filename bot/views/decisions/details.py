@@ -8,17 +8,14 @@ from bot.rules.facts.findings import Result
 from bot.rules.parsing.links import PAPERS_LIMIT
 from bot.text import Words, linked, own, own_lines, strong
 from bot.views.components.blocks import Block, context, section
-from bot.views.decisions.consensus import deadline_words
 from bot.views.decisions.consulted import consulted
 from bot.views.decisions.funding import paid_from
 from bot.views.decisions.periods import discussed
 from bot.views.decisions.titles import by_names
-from bot.views.decisions.wording import may_change, reason_kept, secrecy, until
+from bot.views.decisions.wording import reason_kept, until
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
-
-TEXT = 2900
 
 
 def list_background(brief: DecisionBrief, words: Words) -> list[str]:
@@ -147,9 +144,3 @@ def closing_time(brief: DecisionBrief, words: Words, *, live: bool = False) -> s
     if brief.closes_at is None:
         return until(brief, words)
     return (words.live_deadline if live else words.deadline)(brief.closes_at, brief.zone)
-
-
-def deadline(brief: DecisionBrief, words: Words) -> list[str]:
-    """Return lines giving the deadline, whether votes can be changed and when they become visible."""
-    vote = [words.say(may_change(brief)), words.say("full-stop", sentence=words.say(secrecy(brief)))]
-    return [by_when(brief, words), " ".join(deadline_words(brief, words) if brief.consenting else vote)]

@@ -16,7 +16,6 @@ if TYPE_CHECKING:
     from bot.services.read_models.readers import DeputyVote, ReaderBrief
     from storage.facts import LodgedProxy
 
-VOTES = ("vote", "change-vote")
 ANSWERS = ("agree", "concern", "block")
 
 

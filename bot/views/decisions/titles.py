@@ -11,8 +11,6 @@ if TYPE_CHECKING:
 
     from bot.services.read_models.decision import DecisionBrief
 
-TITLE = 110
-"""The longest title in a heading. A longer one is truncated so that the cost after it still fits."""
 NAME = 80
 MAX_NAMES, FIRST = 12, 10
 MAX_LINES = 60

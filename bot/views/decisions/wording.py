@@ -16,11 +16,10 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.rules.facts.record import Choice
-    from bot.services.read_models.decision import DecisionBrief, SeatBrief
+    from bot.services.read_models.decision import DecisionBrief
     from bot.services.record.withdrawn_actions import Withdrawal
 
 TITLE = 150
-FIRST_WORDS = 280
 REASON = 500
 
 
@@ -76,11 +75,6 @@ def describe_decision_time(brief: DecisionBrief, closed_at: datetime, words: Wor
     return words.date(brief.dated_at, brief.zone)
 
 
-def may_change(brief: DecisionBrief) -> str:
-    """Return the message key that says whether a vote can be changed."""
-    return "vote-may-change" if brief.terms.ballots.may_change else "vote-stands"
-
-
 def secrecy(brief: DecisionBrief) -> str:
     """Return the message key that says when members' votes become visible."""
     return f"card-shown-{brief.terms.ballots.shown}"
@@ -94,13 +88,6 @@ def seat_title(brief: DecisionBrief, seat: str) -> str:
 def who_with_seat(brief: DecisionBrief, who: str, seat: str, words: Words) -> str:
     """Follow a person's name or mention with their seat's title: @Huw (Dental Collaborative Lead)."""
     return words.say("seat-of", person=who, seat=seat_title(brief, seat))
-
-
-def voters(brief: DecisionBrief) -> tuple[SeatBrief, ...]:
-    """Return the seats that are asked to vote: those that are filled, have a vote and are not recused."""
-    return tuple(
-        seat for seat in brief.seats if seat.person is not None and not seat.recused and seat.seat in brief.terms.voters
-    )
 
 
 def quorum_so_far(brief: DecisionBrief, words: Words) -> str:
@@ -168,11 +155,6 @@ def following(brief: DecisionBrief, outcome: Outcome, words: Words) -> tuple[str
 def headings(brief: DecisionBrief, words: Words) -> str:
     """Return a decision's reference and title as a heading: "cluster-2026-3: Wound clinic"."""
     return words.say("heading", ref=brief.ref, title=own(brief.title, TITLE))
-
-
-def gist(brief: DecisionBrief, words: Words) -> str:
-    """Summarise a proposal for someone who cannot see its card: the type, cost and start of its text."""
-    return f"{kind(brief, words)}. {words.say('quoted', text=own(brief.text, FIRST_WORDS))}"
 
 
 def instruction(choice: Choice | None, words: Words) -> str:

@@ -21,7 +21,6 @@ if TYPE_CHECKING:
     from bot.services.common.to_rule import ToRule
     from bot.services.duties.duty import Duty
 
-NAME = 50
 TO_CHECK = "accuracy"
 """The task of checking draft minutes. It gets a button to read them, which must come before confirming."""
 BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {

@@ -27,8 +27,6 @@ NAMED = 5
 MAX_NAME_LENGTH = 80
 WITHOUT_DAY = frozenset({"held", "no-meeting", "run"})
 """Tasks that are shown without a deadline."""
-SAID = "duty-done"
-"""The act of tasks that a person marks as done."""
 VOTES = frozenset({"vote", "consent"})
 _TITLE_IS_TASK = frozenset({"own", "action", "action-earlier"})
 _TITLE_IS_COMMITTEE = frozenset(

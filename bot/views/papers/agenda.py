@@ -81,11 +81,6 @@ def pack(
     return _build(brief, "pack", papers, uploaded, by_name(brief, words))
 
 
-def on_it(brief: MeetingBrief) -> list[ItemBrief]:
-    """Return the items that are on the agenda, without those that await agreement or were left off."""
-    return [entry for _, entry in brief.agenda]
-
-
 def papers_of(text: str) -> list[tuple[str, str]]:
     """Return the title and address of the paper on each line. Either may be empty."""
     papers = []

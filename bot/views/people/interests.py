@@ -36,8 +36,6 @@ if TYPE_CHECKING:
     from bot.services.interests.register import DeclaredBy, InterestsBrief, Outstanding
     from storage.facts import Body, Interest
 
-KINDS = ("financial", "professional", "personal", "indirect")
-NOTHING = "nothing"
 NATURE, ORGANISATION, NAME = 500, 150, 100
 MAX_PEOPLE, ROOM = 80, 60_000
 """The most people that one page shows, and the most characters about them."""

@@ -31,8 +31,6 @@ if TYPE_CHECKING:
     from bot.services.record.ratification_votes import MeetingAsked
 
 REASON = 500
-ORGANISATION = 150
-KINDS = ("financial", "professional", "personal", "indirect")
 NOT_AGREED = ("against", "abstained")
 PROXY_FIELD = "proxy."
 """Followed by a seat, this names the field for that seat's free proxy."""

@@ -8,7 +8,7 @@ from bot.rules.facts.findings import Result
 from bot.rules.parsing.motion_titles import get_full_title
 from bot.rules.terms.supporting import STOP
 from bot.text import Words, own
-from bot.views.components.blocks import OVERFLOW_OPTIONS, Block, Message, actions, button, more_menu, note
+from bot.views.components.blocks import Block, Message, actions, button, more_menu, note
 from bot.views.components.files import file_button
 from bot.views.decisions import buttons
 from bot.views.decisions.comments import offer_comment
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from storage.facts import Decision, RecordedVote
 
 TITLE, MAX_DECISIONS = 50, 10
-MAX_TOOL_BUTTONS, MAX_OVERFLOW_OPTIONS = 2, OVERFLOW_OPTIONS
+MAX_TOOL_BUTTONS = 2
 
 
 def acts(brief: DecisionBrief, words: Words) -> list[Block]:
@@ -166,13 +166,6 @@ def may_need_approval(brief: DecisionBrief, seats: set[str]) -> list[tuple[str, 
 
 def _make_button(brief: DecisionBrief, action: str, key: str, words: Words) -> Block:
     return buttons.about(brief, action, words.say(key), words)
-
-
-def reopening(said: str, brief: DecisionBrief | None, words: Words) -> Message:
-    """Reply that a deadline cannot be moved, using the text `said`, with a button if the reader can reopen it."""
-    if brief is None or (brief.reader is not None and not can_start_again(brief)):
-        return note([said])
-    return note([said], actions("again", _make_button(brief, "decision.again", "button-again", words)))
 
 
 def which(why: Finding, verb: str, several: tuple[Decision, ...], words: Words) -> Message:

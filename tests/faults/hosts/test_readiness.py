@@ -23,6 +23,7 @@ from tests.support.commands import slack, until_status
 from tests.support.databases import sqlite_url
 from tests.support.faults.bot_process import BotProcess
 from tests.support.services.world import DEADLINE, World
+from tests.support.storage.looking import list_open_decisions
 
 __all__ = ["slack"]
 
@@ -177,5 +178,5 @@ async def test_a_round_ends_where_the_database_is_away_and_not_after_the_patienc
     await breaking.choose("")
     world.store.due = due
     await sweep(world.store)
-    assert await world.store.open_decisions() == ()
+    assert await list_open_decisions(world.store) == ()
     await world.store.stop()

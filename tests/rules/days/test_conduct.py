@@ -3,10 +3,10 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.rules.conduct import votes as conduct
-from bot.terms.reading import parse_terms
 from tests.rules.days.helpers.conduct import said
 from tests.rules.written.helpers.terms import text_of
 from tests.support.rules.bodies import MEETING, REMOTE, URGENT, alternate, cluster, pcpg, pmg
+from tests.support.rules.terms_text import parse_terms
 
 NOW = datetime(2026, 11, 22, 9, tzinfo=UTC)
 DAY = timedelta(days=1)

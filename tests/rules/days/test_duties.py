@@ -9,9 +9,9 @@ from bot.rules.calendar.yearly import clause_on, duty_of
 from bot.rules.days import dates
 from bot.rules.days.ladder import Ladder, RungKind, rungs, said_again
 from bot.rules.terms.interests import Confirms
-from bot.terms.reading import parse_terms
 from tests.rules.written.helpers.terms import problems, text_of
 from tests.support.rules.bodies import cluster, pcpg, pmg
+from tests.support.rules.terms_text import parse_terms
 
 DUE = date(2026, 3, 12)
 

@@ -6,9 +6,9 @@ import pytest
 from bot.rules.calendar import duties
 from bot.rules.calendar.notice import check_notice, earliest, given_on
 from bot.rules.days import dates
-from bot.terms.reading import parse_terms
 from tests.rules.written.helpers.terms import text_of
 from tests.support.rules.bodies import cluster, pcpg, pmg
+from tests.support.rules.terms_text import parse_terms
 
 LONDON = ZoneInfo("Europe/London")
 EASTER = frozenset({date(2026, 4, 3), date(2026, 4, 6)})

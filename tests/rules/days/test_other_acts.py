@@ -13,10 +13,10 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
 from bot.rules.terms.reading import read_terms
-from bot.terms.reading import parse_terms
 from bot.terms.strict_yaml import ReadingError
 from tests.rules.small_body import HERE, LAZY, NONE, body, changed, small
 from tests.support.rules.bodies import finding, record
+from tests.support.rules.terms_text import parse_terms
 
 HALF_OF, WHOLE = Fraction(1, 2), Fraction(1)
 OPENED = datetime(2026, 12, 22, 9, tzinfo=UTC)

@@ -7,10 +7,10 @@ import pytest
 import yaml
 
 from bot.rules.engine.decide import decide
-from bot.rules.facts.findings import CODES
 from bot.rules.facts.record import Channel
 from tests.rules.decision.helpers.codes import TERMS
 from tests.support.rules.bodies import FOR, alternate, cluster, first, pcpg, pmg, proxy, record
+from tests.support.rules.finding_codes import CODES
 
 RULES = Path(__file__).parents[3] / "bot/rules"
 
@@ -37,7 +37,7 @@ def test_every_code_that_is_given_has_its_meaning():
 
 
 def test_every_meaning_has_a_code_that_is_given():
-    source = "".join(path.read_text("utf-8") for path in RULES.rglob("*.py") if path.name != "findings.py")
+    source = "".join(path.read_text("utf-8") for path in RULES.rglob("*.py"))
     assert [code for code in CODES if f'"{code}"' not in source] == []
 
 

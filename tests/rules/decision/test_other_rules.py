@@ -10,10 +10,10 @@ from bot.rules.facts.comparing import Count, Measure, Op
 from bot.rules.facts.conditions import AllOf, AnyOf, NotOf, negated
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import FIRST_EDITION, Channel
-from bot.terms.reading import parse_terms
 from bot.terms.strict_yaml import ReadingError
 from tests.rules.small_body import EACH, HERE, NONE, body, changed, small
 from tests.support.rules.bodies import AGAINST, FOR, alternate, finding, proxy, record, through_alternate, votes
+from tests.support.rules.terms_text import parse_terms
 
 HALF_OF, WHOLE = Fraction(1, 2), Fraction(1)
 OPENED = datetime(2026, 12, 22, 9, tzinfo=UTC)

@@ -2,7 +2,6 @@ import pytest
 
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
-from bot.terms.reading import parse_terms
 from tests.rules.written.helpers.terms import text_of
 from tests.support.rules.bodies import (
     AGAINST,
@@ -17,6 +16,7 @@ from tests.support.rules.bodies import (
     record,
     through_alternate,
 )
+from tests.support.rules.terms_text import parse_terms
 
 
 class TestAlternates:

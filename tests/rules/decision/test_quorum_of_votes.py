@@ -21,13 +21,14 @@ from bot.rules.forecast.missing import out_of_reach
 from bot.rules.forecast.ratified import ratified_there
 from bot.rules.forecast.standing import outlook
 from bot.rules.lint.run import lint
-from bot.rules.terms.reading import TermsError, canonical
+from bot.rules.terms.reading import TermsError
 from bot.text import words
 from tests.rules.proof.helpers.certainty import every_way
 from tests.support.evidence.counting import compare
 from tests.support.evidence.random_records import written
 from tests.support.rules.proof.primitives import CHAIR, HOMES, OBSERVER, conflicts, present, rule
 from tests.support.rules.proof.small import OPENED, body, ready, record, rich
+from tests.support.rules.terms_text import canonical
 
 FOR, AGAINST, ABSTAIN = "room, votes for", "room, votes against", "room, votes abstain"
 FOUR = {"count": "votes_cast", "at_least": 4}

@@ -12,9 +12,10 @@ from bot.rules.engine.alike import make_seat_key
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Proxy, Record
 from bot.rules.forecast.standing import outlook
-from bot.rules.terms.reading import canonical, read_terms
+from bot.rules.terms.reading import read_terms
 from tests.support.evidence.random_records import written
 from tests.support.rules.proof.small import MAJORITY, body
+from tests.support.rules.terms_text import canonical
 
 CHAIR = {"count": "present", "who": {"office": "chair"}, "at_least": 1}
 IN_PERSON = {**CHAIR, "who": {"office": "chair", "in_person": True}}

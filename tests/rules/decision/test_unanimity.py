@@ -10,10 +10,11 @@ from bot.evidence.verifier.terms import Terms
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import EDITION, THIRD_EDITION, Alternate, Ballot, Choice
 from bot.rules.forecast.certainty import same_result
-from bot.rules.terms.reading import canonical, read_terms
+from bot.rules.terms.reading import read_terms
 from tests.support.evidence.random_records import written
 from tests.support.rules.bodies import finding, record
 from tests.support.rules.proof.small import body
+from tests.support.rules.terms_text import canonical
 from tests.support.services.deciding import PARTNERS_FILL
 from tests.support.services.world import terms_data
 

@@ -4,10 +4,10 @@ import pytest
 
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
-from bot.terms.reading import parse_terms
 from bot.terms.strict_yaml import ReadingError
 from tests.rules.written.helpers.terms import text_of
 from tests.support.rules.bodies import ABSTAIN, AGAINST, FOR, REMOTE, finding, first, record, votes
+from tests.support.rules.terms_text import parse_terms
 
 VOTE = "rule: {count: for, at_least: 3/4, of: eligible}"
 CHAIR = "{count: present, who: {office: chair}, at_least: 1}"

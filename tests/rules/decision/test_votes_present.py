@@ -16,7 +16,6 @@ from bot.rules.forecast.ratified import ratified_there
 from bot.rules.forecast.standing import outlook
 from bot.rules.lint.trials import trials
 from bot.rules.lint.verdicts import Judge
-from bot.rules.terms.reading import canonical
 from bot.text import words
 from tests.rules.proof.helpers.certainty import every_way
 from tests.rules.written.helpers.verdicts import ask_engine
@@ -24,6 +23,7 @@ from tests.support.evidence.counting import compare
 from tests.support.evidence.random_records import written
 from tests.support.rules.proof.primitives import HOMES, OBSERVER, conflicts, votes
 from tests.support.rules.proof.small import body, ready, record, rich
+from tests.support.rules.terms_text import canonical
 
 MAJORITY, TWO_THIRDS = votes("more_than", "1/2", "votes_present"), votes("at_least", "2/3", "votes_present")
 FOR, AGAINST, ABSTAIN = "room, votes for", "room, votes against", "room, votes abstain"

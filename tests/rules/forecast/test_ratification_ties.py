@@ -6,10 +6,10 @@ import pytest
 
 from bot.rules.facts.record import Alternate, CastingVote, Choice, MeetingVote, Proxy
 from bot.rules.forecast.ratified import RULING_NEEDED, find_casting_seat, ratified_there
-from bot.terms.reading import parse_terms
 from tests.model.counting import PCPG, Roll, count_vote
 from tests.rules.small_body import HALF, RULES, SEATS, TEXT
 from tests.support.rules.bodies import pcpg
+from tests.support.rules.terms_text import parse_terms
 
 TIE = MeetingVote(present=SEATS, against=("union", "owner"), presiding="chair", voted=True, needs_majority=True)
 ONE_EACH = {"against": ("owner",), "abstained": ("union",)}

@@ -16,10 +16,11 @@ from bot.rules.decision.franchise import build_roll
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Capacity, Channel, Choice, UnnamedCount
 from bot.rules.terms.by_class import as_for
-from bot.rules.terms.reading import canonical, read_terms
+from bot.rules.terms.reading import read_terms
 from tests.support.evidence.counting import BODIES, SMALL
 from tests.support.evidence.random_records import record, some, written
 from tests.support.rules.proof.small import body
+from tests.support.rules.terms_text import canonical
 from tests.support.tiers import in_long_tier
 
 pytestmark = pytest.mark.e2e

@@ -11,8 +11,8 @@ from bot.rules.terms.counting_seats import (
     map_second_seats,
     rank_seats,
 )
-from bot.terms.reading import parse_terms
 from tests.support.rules.bodies import FOR, MEETING, record, votes
+from tests.support.rules.terms_text import parse_terms
 
 TEXT = """
 id: partners

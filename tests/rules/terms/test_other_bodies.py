@@ -4,9 +4,10 @@ import pytest
 
 from bot.cases.run import check
 from bot.cli.lint import run_lint
-from bot.rules.terms.reading import canonical, from_canonical
+from bot.rules.terms.reading import from_canonical
 from bot.terms.reading import load_terms
 from tests.rules.terms.helpers.other_bodies import CASES, HERE
+from tests.support.rules.terms_text import canonical
 
 PUBLISHED = sorted(HERE.parent.glob("published/*-cases.yaml"))
 """Written by a model from published rules and the documentation alone, with a few cases each; each says what it lacks."""

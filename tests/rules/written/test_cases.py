@@ -3,13 +3,12 @@
 import io
 import json
 from pathlib import Path
-from typing import get_args
 
 import pytest
 
 import bot.terms
 from bot.cases.run import check, run_check
-from bot.rules.schema.duty_slots import CALENDAR_DUTIES, MEETING_DUTIES, DutyName
+from bot.rules.schema.duty_slots import CALENDAR_DUTIES, MEETING_DUTIES
 from bot.terms.reading import MODELS
 from tests.support.docs.pages import ROOT
 
@@ -208,7 +207,7 @@ def test_somebody_without_any_seat_may_stand_in_the_ballots_and_is_refused(tmp_p
 
 def test_every_duty_that_quorate_knows_is_answered_around_a_meeting_or_by_the_calendar():
     answered = [set(verdict.got["due"]) for verdict in VERDICTS if "due" in verdict.got]
-    assert set().union(*answered) >= set(get_args(DutyName))
+    assert set().union(*answered) >= {*MEETING_DUTIES, *CALENDAR_DUTIES}
     assert all(one >= set(MEETING_DUTIES) or one >= set(CALENDAR_DUTIES) for one in answered)
 
 

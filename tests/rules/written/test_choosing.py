@@ -7,11 +7,12 @@ from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel, Choice, Record
 from bot.rules.lint.remarks import Grade
 from bot.rules.lint.run import lint
-from bot.rules.terms.reading import TermsError, canonical, from_canonical, read_terms
-from bot.terms.reading import parse_terms, read_terms_data
+from bot.rules.terms.reading import TermsError, from_canonical, read_terms
+from bot.terms.reading import read_terms_data
 from bot.terms.strict_yaml import ReadingError
 from tests.rules.written.helpers.terms import text_of
 from tests.support.rules.bodies import AGAINST, FOR, finding, record, votes
+from tests.support.rules.terms_text import canonical, parse_terms
 
 FILL = {"pcpg": {"quorum": 2, "chair": "director-of-public-health", "vice_chair": "county-director"}}
 ANSWERS = [

@@ -6,7 +6,7 @@ from dataclasses import fields
 import pytest
 
 from bot.rules.schema.basics import Said
-from bot.rules.terms.differences import PARTS, Change, changes
+from bot.rules.terms.differences import _COMPARED_WHOLE, _REPORTED_AS, Change, changes
 from bot.rules.terms.reading import read_terms
 from bot.terms.reading import read_terms_data
 from bot.text import words
@@ -75,7 +75,8 @@ def test_clauses_come_in_their_order():
 
 @pytest.mark.parametrize("language", ["en", "cy"])
 def test_every_part_has_a_name_that_people_know(language):
-    assert [f"terms-part-{part}" for part in PARTS if not words(language).has(f"terms-part-{part}")] == []
+    parts = [name for name in _COMPARED_WHOLE if name not in _REPORTED_AS]
+    assert [f"terms-part-{part}" for part in parts if not words(language).has(f"terms-part-{part}")] == []
 
 
 def set_first(key, **values):

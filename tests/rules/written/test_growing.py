@@ -4,9 +4,10 @@ import pytest
 
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Choice, Record
-from bot.rules.terms.reading import TermsError, canonical, from_canonical, read_terms
+from bot.rules.terms.reading import TermsError, from_canonical, read_terms
 from bot.terms.reading import read_terms_data
 from tests.support.rules.bodies import AGAINST, FOR
+from tests.support.rules.terms_text import canonical
 
 PCPG = {"quorum": 7, "chair": "director-of-public-health", "vice_chair": "county-director"}
 LEADS = "Rhydfelin\nBlaenau; Glan-y-môr"

@@ -1,10 +1,11 @@
 import pytest
 
-from bot.rules.terms.reading import TermsError, canonical, from_canonical, read_terms
-from bot.terms.reading import load_terms, parse_terms
+from bot.rules.terms.reading import TermsError, from_canonical, read_terms
+from bot.terms.reading import load_terms
 from bot.terms.strict_yaml import ReadingError
 from tests.rules.written.helpers.terms import load_terms_raw, problems, text_of
 from tests.support.rules.bodies import cluster, pcpg, pmg
+from tests.support.rules.terms_text import canonical, parse_terms
 
 
 class TestShipped:

@@ -13,8 +13,8 @@ from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import EDITION, THIRD_EDITION, Alternate
-from bot.rules.terms.reading import canonical
 from tests.support.evidence.random_records import written
+from tests.support.rules.terms_text import canonical
 
 PLANNING_GROUP = """
 terms: pcpg

@@ -6,11 +6,12 @@ import json
 
 import pytest
 
-from bot.rules.terms.reading import canonical, from_canonical, read_terms
+from bot.rules.terms.reading import from_canonical, read_terms
 from bot.rules.terms.titles import each, names_of, titled
-from bot.terms.reading import load_terms, parse_terms, read_terms_data
+from bot.terms.reading import load_terms, read_terms_data
 from bot.terms.strict_yaml import ReadingError
 from tests.rules.written.helpers.terms import text_of
+from tests.support.rules.terms_text import canonical, parse_terms
 
 SHIPPED = ("cluster", "pcpg", "pmg")
 

@@ -11,9 +11,10 @@ from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
 from bot.rules.lint.run import lint
 from bot.rules.lint.trials import MAX_TRIALS, Stance, alike, trials
-from bot.terms.reading import load_terms, parse_terms
+from bot.terms.reading import load_terms
 from bot.terms.strict_yaml import read_yaml
 from tests.support.rules.bodies import cluster, pcpg, pmg
+from tests.support.rules.terms_text import parse_terms
 
 pytestmark = pytest.mark.e2e
 

@@ -8,7 +8,7 @@ import pytest
 
 from bot.jobs import sweep
 from bot.rules.facts.record import Channel, Choice, Ruling
-from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
+from bot.services.conflicts.declaration_options import DeclarationQuery
 from bot.services.decisions.amounts import NONE
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.meetings.standing_down import StandDown, stand_down
@@ -24,6 +24,7 @@ from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.meeting_world import LEAD, SEVEN, add, called, look
 from tests.support.services.meetings.following import carried, ratifies
 from tests.support.services.meetings.moving import move
+from tests.support.services.shown import list_declarable_items
 from tests.support.services.world import DEADLINE, MEETING, PEOPLE, SEATS
 from tests.support.views.reading import read
 
@@ -40,7 +41,7 @@ async def test_members_read_a_ratification_at_once_and_can_declare_an_interest_a
     decision, meeting = await carried(world), await get_first_meeting(world)
     page = pages.agenda(await look(world, meeting, PEOPLE["gp"]), words())
     assert any("Wound clinic at the hub" in line for line in read(page["blocks"]))
-    (offered,) = await world.ask(items_to_declare_on, ItemsQuery, PEOPLE["gp"])
+    (offered,) = await world.ask(list_declarable_items, DeclarationQuery, PEOPLE["gp"])
     (item,) = await list_items(world, meeting)
     assert (offered.item, item.matter) == (item.id, (await world.look(lambda tx: tx.decision(decision))).matter)
     assert (await agree_agenda(world, meeting)).missing == ()

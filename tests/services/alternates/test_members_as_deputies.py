@@ -9,7 +9,6 @@ import pytest
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms
 from bot.rules.facts.record import Capacity
-from bot.rules.terms.reading import canonical
 from bot.services.alternates.candidates import candidates
 from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.meetings.beginning import Begin, begin
@@ -19,6 +18,7 @@ from bot.text import words
 from storage.facts import Person, PresenceState
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
 from tests.support.evidence.random_records import written
+from tests.support.rules.terms_text import canonical
 from tests.support.services.alternates.acting_here import acts
 from tests.support.services.alternates.naming import answer, appoint, name
 from tests.support.services.meeting_world import HELD, add, close, here, put

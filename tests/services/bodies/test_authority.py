@@ -6,7 +6,6 @@ from pathlib import Path
 import pytest
 
 import bot.services
-from bot.rules.facts.findings import CODES as RULES_CODES
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice, Ruling
 from bot.rules.terms.reading import read_terms
@@ -18,7 +17,6 @@ from bot.services.alternates.nominations import (
     nominate_alternate,
 )
 from bot.services.alternates.vote_stand_ins import NameVoteStandIn, name_vote_stand_in
-from bot.services.common.codes import CODES
 from bot.services.common.permissions import PERMISSIONS, check_role
 from bot.services.common.roles import Matter, Phase, Role
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
@@ -37,8 +35,10 @@ from tests.services import body_acts, deciding_acts, duty_acts, interest_acts, m
 from tests.services.bodies.helpers.authority import EVERYBODY, probe
 from tests.support.permission_words import ACTS as ACT_WORDS
 from tests.support.permission_words import ROLES, STAGES
+from tests.support.rules.finding_codes import CODES as RULES_CODES
 from tests.support.services.alternates.alternates import nominate
 from tests.support.services.conflicts.conflicts import declare
+from tests.support.services.refusal_codes import CODES
 from tests.support.services.world import (
     ATTENDING,
     COLLEAGUE,

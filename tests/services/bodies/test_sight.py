@@ -9,25 +9,26 @@ from bot.services.agenda.invitations import Invite, invite
 from bot.services.bodies.members import MembersQuery, members
 from bot.services.common.roles import Role
 from bot.services.common.visibility import VISIBILITY, Shown
-from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
+from bot.services.conflicts.declaration_options import DeclarationQuery
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.interests.declarations import DeclareInterest, declare_interest
 from bot.services.interests.register import InterestsQuery, interests_of
 from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.minutes.action_log import ActionsQuery, actions_listed
+from bot.services.minutes.action_log import ActionsQuery
 from bot.services.minutes.actions import AddAction, add_action
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.attendance import AttendanceQuery, attendance
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.read_models.meeting import meeting_brief
-from bot.services.read_models.meetings import MeetingsQuery, last_minutes
+from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
 from bot.services.read_models.register import BriefQuery, brief
 from storage.facts import ItemState
 from tests.services.bodies.every_role import TREASURER, WHO, adopt_with_every_role
 from tests.support.services.alternates.alternates import answer, nominate
 from tests.support.services.meeting_world import LEAD, called, gathered, matters, put
+from tests.support.services.shown import list_declarable_items, list_open_actions
 from tests.support.services.world import (
     GUEST,
     OTHER,
@@ -68,10 +69,10 @@ async def seen(world, person, channel, about):
     told = await world.ask(brief, BriefQuery, person, decision=kept, **at)
     there = await world.ask(meeting_brief, MeetingQuery, person, meeting=meeting, **at)
     over = await world.ask(meeting_brief, MeetingQuery, person, meeting=past, **at)
-    minutes = await world.ask(last_minutes, MeetingsQuery, person, channel=channel)
+    minutes = next(iter(await world.ask(minutes_meant, MeetingsQuery, person, channel=channel)), None)
     who = await world.ask(members, MembersQuery, person, body=world.body, channel=channel)
     register = await world.ask(interests_of, InterestsQuery, person, body=world.body)
-    actions = await world.ask(actions_listed, ActionsQuery, person, channel="C0SOUTH")
+    actions = await world.ask(list_open_actions, ActionsQuery, person, channel="C0SOUTH")
     duties = await world.ask(duties_of, DutiesQuery, person, channel="C0SOUTH")
     attended = await world.ask(attendance, AttendanceQuery, person, body=world.body)
     record = {"document": Document.EVIDENCE, "body": world.body, "channel": channel}
@@ -118,7 +119,7 @@ async def test_the_items_on_which_one_could_declare_are_listed_for_those_with_a_
     await answer(at_work, await nominate(at_work, decision, OTHER, by="optometry"), OTHER)
     meeting = await called(at_work)
     listed = {
-        name: bool(await at_work.ask(items_to_declare_on, ItemsQuery, person, meeting=meeting, channel=channel))
+        name: bool(await at_work.ask(list_declarable_items, DeclarationQuery, person, meeting=meeting, channel=channel))
         for name, (person, _) in WHO.items()
         for channel in ("", "C0SOUTH")[: 1 if person == OTHER else 2]
     }
@@ -132,7 +133,7 @@ async def test_the_items_on_which_one_could_declare_are_listed_for_those_with_a_
 async def test_whoever_reads_no_minutes_has_a_list_of_their_own_actions(at_work):
     await held(at_work)
     for person in (TREASURER, GUEST):
-        found = await at_work.ask(actions_listed, ActionsQuery, person, channel="C0SOUTH")
+        found = await at_work.ask(list_open_actions, ActionsQuery, person, channel="C0SOUTH")
         assert [one.action.words for one in found] == (["Book the hall"] if person == TREASURER else [])
 
 

@@ -7,7 +7,6 @@ import pytest
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.common.fields import FieldErrors
 from bot.services.conflicts.declaration_options import DeclarationQuery, read_declaration_options
-from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
 from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
 from bot.services.conflicts.on_items import (
     ItemConflictDeclared,
@@ -21,6 +20,7 @@ from bot.text import words
 from bot.views.people.declaration_form import render_form
 from tests.support.services.conflicts.item_conflicts import conflicts, declare, item_of, rule
 from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called, close, gathered, look, matters, put
+from tests.support.services.shown import list_declarable_items
 from tests.support.services.world import ATTENDING, CHANNEL, PEOPLE, SECRETARY, STRANGER, refused
 
 
@@ -139,11 +139,10 @@ async def test_the_form_offers_the_matters_of_meetings_that_are_not_over(world):
     meeting = await called(world)
 
     async def offered(**facts):
-        return [one.title for one in await world.ask(items_to_declare_on, ItemsQuery, PEOPLE["gp"], **facts)]
+        return [one.title for one in await world.ask(list_declarable_items, DeclarationQuery, PEOPLE["gp"], **facts)]
 
     assert await offered() == ["Winter pressures", "Flu clinics"]
     assert await offered(meeting=meeting) == await offered(channel=CHANNEL) == await offered()
-    assert await offered(meeting=(await world.look(lambda tx: tx.meetings(world.body)))[-1].id) == []
     world.now = HELD + timedelta(days=2)
     assert await offered() == []
 

@@ -12,8 +12,8 @@ from bot.services.decisions.signature import Sign, Signed, sign
 from bot.services.decisions.vote_reminders import Remind, remind
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.owed import owed_by
+from bot.services.read_models.decision_log import LogQuery
 from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
-from bot.services.read_models.register import RegisterQuery, register
 from tests.services.conflicts.helpers.late_rulings import OTHERS, closed
 from tests.services.decisions.helpers.casting import gives
 from tests.support.services.alternates.alternates import answer as answer_nomination
@@ -21,6 +21,7 @@ from tests.support.services.alternates.alternates import nominate
 from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.deciding import with_casting_vote
 from tests.support.services.meetings.following import prompted
+from tests.support.services.shown import list_log_lines
 from tests.support.services.world import COLLEAGUE, DEADLINE, MEETING, PEOPLE, SECRETARY, SIGNATORY, refused
 
 LATER = DEADLINE + timedelta(hours=1)
@@ -166,7 +167,7 @@ async def test_it_waits_in_the_register_on_the_page_of_whoever_is_to_rule_and_am
     decision, conflict, _ = await closed(world, 8)
 
     async def stands():
-        (line,) = await world.ask(register, RegisterQuery, PEOPLE["lead"])
+        (line,) = await world.ask(list_log_lines, LogQuery, PEOPLE["lead"])
         body = await world.look(lambda tx: tx.body(world.body))
         owed = await world.look(lambda tx: owed_by(tx, body, world.now, world.now + timedelta(days=30)))
         duties = [one for one in owed if one.key == f"rule-on-conflict:{decision}:{conflict.conflict}"]

@@ -12,12 +12,14 @@ from bot.handlers.decisions import looking_up as reading
 from bot.handlers.votes import voting
 from bot.rules.facts.record import Choice
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.decision_log import LogQuery
 from bot.services.read_models.explanation import ExplainQuery, explain
 from bot.services.read_models.meeting import meeting_brief
-from bot.services.read_models.register import BriefQuery, RegisterQuery, brief, register
+from bot.services.read_models.register import BriefQuery, brief
 from bot.services.votes.my_votes import MeantQuery, meant
 from storage.transaction import Transaction
 from tests.support.services.alternates.alternates import answer, nominate
+from tests.support.services.shown import list_log_lines
 from tests.support.services.world import (
     ATTENDING,
     CHANNEL,
@@ -75,7 +77,7 @@ async def test_for_somebody_of_another_workspace_there_is_none_even_in_a_channel
     for named in (REF, decision):
         assert await world.store.read(brief, BriefQuery(act=act, decision=named, channel=CHANNEL)) is None
     refused(await world.store.read(meant, MeantQuery(act=act, typed=REF, channel=CHANNEL)), "no-such-reference")
-    assert await world.store.read(register, RegisterQuery(act=act, channel=CHANNEL)) == ()
+    assert await world.store.read(list_log_lines, LogQuery(act=act, channel=CHANNEL)) == ()
 
 
 async def test_whoever_is_asked_to_act_knows_of_that_decision_and_of_no_other(world, decision):

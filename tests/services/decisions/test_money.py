@@ -9,7 +9,7 @@ from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.services.common.fields import FieldErrors
 from bot.services.decisions.money import MoneySaid
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from bot.services.read_models.register import RegisterQuery, register
+from bot.services.read_models.decision_log import LogQuery
 from storage.facts import PresenceState
 from tests.services.decisions.helpers.explaining import tamper
 from tests.support.services.alternates.acting_here import acts
@@ -21,6 +21,7 @@ from tests.support.services.deciding import PARTNERS, partners, seeking_agreemen
 from tests.support.services.decisions.money_said import HIDDEN, problems, says
 from tests.support.services.meeting_world import SEVEN, gathered, here, look, put
 from tests.support.services.meeting_world import close as close_at_the_meeting
+from tests.support.services.shown import list_log_lines
 from tests.support.services.world import (
     ATTENDING,
     CHANNEL,
@@ -91,7 +92,7 @@ async def test_who_said_so_why_and_what_changed_stands_with_the_decision(world):
     assert (word.words, word.amount_pence) == ("The hub\ncharges rent.", None)
     assert (brief.decision_class, brief.class_title, brief.opened_as) == ("financial", "Financial", "ordinary")
     assert brief.outlook.needed == 9
-    (line,) = await world.ask(register, RegisterQuery, PEOPLE["gp"], channel=CHANNEL)
+    (line,) = await world.ask(list_log_lines, LogQuery, PEOPLE["gp"], channel=CHANNEL)
     assert line.class_title == "Financial"
     assert "slack:money:said" in await world.events()
 

@@ -13,8 +13,8 @@ from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Signed
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.ratification import Ratified
+from bot.services.read_models.decision_log import LogQuery
 from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.read_models.register import RegisterQuery, register
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.text import words
 from bot.views.votes.objection import render_objection
@@ -22,6 +22,7 @@ from tests.services.conflicts.helpers.disputes import closed, dispute
 from tests.services.conflicts.helpers.unruled_ratification import SIX
 from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.meetings.following import prompted, ratifies, signs, state
+from tests.support.services.shown import list_log_lines
 from tests.support.services.votes.recording import objects, takes_down
 from tests.support.services.world import CHANNEL, MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
 
@@ -54,7 +55,7 @@ async def test_a_meeting_can_refuse_it_and_that_settles_it(either):
 
 async def test_register_and_own_page_know_of_the_dispute(world):
     decision = await disputed(world)
-    (line,) = await world.ask(register, RegisterQuery, PEOPLE["lead"])
+    (line,) = await world.ask(list_log_lines, LogQuery, PEOPLE["lead"])
     assert (line.id, line.dispute) == (decision, await dispute(world, decision))
     (line,) = (await world.ask(home_of, HomeQuery, PEOPLE["lead"])).recent
     assert line.dispute.ratifiable

@@ -5,11 +5,13 @@ from datetime import timedelta
 from bot.rules.facts.record import Choice
 from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.read_models.register import MomentsQuery, RegisterQuery, moments, register
+from bot.services.read_models.decision_log import LogQuery, Search
+from bot.services.read_models.register import MomentsQuery, moments
 from bot.services.votes.proxies import GiveProxy, give_proxy
 from storage.facts import Person
 from tests.support.services.alternates.alternates import nominate
 from tests.support.services.conflicts.conflicts import declare
+from tests.support.services.shown import list_log_lines
 from tests.support.services.world import (
     ATTENDING,
     CHANNEL,
@@ -71,10 +73,10 @@ async def test_the_register_is_newest_first_with_what_became_of_each(world):
     await world.votes(first, SEATS)
     second = await world.opened(title="Second", if_asked="different")
     await world.close(first)
-    lines = await world.ask(register, RegisterQuery, STRANGER, channel=CHANNEL)
+    lines = await world.ask(list_log_lines, LogQuery, STRANGER, channel=CHANNEL)
     assert [line.id for line in lines] == [second, first]
     assert [line.outcome and line.outcome.result for line in lines] == [None, "carried"]
-    assert await world.ask(register, RegisterQuery, STRANGER) == ()
+    assert await world.ask(list_log_lines, LogQuery, STRANGER) == ()
 
 
 async def test_the_moments_ahead_come_in_order(world):
@@ -106,7 +108,10 @@ async def test_a_decision_is_found_by_any_words_in_it_however_they_are_written(w
     await world.opened(title="Flu clinic", text="That we hold one in January.")
 
     async def found(words, person=PEOPLE["gp"]):
-        return [line.title for line in await world.ask(register, RegisterQuery, person, channel=CHANNEL, words=words)]
+        return [
+            line.title
+            for line in await world.ask(list_log_lines, LogQuery, person, channel=CHANNEL, search=Search(words=words))
+        ]
 
     assert await found("FRIDGE") == ["Vaccine fridge"]
     assert await found("sian") == ["Vaccine fridge"]

@@ -15,7 +15,7 @@ from bot.services.decision_corrections import CorrectDecision, correct_decision
 from bot.services.decisions.money import SayMoney, say_money
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.decisions.signature import Signed
-from bot.services.read_models.register import RegisterQuery, register
+from bot.services.read_models.decision_log import LogQuery
 from bot.services.registers.decisions import decision_lines
 from bot.text import plainly, words
 from bot.views.decisions.card import card
@@ -44,6 +44,7 @@ from tests.support.services.decisions.spending import (
 )
 from tests.support.services.meeting_world import LEAD, add, close, gathered, look, put
 from tests.support.services.meetings.following import ratifies, signs
+from tests.support.services.shown import list_log_lines
 from tests.support.services.votes.urgent import URGENT
 from tests.support.services.world import CHANNEL, PEOPLE, SEATS, SIGNATORY, refused
 from tests.support.services.write_up_world import audit, enter_motion, get_result, start_write_up
@@ -293,7 +294,7 @@ async def test_a_confidential_title_is_not_shown_on_its_rescission(world):
 async def test_the_log_and_registers_say_rescinded_and_keep_their_codes(world):
     await enters(world)
     await rescind(world, await carry(world, 6000))
-    motion, original = await world.ask(register, RegisterQuery, LEAD, channel=CHANNEL)
+    motion, original = await world.ask(list_log_lines, LogQuery, LEAD, channel=CHANNEL)
     assert plainly(state(original, EN)).startswith("Rescinded by cluster-2026-2.")
     assert motion.amount_pence is None
     _, line = await ask_register(world, decision_lines)

@@ -7,13 +7,14 @@ from datetime import timedelta
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.decisions.vote_reminders import Remind, remind
 from bot.services.duties.home import HomeQuery, home_of
+from bot.services.read_models.decision_log import LogQuery
 from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
-from bot.services.read_models.register import RegisterQuery, register
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from tests.support.services.alternates.alternates import answer as answers_nomination
 from tests.support.services.alternates.alternates import nominate
 from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.meetings.following import prompted, ratifies, signs, state
+from tests.support.services.shown import list_log_lines
 from tests.support.services.world import ATTENDING, CHANNEL, COLLEAGUE, DEADLINE, MEETING, PEOPLE, SIGNATORY, refused
 
 DAY_BEFORE = DEADLINE - timedelta(days=1)
@@ -84,7 +85,7 @@ async def _sign_and_ratify(world, decision):
     assert [wait.act for wait in home.waits if wait.decision == decision] == ["ratify"]
     await ratifies(world, decision)
     assert await state(world, decision) == ("carried", frozenset())
-    (line,) = await world.ask(register, RegisterQuery, PEOPLE["gp"], channel=CHANNEL)
+    (line,) = await world.ask(list_log_lines, LogQuery, PEOPLE["gp"], channel=CHANNEL)
     assert (line.ref, line.outcome.result, line.outcome.waiting_for) == ("cluster-2026-1", "carried", frozenset())
 
 

@@ -21,9 +21,9 @@ from bot.services.decisions.proposal import OpenDecision
 from bot.services.meetings.ratification_outcomes import PendingQuery, find_pending
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.decision_log import LogQuery
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.read_models.register import RegisterQuery, register
 from bot.services.votes.my_votes import MeantQuery, meant
 from bot.text import words
 from bot.views.console.screen import render_console
@@ -42,6 +42,7 @@ from tests.support.services.decisions.spending import get_spent
 from tests.support.services.inbox import Inbox
 from tests.support.services.meeting_world import LEAD, look
 from tests.support.services.meetings.following import carried, ratifies, signs
+from tests.support.services.shown import list_log_lines
 from tests.support.services.world import (
     CHANNEL,
     COLLEAGUE,
@@ -78,7 +79,7 @@ async def list_agenda(world):
 
 
 async def list_states(world):
-    lines = await world.ask(register, RegisterQuery, GP, channel=CHANNEL)
+    lines = await world.ask(list_log_lines, LogQuery, GP, channel=CHANNEL)
     return {line.ref: state(line, words().at(world.now)).replace("\xa0", " ") for line in lines}
 
 

@@ -5,7 +5,8 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.services.common.fields import FieldErrors
-from bot.services.duties.lists import DutiesQuery, duties_at_home, duties_of, duties_to_say
+from bot.services.duties.home import HomeQuery, home_of
+from bot.services.duties.lists import DutiesQuery, duties_of, duties_to_say
 from bot.services.duties.settled import (
     DutySaidDone,
     DutyTakenBack,
@@ -112,7 +113,7 @@ async def test_the_secretariat_sees_what_everybody_owes_the_late_first_and_a_mem
     (body,) = brief.bodies
     late = [line.owed.key for line in body.lines if line.late]
     assert PLAN in late
-    told = body.by_duty
+    told = body.others
     assert [line.late for line in told] == sorted([line.late for line in told], reverse=True)
     assert len({line.owed.key for line in told}) == len(told)
     assert told[0].late
@@ -131,10 +132,10 @@ async def test_only_what_a_person_may_say_is_offered_to_be_said(world):
 
 async def test_home_shows_what_is_due_soon_and_what_can_be_done_now_each_once(world):
     world.now = START + timedelta(days=118)
-    found = await world.look(lambda tx: duties_at_home(tx, LEAD, tx.now()))
+    found = (await world.ask(home_of, HomeQuery, LEAD)).duties
     assert PLAN in [line.owed.key for line in found]
     assert await world.open(date="2027-04-30")
-    found = await world.look(lambda tx: duties_at_home(tx, LEAD, tx.now()))
+    found = (await world.ask(home_of, HomeQuery, LEAD)).duties
     assert [line.owed.act for line in found].count("vote") == 1
 
 

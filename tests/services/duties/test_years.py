@@ -14,7 +14,6 @@ from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.duties.owed import to_do
 from bot.services.duties.reading_ahead import meetings_that_matter
 from bot.services.read_models.decision_log import LogQuery, Search, search_log
-from bot.services.read_models.register import RegisterQuery, register
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
 from bot.services.votes.my_votes import VotesQuery, my_votes
@@ -83,7 +82,7 @@ async def test_a_secretary_of_many_bodies_is_answered_by_few_statements(either, 
     query, kind, more = {
         "home": (home_of, HomeQuery, {"tab_only": True}),
         "duties": (duties_of, DutiesQuery, {}),
-        "register": (register, RegisterQuery, {}),
+        "register": (search_log, LogQuery, {}),
         "search": (search_log, LogQuery, {"search": Search(words="clinic 12.5k")}),
         "committee": (load_committee_page, CommitteeQuery, {"body": either.body}),
         "digest": (digest, DigestQuery, {"day": day, "first": day - timedelta(days=9)}),

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rules.facts.findings import CODES as RULES_CODES
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.agenda import AddItem, add_item
@@ -13,7 +12,6 @@ from bot.services.agenda.declarations import DeclareNothing, declare_nothing
 from bot.services.agenda.invitations import Invite, TakeBack, invite, take_back
 from bot.services.alternates.standing_in import NameStandIn, name_stand_in
 from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.common.codes import CODES
 from bot.services.common.permissions import PERMISSIONS
 from bot.services.common.roles import Phase
 from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
@@ -39,7 +37,9 @@ from bot.services.votes.show_of_hands import HandsEntered, RecordHands
 from storage.facts import ItemState, Person, PresenceState, ReceivedBy
 from tests.services.bodies.helpers.authority import EVERYBODY, probe
 from tests.support.form_mode import build_command
+from tests.support.rules.finding_codes import CODES as RULES_CODES
 from tests.support.services.meeting_world import HELD, LEAD, called, gathered, look, matters, put
+from tests.support.services.refusal_codes import CODES
 from tests.support.services.world import ATTENDING, COLLEAGUE, MEETING, PEOPLE, SECRETARY, TEAM
 
 AT_MEETINGS = {act for act, row in PERMISSIONS.items() if isinstance(row.when, Phase)}

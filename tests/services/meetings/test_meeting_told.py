@@ -13,7 +13,7 @@ from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.read_models.meeting import meeting_of_item
-from bot.services.read_models.meetings import MeetingsQuery, last_minutes
+from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
 from bot.views.decisions.card import card
 from bot.views.decisions.result import result
 from bot.views.meetings.closing import closing
@@ -189,14 +189,14 @@ async def test_minutes_are_approved_by_a_meeting_with_a_quorum_only(world):
 
 async def test_the_last_minutes_are_those_of_the_last_meeting_that_is_over(world):
     async def last():
-        return await world.ask(last_minutes, MeetingsQuery, LEAD, channel=CHANNEL)
+        return await world.ask(minutes_meant, MeetingsQuery, LEAD, channel=CHANNEL)
 
     meeting = await gathered(world)
-    assert await last() is None
+    assert await last() == ()
     await end(world, meeting)
     world.now = MEETING
     await world.do(begin, Begin, LEAD, meeting=await following(world))
-    assert (await last()).meeting.id == meeting
+    assert [brief.meeting.id for brief in await last()] == [meeting]
 
 
 async def following(world):

@@ -7,7 +7,7 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
 from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
+from bot.services.conflicts.declaration_options import DeclarationQuery
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.ratification import Ratified
@@ -16,6 +16,7 @@ from storage.facts import ItemKind, ItemState
 from tests.services.meetings.helpers.ratification_interests import item_of, records
 from tests.support.services.conflicts.item_conflicts import declare, rule
 from tests.support.services.meeting_world import LEAD, SEVEN, here
+from tests.support.services.shown import list_declarable_items
 from tests.support.services.world import MEETING, PEOPLE, refused
 
 SIX = ("lead", *SEVEN[:5])
@@ -35,7 +36,7 @@ async def asked(world, seats=SEVEN):
 
 async def test_a_conflict_can_be_declared_on_a_ratification_and_its_ruling_counts_there(either):
     decision, meeting = await asked(either, SIX[1:])
-    (offered,) = await either.ask(items_to_declare_on, ItemsQuery, PEOPLE["dental"])
+    (offered,) = await either.ask(list_declarable_items, DeclarationQuery, PEOPLE["dental"])
     assert (offered.item, offered.ratifies) == ((await item_of(either, meeting)).id, True)
     await rule(either, await declare(either, offered.item, "dental"))
     short = await records(either, decision)

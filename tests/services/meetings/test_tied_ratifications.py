@@ -9,7 +9,7 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import CastingReply, CastingVote, Choice, MeetingVote, Ruling
-from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
+from bot.services.conflicts.declaration_options import DeclarationQuery
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.corrections.drafts import DraftVotes, draft_votes
 from bot.services.decisions.entry_answers import AnswerEntries
@@ -37,6 +37,7 @@ from tests.support.services.deciding import adopt, casting_terms
 from tests.support.services.meeting_world import call
 from tests.support.services.meetings.roll import hand_over, name_deputy, seat_deputy
 from tests.support.services.secrecy.months import accepted
+from tests.support.services.shown import list_declarable_items
 from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
 from tests.support.services.write_up_world import audit, finish_meeting, get_result
 
@@ -158,7 +159,7 @@ async def test_a_voters_later_interest_stops_the_confirmation(world):
     await finish_meeting(world, meeting)
     world.now += timedelta(minutes=1)
     accepted(await call(world, date=(world.now + timedelta(days=26)).date().isoformat()))
-    offered = await world.ask(items_to_declare_on, ItemsQuery, PEOPLE["dental"])
+    offered = await world.ask(list_declarable_items, DeclarationQuery, PEOPLE["dental"])
     accepted(await declare(world, next(row.item for row in offered if row.ratifies), "dental"))
     assert isinstance(await answer(world, meeting), Refusal)
 

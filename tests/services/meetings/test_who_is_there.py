@@ -7,10 +7,10 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.services.meetings.everybody import NobodyDeclares, NoteEverybody, nobody_declares, note_everybody
+from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
 from bot.services.meetings.running import SettleItem, TakeItem, settle_item, take_item
 from storage.facts import ItemKind, ItemState, PresenceState
-from tests.services.meetings.helpers.before_meetings import declares, names
+from tests.services.meetings.helpers.before_meetings import declares
 from tests.support.services.alternates.alternate_confirmations import named
 from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called, close, gathered, here, look, matters, put
 from tests.support.services.meetings.meeting_run import begun_again, replayed
@@ -129,10 +129,6 @@ async def test_apologies_can_be_sent_before_and_people_in_attendance_do_not_coun
     assert brief.quorum.present == 1
 
 
-async def everybody(world, meeting, by=LEAD):
-    return await world.do(note_everybody, NoteEverybody, by, meeting=meeting)
-
-
 async def nobody(world, meeting, by=LEAD):
     return await world.do(nobody_declares, NobodyDeclares, by, meeting=meeting)
 
@@ -141,32 +137,11 @@ async def states(world, meeting):
     return {one.seat or one.person: one.state for one in (await look(world, meeting)).presences}
 
 
-async def test_everybody_is_noted_as_there_but_those_who_are_known_to_be_away(either):
-    meeting = await called(either)
-    await here(either, meeting, "gp", PresenceState.APOLOGIES)
-    await here(either, meeting, "dental", PresenceState.EXPECTED)
-    await names(either, meeting, "ahp", COLLEAGUE)
-    refused(await everybody(either, meeting), "meeting-not-begun")
-    either.now = HELD
-    await either.do(begin, Begin, LEAD, meeting=meeting)
-    refused(await everybody(either, meeting, PEOPLE["dental"]), "not-running-it")
-    assert (await everybody(either, meeting)).there == len(SEATS) - 2
-    found = await states(either, meeting)
-    assert (found["gp"], "ahp" in found, found["dental"]) == (PresenceState.APOLOGIES, False, PresenceState.PRESENT)
-    assert {found[place] for place in ATTENDING} == {PresenceState.ATTENDING}
-
-
 async def test_the_secretary_who_begins_a_meeting_is_in_attendance_in_its_minutes(world):
     meeting = await called(world)
     world.now = HELD
     await world.do(begin, Begin, SECRETARY, meeting=meeting)
     assert await states(world, meeting) == {SECRETARY: PresenceState.ATTENDING}
-
-
-async def test_whoever_notes_everybody_is_there_as_well(world):
-    meeting = await gathered(world, ())
-    await everybody(world, meeting, SECRETARY)
-    assert (await states(world, meeting))[SECRETARY] is PresenceState.ATTENDING
 
 
 async def test_that_nobody_has_anything_to_declare_answers_for_all_who_are_there_and_goes_on(either):

@@ -17,7 +17,7 @@ from bot.services.decisions.budgets import EnterBudget, enter_budget
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.everybody import NobodyDeclares, NoteEverybody, nobody_declares, note_everybody
+from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.minutes.actions import AddAction, add_action
@@ -151,7 +151,16 @@ class Player:
         away = {seat for habit, seat in habits.items() if habit != "early"}
         self.room = {seat: PEOPLE[seat] for seat in SEATS if seat not in away}
         if "mistaken" in habits:
-            await self.do(note_everybody, NoteEverybody, SECRETARY, meeting=meeting)
+            ticked = [
+                seat for seat in SEATS if seat in self.room or seat in map(habits.get, ("mistaken", "late", "absent"))
+            ]
+            await self.do(
+                note_others,
+                NoteOthers,
+                SECRETARY,
+                meeting=meeting,
+                seats=dict.fromkeys([*ticked, *ATTENDING], "present"),
+            )
             unticked = [*ATTENDING, *filter(None, map(habits.get, ("mistaken", "late", "absent")))]
             await self.do(note_others, NoteOthers, SECRETARY, meeting=meeting, seats=dict.fromkeys(unticked, "left"))
         else:

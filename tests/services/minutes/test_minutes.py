@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.minutes.action_log import ActionsQuery, actions_listed
+from bot.services.minutes.action_log import ActionsQuery
 from bot.services.minutes.actions import AddAction, FinishAction, add_action, finish_action
 from bot.services.minutes.corrections import Correct, correct
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from storage.facts import ItemKind, ItemState, MinutesState
 from tests.support.services.meeting_world import LEAD, attended, begun, gathered, look
 from tests.support.services.meetings.meeting_run import begun_again
+from tests.support.services.shown import list_open_actions
 from tests.support.services.world import MEETING, PEOPLE, SECRETARY, refused
 
 
@@ -40,15 +41,15 @@ async def test_an_action_has_an_owner_and_a_day_and_is_late_after_it(world):
         add_action, AddAction, LEAD, meeting=meeting, words="Book the hall", owner=PEOPLE["gp"], due="2026-12-05"
     )
     assert [p["to"] for p in await world.parcels("action-given")] == [PEOPLE["gp"]]
-    (line,) = await world.ask(actions_listed, ActionsQuery, PEOPLE["gp"])
+    (line,) = await world.ask(list_open_actions, ActionsQuery, PEOPLE["gp"])
     assert (line.late, line.mine) == (False, True)
     world.now = MEETING
-    (line,) = await world.ask(actions_listed, ActionsQuery, PEOPLE["dental"])
+    (line,) = await world.ask(list_open_actions, ActionsQuery, PEOPLE["dental"])
     assert (line.late, line.mine) == (True, False)
     refused(await world.do(finish_action, FinishAction, PEOPLE["dental"], action=answer.action), "not-your-action")
     await world.do(finish_action, FinishAction, PEOPLE["gp"], action=answer.action)
     refused(await world.do(finish_action, FinishAction, PEOPLE["gp"], action=answer.action), "action-done")
-    assert await world.ask(actions_listed, ActionsQuery, PEOPLE["gp"]) == ()
+    assert await world.ask(list_open_actions, ActionsQuery, PEOPLE["gp"]) == ()
 
 
 async def test_an_action_without_words_or_a_real_day_is_answered_at_the_field(world):

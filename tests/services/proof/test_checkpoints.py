@@ -6,9 +6,10 @@ from bot.jobs import sweep
 from bot.services.record.checkpoints import words_at_close
 from storage.database.connection import DbConnection
 from storage.proof.phrases import WORDS
-from storage.queries.audit import root
 from tests.services.proof.helpers.checkpoints import latest, log
 from tests.support.services.world import SEATS
+from tests.support.storage.looking import list_open_decisions
+from tests.support.storage.tree_hash import root
 
 
 async def test_a_checkpoint_is_taken_when_a_vote_opens_and_when_it_closes_and_stands_for_the_whole_log(world):
@@ -29,7 +30,7 @@ async def test_a_checkpoint_is_taken_when_a_vote_opens_and_when_it_closes_and_st
 async def test_a_log_that_went_on_is_checked_once_a_day_and_one_that_did_not_is_not(world):
     await world.opened()
     first = await latest(world)
-    await world.vote((await world.store.open_decisions())[0].id, "gp")
+    await world.vote((await list_open_decisions(world.store))[0].id, "gp")
     for hours, more in ((23, 0), (24, 1), (49, 1)):
         world.now = first.at + timedelta(hours=hours)
         await sweep(world.store)

@@ -10,8 +10,9 @@ from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflic
 from bot.services.decision_corrections import CorrectDecision, MistakeCorrected, correct_decision
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.proposal import OpenDecision
-from bot.services.read_models.register import RegisterQuery, register
+from bot.services.read_models.decision_log import LogQuery
 from storage.facts import DecisionState
+from tests.support.services.shown import list_log_lines
 from tests.support.services.world import CHANNEL, DEADLINE, PEOPLE, refused
 
 LEAD, GP = PEOPLE["lead"], PEOPLE["gp"]
@@ -46,7 +47,7 @@ async def test_it_is_withdrawn_and_opened_again_with_its_deadline_and_one_new_me
     assert new.text.endswith("two years.")
     added = {one["key"] for one in await either.parcels() if one["to"] == CHANNEL} - before
     assert added == {f"card:{new.id}"}
-    lines = await either.ask(register, RegisterQuery, LEAD, channel=CHANNEL)
+    lines = await either.ask(list_log_lines, LogQuery, LEAD, channel=CHANNEL)
     assert [(line.ref, line.corrected_as) for line in lines] == [(new.ref, None), (old.ref, new.ref)]
 
 

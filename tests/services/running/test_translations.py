@@ -6,12 +6,13 @@ from dataclasses import replace
 
 from bot.rules.terms.titles import elsewhere_of
 from bot.services.common.fields import FieldErrors
+from bot.services.read_models.decision_log import LogQuery, Search
 from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.read_models.register import RegisterQuery, register
 from bot.services.record.frozen import text_digest
 from bot.text import words
 from bot.views.decisions.register import register as drawn_register
 from bot.views.messages import render
+from tests.support.services.shown import list_log_lines
 from tests.support.services.world import CHANNEL, PEOPLE
 
 WELSH = {
@@ -34,9 +35,11 @@ async def test_each_reader_has_the_proposal_in_their_own_language_and_it_is_froz
     assert "Wound" not in welsh
     both = str(render("card", brief, {}, (words("cy"), words("en"))).blocks)
     assert both.index("Ein bod yn ariannu") < both.index("That we fund a wound clinic")
-    lines = await either.ask(register, RegisterQuery, PEOPLE["gp"], channel=CHANNEL)
+    lines = await either.ask(list_log_lines, LogQuery, PEOPLE["gp"], channel=CHANNEL)
     assert "Clinig clwyfau" in drawn_register(lines, words("cy")).text
-    found = await either.ask(register, RegisterQuery, PEOPLE["gp"], channel=CHANNEL, words="ariannu clinig")
+    found = await either.ask(
+        list_log_lines, LogQuery, PEOPLE["gp"], channel=CHANNEL, search=Search(words="ariannu clinig")
+    )
     assert [line.id for line in found] == [decision]
     one_language = replace(kept, title="Wound clinic at the hub", text="".join(kept.text))
     assert kept.text_sha == text_digest(kept) != text_digest(one_language)

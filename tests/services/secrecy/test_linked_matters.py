@@ -5,12 +5,13 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.items_ahead import ItemsQuery, items_to_declare_on
+from bot.services.conflicts.declaration_options import DeclarationQuery
 from bot.services.decisions.matter_interests import join_matters
 from tests.services.minutes.stored_world import DISPUTE_NOTE, STAFFING_NOTE, change, hold_meeting, send, text
 from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.meeting_world import add, called, matters
 from tests.support.services.secrecy.months import accepted
+from tests.support.services.shown import list_declarable_items
 from tests.support.services.world import PEOPLE
 
 DENTIST, SECRET = PEOPLE["dental"], {"title": "Okapi tender for wound care", "confidential": "A tender"}
@@ -41,7 +42,7 @@ async def test_the_declaration_form_does_not_name_an_item_that_lacks_its_own_cop
     item = (await add(world, await called(world), **SECRET)).item
     decision = await open_with_ruling(world, ruling)
     await change(world, lambda tx: tx.merge_matters(decision, tx.item(item).matter))
-    assert ("Okapi" in repr(await world.ask(items_to_declare_on, ItemsQuery, DENTIST))) is reads
+    assert ("Okapi" in repr(await world.ask(list_declarable_items, DeclarationQuery, DENTIST))) is reads
 
 
 async def test_the_minutes_leave_out_only_the_item_that_a_later_ruling_concerns(world):

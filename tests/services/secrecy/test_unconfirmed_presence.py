@@ -8,12 +8,12 @@ import pytest
 
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms
-from bot.rules.terms.reading import canonical
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from tests.services.secrecy.helpers.deputies_and_leavers import DENTIST, SECRET, make_confidential
 from tests.services.secrecy.helpers.deputy_addresses import check, enter
+from tests.support.rules.terms_text import canonical
 from tests.support.services.meeting_world import LEAD, called, close, look, matters, put
 from tests.support.services.meetings.roll import assert_verifies
 from tests.support.services.participation.routes import carry, name_deputy, start

@@ -10,7 +10,6 @@ from bot.rules.facts.record import EDITION, FOURTH_EDITION, Choice, Ruling
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.everybody import NoteEverybody, note_everybody
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.read_models.explanation import VerifyQuery, verify
 from tests.services.conflicts.helpers.heading_interests import declare
@@ -264,12 +263,3 @@ async def test_a_ratification_that_needs_that_deputy_follows_the_ruling_on_their
     accepted(await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=conflict.id, ruling=ruling))
     assert ((await world.brief(decision)).ratification is None) is (ruling is Ruling.WITHDRAW)
     assert await audit(world, tmp_path) == ""
-
-
-async def test_marking_everyone_present_leaves_out_a_member_whose_deputy_is_there(world):
-    meeting = await meet_with_deputy(world)
-    await answers(world, BOTH, sent=True)
-    decision = (await put(world, meeting)).decision
-    await world.votes(decision, ("lead", *OTHERS, COLLEAGUE))
-    accepted(await world.do(note_everybody, NoteEverybody, SECRETARY, meeting=meeting))
-    assert (await close(world, decision)).votes_for == 7

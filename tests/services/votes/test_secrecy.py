@@ -4,14 +4,15 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.duties.home import HomeQuery, home_of
+from bot.services.read_models.decision_log import LogQuery
 from bot.services.read_models.explanation import ExplainQuery, explain
-from bot.services.read_models.register import RegisterQuery, register
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from tests.services.decisions.helpers.settings_of_the_vote import governed
 from tests.support.services.alternates.alternates import answer as answers_nomination
 from tests.support.services.alternates.alternates import nominate
 from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.settled import settled
+from tests.support.services.shown import list_log_lines
 from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY, SIGNATORY, World
 
 READERS = (None, *PEOPLE.values(), COLLEAGUE, SECRETARY, SIGNATORY, "U99")
@@ -44,7 +45,7 @@ async def _shown(world: World, decision: str, reader: str | None, own: Choice) -
         brief.votes_received,
         told.outcome,
         told.brief.seats,
-        [(line.state, line.outcome) for line in await world.ask(register, RegisterQuery, reader or "")],
+        [(line.state, line.outcome) for line in await world.ask(list_log_lines, LogQuery, reader or "")],
         [wait.act for wait in (await world.ask(home_of, HomeQuery, reader or "")).waits],
     ]
     return repr(asked)

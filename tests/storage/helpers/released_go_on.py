@@ -10,6 +10,7 @@ from bot.cli.command import main
 from tests.storage.released.kept import EACH, since, upgraded
 from tests.storage.released.meeting import GROUP_SITS
 from tests.storage.released.story import Told
+from tests.support.storage.looking import list_open_decisions
 
 DEADLINE = datetime(2026, 12, 18, 17, 0, tzinfo=UTC)
 
@@ -45,7 +46,7 @@ async def body(world, key):
 
 
 async def decision(world, title):
-    return next(one.id for one in await world.store.open_decisions() if one.stored_title == title)
+    return next(one.id for one in await list_open_decisions(world.store) if one.stored_title == title)
 
 
 async def any_decision(world, title):

@@ -8,6 +8,7 @@ import pytest
 from bot.rules.facts.record import Choice
 from storage.facts import Act
 from tests.stories.reminders import REQUEST, open_vote_from_digest
+from tests.support.storage.looking import list_open_decisions
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
 MEMBER, DEPUTY, HOLDER, CHAIR = "U0OPTOMETRY", "U0ALTERNATE1", "U0DEVELOPMENTMANAGER", "U0LEAD"
@@ -106,7 +107,7 @@ async def away(tmp_path):
     async with open_prepared_workspace(tmp_path) as workspace:
         store = workspace.demo.bot.store
         body = next(body for body in await store.bodies() if body.channel == CHANNEL)
-        decision = next(decision for decision in await store.open_decisions() if decision.body == body.id)
+        decision = next(decision for decision in await list_open_decisions(store) if decision.body == body.id)
         act = Act(team=body.team, person="", request="", via="test")
         meeting = await store.read(lambda tx, _: tx.meetings(body.id, after=tx.now())[0], Look(act))
         yield Away(workspace, body, decision, meeting)

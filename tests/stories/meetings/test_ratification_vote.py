@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.support.storage.looking import list_open_decisions
 from tests.support.stories.forms import read_store
 from tests.support.stories.meetings.console import at_start
 from tests.support.stories.meetings.running import GP, console, workspace
@@ -17,7 +18,7 @@ async def chair(workspace):
 
 
 async def open_ratification(workspace, *present):
-    (workspace.decision,) = await workspace.demo.bot.store.open_decisions()
+    (workspace.decision,) = await list_open_decisions(workspace.demo.bot.store)
     for user in ("U0PHARMACY", "U0OPTOMETRY", "U0NURSING", "U0AHP", "U0MENTALHEALTH", "U0MEDICINES", "U0THIRDSECTOR"):
         await workspace.tap(user, "vote.for")
     await at_start(workspace)

@@ -9,6 +9,7 @@ import pytest
 from bot.views.components.blocks import button
 from tests.stories.deciding.talks import GENERAL, SEATS, opens, talks, workspace
 from tests.support.services.deciding import casting_terms
+from tests.support.storage.looking import list_open_decisions
 from tests.support.stories.forms import read_store
 from tests.support.stories.meetings.running import LEAD, SECRETARY, console
 from tests.support.stories.workspace import shown
@@ -31,7 +32,7 @@ async def decision(workspace):
     )
     await opens(workspace, GENERAL)
     store = workspace.demo.bot.store
-    (opened,) = (row for row in await store.open_decisions() if row.ref.startswith("talks"))
+    (opened,) = (row for row in await list_open_decisions(store) if row.ref.startswith("talks"))
     for seat in PRESENT:
         await workspace.answer(SEATS[seat], opened.title, "vote.for")
     await workspace.move(to=opened.closes_at.isoformat(), settle=True)

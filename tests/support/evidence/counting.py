@@ -13,13 +13,14 @@ from bot.rules.facts.record import (
     FIRST_EDITION,
     SECOND_EDITION,
 )
-from bot.rules.terms.reading import canonical, read_terms
+from bot.rules.terms.reading import read_terms
 from bot.terms.strict_yaml import read_yaml
 from tests.support.docs.pages import ROOT
 from tests.support.evidence.random_records import in_doubt, record, written
 from tests.support.rules.proof.primitives import FRANCHISES, MAJORITIES, QUORUMS
 from tests.support.rules.proof.small import body
 from tests.support.rules.proof.ties import TIES
+from tests.support.rules.terms_text import canonical
 from tests.support.services.deciding import PARTNERS_FILL, casting_terms
 from tests.support.services.duties.confirming import FILL as PCPG_FILL
 from tests.support.services.world import FILL, terms_data

@@ -8,7 +8,7 @@ from bot.interview.documents.read import read_text
 from bot.interview.examples import list_examples, run_facts
 from bot.interview.optional_rules import list_in_use
 from bot.interview.state import Interview
-from bot.interview.steps import add_document, find_open_step, render_step, start_interview, submit_step
+from bot.interview.steps import add_document, find_open_step, render_step, submit_step
 from bot.interview.terms import build_terms
 from bot.rules.terms.reading import read_terms
 from bot.text import words
@@ -49,7 +49,7 @@ _HALL_RULE = re.compile(r"(quorum is \w+ members|majority of the votes cast|has 
 
 
 def begin(text=""):
-    interview = start_interview("Hall Committee")
+    interview = Interview(answers={"name": "Hall Committee"})
     return add_document(interview, read_text(text, "hall.txt")) if text else interview
 
 

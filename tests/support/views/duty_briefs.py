@@ -15,7 +15,6 @@ from bot.services.duties.duty import Duty
 from bot.services.duties.home import HomeBrief
 from bot.services.duties.home_sections import Deputising, HomeMeeting, HomeRole
 from bot.services.duties.lists import BodyDuties, DutiesBrief, DutyLine, SaidLine
-from bot.services.duties.names import SETTLED_BY
 from bot.services.reminders.digests import DigestBrief, DigestLine
 from bot.services.web.browsers import Access
 from bot.text import words
@@ -27,6 +26,7 @@ from bot.views.people import access, notices
 from storage.facts import Meeting, Notices, Person, PersonKind
 from storage.facts.addresses import Browser
 from storage.facts.duties import DutyDone
+from tests.support.services.duties.names import SETTLED_BY
 from tests.support.views import briefs as b
 
 WORDS = {"chair": "Lead", "alternate": "deputy"}

@@ -12,7 +12,7 @@ from bot.services.conflicts.items_ahead import ItemToDeclareOn
 from bot.services.interests.open_votes import OpenVote
 from bot.services.interests.publication import Publication
 from bot.services.interests.publication_notices import OwnInterests, PublicInterest
-from bot.services.interests.register import DeclaredBy, DeclaredOn, DeclareIn, InterestsBrief, Outstanding
+from bot.services.interests.register import DeclaredBy, DeclaredOn, InterestsBrief, Outstanding
 from bot.services.registers.asked import Asked
 from bot.services.registers.published import Site, SitePreview
 from bot.text import words
@@ -97,10 +97,6 @@ def register(**changes) -> InterestsBrief:
         others=(),
     )
     return dataclasses.replace(default, **changes)
-
-
-def place(within=28, **changes) -> DeclareIn:
-    return DeclareIn(body=b.body(**changes), within=within)
 
 
 def open_vote(**changes) -> OpenVote:

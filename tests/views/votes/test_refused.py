@@ -6,13 +6,13 @@ import dataclasses
 
 import pytest
 
-from bot.rules.facts.findings import CODES as RULES
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
-from bot.services.common.codes import CODES as SERVICES
 from bot.services.people.seated import Seated
 from bot.text import words
 from bot.views.votes import refused
+from tests.support.rules.finding_codes import CODES as RULES
+from tests.support.services.refusal_codes import CODES as SERVICES
 from tests.support.views import briefs as b
 from tests.support.views.reading import buttons, read
 from tests.views.decisions.helpers.messages import VOTING

@@ -3,8 +3,8 @@ from pathlib import Path
 import pytest
 
 from bot.rules.terms.reading import read_terms
-from bot.terms.reading import parse_terms
 from bot.terms.strict_yaml import ReadingError
+from tests.support.rules.terms_text import parse_terms
 
 TERMS = Path(__file__).parents[4] / "bot/terms"
 

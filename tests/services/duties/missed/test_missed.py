@@ -7,7 +7,8 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 
 from bot.services.common.fields import FieldErrors
-from bot.services.duties.lists import DutiesQuery, duties_at_home, duties_of, duties_to_say
+from bot.services.duties.home import HomeQuery, home_of
+from bot.services.duties.lists import DutiesQuery, duties_of, duties_to_say
 from bot.services.duties.settled import DutySaidDone, SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
 from tests.services.duties.owing import FUNDS, named, owed
 from tests.support.services.reminded import acted, entered, goes_to, told
@@ -35,9 +36,9 @@ async def test_a_year_without_acts_leaves_every_report_on_the_list_in_one_line(p
     partners.now = A_YEAR_ON
     assert await reports(partners) == ENDS
     brief = await partners.ask(duties_of, DutiesQuery, SECRETARY)
-    (line,) = [one for one in brief.bodies[0].by_duty if one.owed.name == REPORT and one.late]
+    (line,) = [one for one in brief.bodies[0].others if one.owed.name == REPORT and one.late]
     assert (line.owed.on, [one.on for one in line.earlier]) == (ENDS[-1], ENDS[:-1])
-    (mine,) = [one for one in await partners.look(lambda tx: duties_at_home(tx, FUNDS, tx.now())) if one.earlier]
+    (mine,) = [one for one in (await partners.ask(home_of, HomeQuery, FUNDS)).duties if one.earlier]
     assert mine.owed.key == key(ENDS[-1])
 
 

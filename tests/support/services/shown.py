@@ -1,0 +1,23 @@
+"""Queries that pick one list out of what a screen is given."""
+
+from __future__ import annotations
+
+from bot.services.conflicts.declaration_options import read_declaration_options
+from bot.services.minutes.action_log import read_action_log
+from bot.services.read_models.decision_log import search_log
+
+
+def list_log_lines(tx, query):
+    """Return the first page of the decisions that match every word of a `LogQuery`."""
+    log = search_log(tx, query)
+    return () if log.is_partial else log.lines
+
+
+def list_open_actions(tx, query):
+    return read_action_log(tx, query).lines
+
+
+def list_declarable_items(tx, query):
+    """Return the agenda items that the form for declaring an interest offers."""
+    options = read_declaration_options(tx, query)
+    return options.items if options else ()
