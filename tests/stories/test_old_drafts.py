@@ -4,11 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.handlers.bodies import founding
 from bot.rules.editing.edit import list_unset
-from bot.services.setup.drafts import ASKED, digest_of
-from bot.views.components import form
-from bot.views.components.blocks import actions, button, section
+from bot.services.setup.drafts import ASKED
 from tests.support.imports.ticks import tick
 from tests.support.interview import secretary
 from tests.support.interview.secretary import DOCUMENT, PLAIN
@@ -21,23 +18,11 @@ from tests.support.ten_questions import read_committee
 
 __all__ = ["workspace"]
 
-MEMBERS = "Chair\nVice-Chair\nTrustee x2\nClerk (no vote)"
-
 
 def begin():
     """The members and officers are answered, and the quorum is next."""
     interview = secretary.submit(secretary.begin(DOCUMENT), "receipt")
     return secretary.submit(secretary.submit(interview, "members", **PLAIN), "chair", **PLAIN)
-
-
-async def leave_open(workspace, view):
-    await workspace.slack.command(USER, GENERAL, "/quorate setup")
-    modals = workspace.slack.stage.modals
-    modals.update(modals.top(USER), view)
-
-
-def render_old(callback, draft, *blocks):
-    return form.modal(callback, "Set up", [section("Earlier"), *blocks], close="Close", submit="Next", about=draft)
 
 
 async def test_a_finished_interview_needs_only_its_country_and_is_approved_like_any_other(workspace):
@@ -58,13 +43,10 @@ async def test_a_finished_interview_needs_only_its_country_and_is_approved_like_
     assert (terms.holidays, terms.time_zone) == ("Scotland", "Europe/London")
 
 
-async def test_a_step_left_open_is_saved_and_the_rest_are_still_to_set(workspace):
-    interview = begin()
-    draft = await add_old_draft(workspace, interview, is_finished=False, source="document")
-    position = f"interview quorum {digest_of(interview.model_dump(mode='json'))} 1"
-    fields = [form.typed(form.Field(name=f"{name}@1", label=name)) for name in ("quorum_number", "quorum_chair")]
-    await leave_open(workspace, render_old("setup.interview", draft, section("Step") | {"block_id": position}, *fields))
-    await workspace.slack.submit(USER, {"quorum_number@1": "7", "quorum_chair@1": "no"})
+async def test_an_unfinished_interview_keeps_its_answers_and_the_rest_are_still_to_set(workspace):
+    interview = secretary.submit(begin(), "quorum", quorum_number="7", quorum_chair="no")
+    await add_old_draft(workspace, interview, is_finished=False, source="document")
+    await resume(workspace)
     assert "7 of 12" in read_page(workspace, USER)
     unset = {"majority", "spending", "interests", "deputies", "remote", "urgent", "notice", "tasks", "place"}
     assert set(list_unset((await read_draft(workspace)).terms)) == unset
@@ -72,35 +54,9 @@ async def test_a_step_left_open_is_saved_and_the_rest_are_still_to_set(workspace
     assert "initial_option" not in list_fields(workspace, USER)["majority.tie"]["element"]
 
 
-async def test_every_old_button_and_form_leads_to_your_rules(workspace):
-    draft = await add_old_draft(workspace, begin(), is_finished=False)
-    old = [name for name, handler in founding.ACTIONS.items() if handler is founding.leave_old_form]
-    assert len(old) == 13
-    for action in old:
-        view = render_old("setup.interview", draft, actions("old", button(action, "Back", f"{draft}:members")))
-        await leave_open(workspace, view)
-        await workspace.slack.press_view(USER, action)
-        assert get_form(workspace) == "setup.rules", action
-    for callback in ("setup.document", "setup.summary", "setup.interview", "setup.questions"):
-        await leave_open(workspace, render_old(callback, draft))
-        await workspace.slack.submit(USER, {})
-        assert get_form(workspace) == "setup.rules", callback
-    assert "12 with a vote" in read_page(workspace, USER)
-
-
-@pytest.mark.parametrize("is_left_open", [False, True])
-async def test_the_ten_questions_keep_their_answers_but_not_what_they_assumed(workspace, is_left_open):
-    answers = {"members": MEMBERS, "quorum": "2", "vote": "two-thirds-members", "tie": "lost"}
-    answers |= {"chair": "", "money": "same", "between": "7", "notice": "7", "conflicts": "away"}
-    draft = await add_old_draft(workspace, source=ASKED, terms=None if is_left_open else read_committee("trustees"))
-    if is_left_open:
-        fields = [
-            form.typed(form.Field(name=f"asked.{name}", label=name, optional=True), lines=True) for name in answers
-        ]
-        await leave_open(workspace, render_old("setup.questions", draft, *fields))
-        await workspace.slack.submit(USER, {f"asked.{name}": value for name, value in answers.items()})
-    else:
-        await resume(workspace)
+async def test_the_ten_questions_keep_their_answers_but_not_what_they_assumed(workspace):
+    await add_old_draft(workspace, source=ASKED, terms=read_committee("trustees"))
+    await resume(workspace)
     page = read_page(workspace, USER)
     assert "2 of 4" in page
     assert "7 clear days" in page

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from bot.views.bodies import setup
-from bot.views.components.blocks import actions, button
 from tests.stories.helpers.setup_pages import DATES, USER
 from tests.support.services.bodies.interviewed import hall
 from tests.support.stories.body_set_up import send_for_activation, shown, start_setup, workspace
@@ -22,13 +21,9 @@ def enter(workspace, values):
         view.raw[name] = {name: value}
 
 
-async def press_review_defaults(workspace):
-    """Press a button that only a form opened by an earlier release has."""
-    modals = workspace.slack.stage.modals
-    view = modals.top(USER)
-    row = actions("earlier", button("setup.defaults", "Review defaults", view.given["private_metadata"]))
-    modals.update(view, {**view.given, "blocks": [*view.given["blocks"], row]})
-    await workspace.slack.press_view(USER, "setup.defaults")
+async def submit_first_of_all_pages(workspace, values):
+    await workspace.slack.press_view(USER, "setup.more")
+    await workspace.slack.submit(USER, values)
 
 
 def read_value(workspace, name):
@@ -44,8 +39,7 @@ async def test_a_button_saves_the_page_and_stays_on_it_if_an_answer_is_wrong(wor
     slack = workspace.slack
     await start_setup(workspace, "cluster")
     assert read_page(workspace, USER).startswith("Step 2 of 6\n")
-    enter(workspace, DATES)
-    await press_review_defaults(workspace)
+    await submit_first_of_all_pages(workspace, DATES)
     assert read_page(workspace, USER).startswith("Step 2 of 6, page 2 of 3\n")
     enter(workspace, {"fill.majority": "13"})
     await slack.press_view(USER, "setup.back")
@@ -62,8 +56,7 @@ async def test_a_button_saves_the_page_and_stays_on_it_if_an_answer_is_wrong(wor
 async def test_an_answer_that_makes_one_on_another_page_wrong_brings_that_field_here(workspace):
     slack = workspace.slack
     await start_setup(workspace, "cluster")
-    enter(workspace, {**DATES, "fill.other_members": "Carers’ Champion"})
-    await press_review_defaults(workspace)
+    await submit_first_of_all_pages(workspace, {**DATES, "fill.other_members": "Carers’ Champion"})
     enter(workspace, {"fill.majority": "13"})
     await slack.press_view(USER, "setup.back")
     await slack.submit(USER, {"fill.other_members": ""})

@@ -286,7 +286,7 @@ async def submit_first_days(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def later(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Save what was typed, then make the details optional ("Complete later") or show those with defaults."""
+    """Save what was typed, then make the details optional ("Complete later")."""
     return await fill(desk, tap)
 
 
@@ -332,20 +332,11 @@ async def back(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def go_back(desk: HandlerContext, tap: Interaction) -> Answer:
     """Save this page and show the one before it, or return from the review to the step before it."""
-    if (callback := tap.view.get("callback_id")) != "setup.review":
-        return await (leave_old_form if callback == "setup.questions" else fill)(desk, tap)
+    if tap.view.get("callback_id") != "setup.review":
+        return await fill(desk, tap)
     brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value))
     step = "rules" if brief is not None and brief.draft.body is not None else "days"
     await show(desk, tap, tap.value, step, Page(number=sys.maxsize))
-    return None
-
-
-async def leave_old_form(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Go to "Your rules" from a button or form of the questions that earlier releases asked."""
-    view = await view_of(desk, tap, tap.value.partition(":")[0], "rules")
-    if tap.act.via != "button":
-        return {"response_action": "update", "view": view}
-    await put(desk, tap, view)
     return None
 
 
@@ -393,37 +384,17 @@ ACTIONS = {
     "setup.to.voters": back,
     "setup.to.officers": back,
     "setup.to.days": back,
-    "setup.to.review": back,
-    "setup.to.own": back,
     "setup.to.rules": back,
     "setup.back": go_back,
     "setup.more": show_more,
     "setup.later": later,
-    "setup.defaults": later,
     "setup.each-date": show_each_date,
     "setup.drop": drop,
     "setup.take-back": take_back,
-    "setup.to.questions": leave_old_form,
-    "setup.interview.back": leave_old_form,
-    "setup.interview.add": leave_old_form,
-    "setup.interview.replace": leave_old_form,
-    "setup.interview.keep": leave_old_form,
-    "setup.interview.change": leave_old_form,
-    "setup.interview.document": leave_old_form,
-    "setup.interview.mark": leave_old_form,
-    "setup.interview.previous": leave_old_form,
-    "setup.interview.next": leave_old_form,
-    "setup.interview.page": leave_old_form,
-    "setup.interview.parts": leave_old_form,
-    "setup.interview.refresh": leave_old_form,
 }
 VIEWS = {
     "setup.terms": choose,
     "setup.own": paste,
-    "setup.questions": leave_old_form,
-    "setup.document": leave_old_form,
-    "setup.interview": leave_old_form,
-    "setup.summary": leave_old_form,
     "setup.blanks": fill,
     "setup.people": submit_people,
     "setup.list": submit_people_list,

@@ -168,8 +168,6 @@ async def turn_page(desk: HandlerContext, tap: Interaction, result: object, next
             page = replace(page, number=page.number - 1)
         case "setup.later":
             page = replace(page, later=True)
-        case "setup.defaults":
-            page = replace(page, number=page.number + 1, is_short=False)
         case _ if page.number < page.count:
             page = replace(page, number=page.number + 1)
         case _:

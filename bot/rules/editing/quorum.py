@@ -23,7 +23,7 @@ from bot.rules.schema.basics import MAX_SEATS
 from bot.rules.terms.checking_rules import VOTES_CAST
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Iterator
 
     from bot.rules.editing.questions import Answers, Data, Question, Source
     from bot.rules.editing.required import Groups
@@ -132,11 +132,6 @@ def _has_voteless(source: Source) -> bool:
 
 def _read_voteless(source: Source) -> set[bool]:
     return read_voteless([source.data["quorum"].get(key) for key in ("to_meet", "to_decide")])
-
-
-def update_old_answers(values: Mapping[str, str]) -> dict[str, str]:
-    """Return the answers of a form that an earlier release opened, in which voting members were one of the bases."""
-    return {**values, **({"base": "in-post", VOTELESS: NO} if values.get("base") == "voters" else {})}
 
 
 def _ask(source: Source) -> Iterator[Question]:

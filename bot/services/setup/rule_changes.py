@@ -10,7 +10,6 @@ from bot.interview.summary import list_left_to_people
 from bot.rules.editing.edit import TOPICS, Written
 from bot.rules.editing.history import History, load_history, save_answers
 from bot.rules.editing.questions import UnfitAnswerError
-from bot.rules.editing.quorum import update_old_answers
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.reading import read_terms
 from bot.services.common.fields import clean_text
@@ -86,7 +85,6 @@ def change_rule(tx: Transaction, command: ChangeRule) -> DraftSaved | RuleUnfit 
         return _refuse_outdated(tx, draft)
     history = open_history(draft, read_terms(draft.terms, draft.fill))
     values = {name: clean_text(value, lines=True) for name, value in command.values.items()}
-    values = update_old_answers(values) if command.topic == "quorum" else values
     try:
         values = settle_currency(tx, draft, read_place(history.current, values)) if command.topic == "place" else values
         changed = save_answers(history, command.topic, values, command.phrases)

@@ -31,7 +31,7 @@ FIRST_PAGE = Page()
 
 
 def read_page(view: Mapping[str, Any]) -> Page:
-    """Return the page that an open form shows. A form from an earlier release is its step's only page."""
+    """Return the page that an open form shows. A form without the marker is its step's only page."""
     for block in view.get("blocks") or ():
         match str(block.get("block_id")).split():
             case ["page", number, count, is_short, later]:

@@ -4,9 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.rules.editing.edit import edit_rule
 from bot.rules.editing.history import History, save_answers
-from bot.rules.editing.quorum import update_old_answers
 from bot.rules.editing.voteless import has_more_voteless_counted
 from bot.text import words
 from bot.views.bodies.rule_topics import describe_topics
@@ -90,11 +88,6 @@ def test_one_whom_the_quorum_names_is_still_needed():
     written = change(start_own(voters="Chair\n7 x Member", voteless="Clerk"), "quorum", needs="role:clerk")
     assert [is_quorate(written, 3), is_quorate(written, 4), vote(written, 8).quorate] == [False, True, False]
     assert describe(written)[1] == "Members without a vote count only where the quorum names them"
-
-
-def test_a_form_from_an_earlier_release_can_still_choose_voting_members():
-    counted = change(start_own(voters="Chair\n7 x Member", voteless="Clerk"), "quorum", voteless="yes", **FOUR)
-    assert not is_quorate(edit_rule(counted, "quorum", update_old_answers({"base": "voters"})), 3)
 
 
 def test_a_first_quorum_counts_organisations_if_they_have_the_votes():

@@ -190,10 +190,7 @@ _STORIES = {
 }
 RETIRED = frozenset(
     {
-        *("alternate.send", "setup.defaults", "setup.questions+"),
-        *("setup.document+", "setup.interview+", "setup.summary+", "setup.to.questions"),
-        *(f"setup.interview.{name}" for name in ("add", "back", "change", "document", "keep", "mark", "next")),
-        *(f"setup.interview.{name}" for name in ("page", "parts", "previous", "refresh", "replace")),
+        "alternate.send",
         "vote.check",  # Only the warning that a vote is closing still has it.
         *("standing.change", "standing.keep"),  # Only an earlier version's form names a standing deputy.
         *("meeting.close-vote", "meeting.close-vote+", "ratification.ratified", "ratification.ratified+"),
