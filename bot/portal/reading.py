@@ -73,7 +73,7 @@ class Reader:
         """Return the page at a path below Home, with `notes` at its top, or None if the reader has no such page."""
         match path.split("/"):
             case [""]:
-                view = home(await self.store.read(home_of, HomeQuery(act=self.act, tab_only=True)), self.words)
+                view = home(await self.store.read(home_of, HomeQuery(act=self.act)), self.words)
                 view["blocks"] = _join(notes, view["blocks"])
                 return Page(path=path, title=self.words.say("web-home"), views=[view])
             case ["help"]:

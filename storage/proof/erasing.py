@@ -164,7 +164,7 @@ class ErasureQueries(SearchQueries):
             if is_stale and kind not in _NOT_REFRESHED and "pass" not in data:
                 flagged = json.dumps({**data, AFTER_ERASURE: True}, ensure_ascii=False, separators=(",", ":"))
                 self._write_cell("outbox", "data", {"number": number}, text, flagged)
-                outbox.redraw(self._link, self.team, self.now(), key=key)
+                outbox.redraw(self._link, self.team, key=key)
 
     def _add_related(self, idents: set[str]) -> set[str]:
         """Add the decisions that quote these, and the meetings that have them on the agenda."""

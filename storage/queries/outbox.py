@@ -293,7 +293,7 @@ def rename(link: DbConnection, team: str, key: str, new_key: str) -> bool:
     return link.change(_RENAME, by_team=team, by_key=key, key=new_key) == 1
 
 
-def redraw(link: DbConnection, team: str, now: datetime, *, decision: str = "", to: str = "", key: str = "") -> None:  # noqa: ARG001 - a released signature
+def redraw(link: DbConnection, team: str, *, decision: str = "", to: str = "", key: str = "") -> None:
     """Queue a re-render of sent or in-flight messages: the one with `key`, or the requests about `decision`.
 
     `to` limits the requests to one recipient. A message that is not yet claimed is rendered from current data anyway.

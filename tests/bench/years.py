@@ -45,7 +45,7 @@ BODIES = 20
 READERS = 1_000
 LINE = 1.0
 MEMBER = "U0ONECOMMITTEE"
-HOME = (home_of, partial(HomeQuery, tab_only=True))
+HOME = (home_of, HomeQuery)
 SEARCHES = {
     "newest": Search(),
     "a word": Search(words="third"),

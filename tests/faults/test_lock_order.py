@@ -74,7 +74,7 @@ async def ask_everyone(world):
 @pytest.mark.parametrize("number", [0, 1, *in_long_tier(range(2, 20))])
 async def test_votes_from_direct_messages_and_an_absence(world, deadlocks, number):
     decision, requests = await ask_everyone(world)
-    calls = [world.vote(decision, to, asked_at=(sent.sent_channel, sent.sent_ts)) for to, sent in requests.items()]
+    calls = [world.vote(decision, to) for to in requests]
     calls.insert(number % 3, record_absence(world))
     results = await run_lined_up(world, "heads", *calls)
     assert deadlocks == []

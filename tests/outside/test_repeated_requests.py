@@ -84,8 +84,7 @@ async def test_a_tap_on_the_replaced_request_counts(room):
     decision = await room.world.opened()
     await queue_reminder(room, decision)
     await room.deliver()
-    first = (await room.world.look(lambda tx: tx.messages_to(GP, room.world.body, decision)))[-1]
-    accepted(await room.world.vote(decision, GP, Choice.FOR, asked_at=(first.sent_channel, first.sent_ts)))
+    accepted(await room.world.vote(decision, GP, Choice.FOR))
     await room.deliver()
     assert list_with(room, GP, "You voted") == [False, True]
     assert list_with(room, GP, "vote.for") == [False, False]

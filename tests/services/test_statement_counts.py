@@ -69,7 +69,7 @@ async def test_a_ballot_runs_no_more_statements(*, world, decision, statements, 
 async def test_home_runs_no_more_statements(*, world, decision, statements, person, first_limit, cached_limit):
     for limit in (first_limit, cached_limit):
         statements.clear()
-        await world.ask(home_of, HomeQuery, person, tab_only=True)
+        await world.ask(home_of, HomeQuery, person)
         assert 0 < len(statements) <= limit, "\n".join(statements)
 
 
@@ -86,11 +86,11 @@ async def test_a_card_names_its_members_without_a_statement_for_each(world, deci
 
 async def test_home_runs_no_more_statements_to_show_who_covers(*, world, statements):
     await answer(world, await name(world, scope="period", last="2026-12-05"))
-    await world.ask(home_of, HomeQuery, PEOPLE["dental"], tab_only=True)
+    await world.ask(home_of, HomeQuery, PEOPLE["dental"])
     await world.vote(await world.opened(), "gp")
     for limit in (47, 30):
         statements.clear()
-        await world.ask(home_of, HomeQuery, PEOPLE["dental"], tab_only=True)
+        await world.ask(home_of, HomeQuery, PEOPLE["dental"])
         assert 0 < len(statements) <= limit, "\n".join(statements)
 
 
@@ -132,7 +132,7 @@ async def test_home_runs_no_more_statements_while_a_ruling_is_awaited(
     await close_awaiting_ruling(world)
     for limit in (first_limit, cached_limit):
         statements.clear()
-        await world.ask(home_of, HomeQuery, person, tab_only=True)
+        await world.ask(home_of, HomeQuery, person)
         assert 0 < len(statements) <= limit, "\n".join(statements)
 
 
@@ -141,7 +141,7 @@ async def test_home_runs_no_more_statements_to_offer_a_way_back(world, statement
     await record_absence(world, last="2026-12-10")
     for limit in (44, 17):
         statements.clear()
-        assert (await world.ask(home_of, HomeQuery, DENTIST, tab_only=True)).absences
+        assert (await world.ask(home_of, HomeQuery, DENTIST)).absences
         assert 0 < len(statements) <= limit, "\n".join(statements)
 
 

@@ -40,7 +40,7 @@ async def open_home(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def publish_home(desk: HandlerContext, tap: Interaction) -> None:
     """Render the user's Home tab from the current facts, and publish it."""
-    brief = await desk.read(home_of, HomeQuery(act=tap.act, tab_only=True))
+    brief = await desk.read(home_of, HomeQuery(act=tap.act))
     view = home(brief, await desk.words(tap))
     await desk.client.views_publish(user_id=tap.act.person, view=view)
 

@@ -45,7 +45,7 @@ if TYPE_CHECKING:
 async def open_committee(desk: HandlerContext, tap: Interaction) -> Answer:
     words = await desk.words(tap)
     if tap.value == committees.ALL:
-        home = await desk.read(home_of, HomeQuery(act=tap.act, tab_only=True))
+        home = await desk.read(home_of, HomeQuery(act=tap.act))
         view = committees.render_list(home.committees, words)
     else:
         page = await desk.read(load_committee_page, CommitteeQuery(act=tap.act, body=tap.value))

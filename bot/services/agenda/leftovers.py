@@ -15,7 +15,7 @@ from bot.services.record.referrals import PASSED_ON, list_referrals
 from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection
+    from collections.abc import Callable
     from datetime import datetime
 
     from bot.services.people.meeting_facts import MeetingFacts
@@ -51,12 +51,10 @@ def bring(
     late: bool = False,
     confidential: str | None = None,
     matter: str = "",
-    different: Collection[str] = (),
     label: str | None = None,
     is_placed: bool = True,
 ) -> AgendaItem:
     """Enter an item that someone proposes, in `matter` if that is given. Otherwise it starts a matter of its own."""
-    del different  # Accepted for callers of earlier releases, in which a title could join matters.
     earlier = find_namesake(tx, house, lambda item: item.matter == matter) if matter else None
     if earlier is not None and confidential is None:
         confidential = get_carried_confidentiality(earlier, house.meeting.id)

@@ -22,11 +22,8 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 
-def add_linked_item(
-    tx: Transaction, meeting: MeetingFacts, now: datetime, links: Links, apart: object = (), **fields: Any
-) -> AgendaItem:
+def add_linked_item(tx: Transaction, meeting: MeetingFacts, now: datetime, links: Links, **fields: Any) -> AgendaItem:
     """Enter an item in the matter that `links` gives it. `fields` are passed to `bring`."""
-    del apart  # Accepted for callers of 0.4.0, in which a title could join matters.
     item = bring(tx, meeting, now, matter=links.matter, **fields)
     record_links(tx, meeting.body, links, item, tx.act.person)
     return item

@@ -139,8 +139,7 @@ def _list_latest_in_force(tx: Transaction, budget: BudgetBrief, limit: int | Non
 
 def _read_statuses(tx: Transaction, budget: BudgetBrief, in_force: Sequence[Decision]) -> BudgetBrief:
     statuses = {decision.id: read_status(tx, decision) for decision in in_force}
-    in_doubt = frozenset(ident for ident, status in statuses.items() if status.is_in_doubt)
-    return replace(budget, statuses=statuses, in_doubt=in_doubt)
+    return replace(budget, statuses=statuses)
 
 
 def enter_budget(tx: Transaction, command: EnterBudget) -> BudgetEntered | FieldErrors | Refusal:

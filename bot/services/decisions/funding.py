@@ -48,7 +48,7 @@ def budget_named(
     return "" if preset == NO_BUDGET else preset
 
 
-def keep_funding(tx: Transaction, body: Body, decision: Decision, draft: Draft) -> None:  # noqa: ARG001 - a released signature
+def keep_funding(tx: Transaction, decision: Decision, draft: Draft) -> None:
     """Store and log a spending decision's budget and project, with the budget's balance at that time."""
     if decision.amount_pence and (draft.budget or draft.project):
         store_funding(tx, decision, draft.budget, project=draft.project)

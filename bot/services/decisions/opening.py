@@ -243,16 +243,15 @@ def enter(
     *,
     attempt: int = 1,
     after: str = "",
-    under: str = "",
     withdraws: str = "",
 ) -> Decision:
     """Store and log a validated draft as a decision with its electorate, and queue its card for the channel.
 
-    At a meeting, the card waits until it is known whether there will be a vote. `under` is the ID of the previous
-    decision under the same agenda item, which this one may repeat. `withdraws` is the chair's action that it corrects.
+    At a meeting, the card waits until it is known whether there will be a vote. `withdraws` is
+    the chair's action that it corrects.
     """
     decision, electorate = _freeze_decision(tx, body, draft, now)
-    earlier = again_of(tx, decision, after, under, draft.asked_matter, adds=draft.is_additional)
+    earlier = again_of(tx, decision, after)
     decision = apply_replaced_cost(tx, tx.terms(body.terms), decision, earlier, withdraws)
     decision = replace(decision, text_sha=text_digest(decision))
     matter = _choose_matter(tx, decision, draft.matter, earlier or tx.decision(after))
@@ -262,7 +261,7 @@ def enter(
     reopens = {"after": earlier.id} if earlier else {}
     tx.log(body.id, "slack:decision:opened", {**build_opening_log_entry(tx, decision), **reopens}, decision=decision.id)
     tx.checkpoint(body.id)
-    keep_funding(tx, body, decision, draft)
+    keep_funding(tx, decision, draft)
     decision = carry_spending(tx, decision)
     if earlier is not None:
         skip_consensus(tx, decision, earlier)

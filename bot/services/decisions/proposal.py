@@ -51,9 +51,6 @@ class Draft:
     lacks_cost: bool | None = None
     was_asked: bool | None = None
     """This and the four fields above are as in `Decision`."""
-    asked_matter: str = ""
-    is_additional: bool = False
-    """These two are kept for callers of `enter`, which passes them to `again_of`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

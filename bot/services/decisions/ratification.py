@@ -201,14 +201,7 @@ def settle_answer(tx: Transaction, facts: DecisionFacts) -> None:
         )
 
 
-def ask_to_record(
-    tx: Transaction,
-    decision: Decision,
-    meeting: Meeting,
-    *,
-    anew: bool = False,
-    count: int = 1,  # noqa: ARG001  released callers pass it
-) -> None:
+def ask_to_record(tx: Transaction, decision: Decision, meeting: Meeting, *, anew: bool = False) -> None:
     """Prompt those who record a meeting's answer: to run the meeting or, once it is over, to record the outcome.
 
     A person's prompt covers all of the meeting's decisions. With `anew`, the recorded answer on this one does not

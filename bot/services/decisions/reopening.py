@@ -31,23 +31,15 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 
-def again_of(
-    tx: Transaction, decision: Decision, after: str, under: str, matter: str = "", *, adds: bool = False
-) -> Decision | None:
-    """Return the ended decision that a new one reopens: the one with ID `after`, or `under` if it has the same text.
+def again_of(tx: Transaction, decision: Decision, after: str) -> Decision | None:
+    """Return the decision with ID `after`, if it has ended, so that a new one reopens it.
 
-    A chair's action can also follow a vote that is still open, if both are for the same spending. The text is
-    not compared if the new decision `adds` to `under`, or if a `matter` is given and `under` is in another.
+    A chair's action can also follow a vote that is still open, if both are for the same spending.
     """
     earlier = tx.decision(after) if after and decision.channel is Channel.URGENT else None
     if earlier is not None and earlier.body == decision.body and is_open_spending_vote(tx, earlier):
         return earlier
-    if (earlier := find_reopened(tx, decision.body, after)) is not None:
-        return earlier
-    previous = find_reopened(tx, decision.body, under)
-    if previous is None or adds or matter not in ("", previous.matter):
-        return None
-    return previous if bare(previous.text) == bare(decision.text) else None
+    return find_reopened(tx, decision.body, after)
 
 
 def find_reopened(tx: Transaction, body: str, after: str) -> Decision | None:

@@ -2,34 +2,29 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
-from bot.rules.terms.interests import NOTHING
 from bot.services.common.batch_reads import read_decisions, read_votes
-from bot.services.common.cover import list_current_cover
-from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.duties.committee_summary import CommitteeSummary, summarise_committee
 from bot.services.duties.home_sections import HomeMeeting, HomeRole, list_meetings, list_open_votes, list_roles
 from bot.services.duties.lists import build_lines, list_task_bodies, load_names, merge_owners, select_for_home
 from bot.services.duties.owners import is_chair_or_secretary
 from bot.services.duties.task_cache import load_home_tasks, prepare_tasks
 from bot.services.people.away import find_uncovered_absence, list_planned_absences
-from bot.services.people.in_body import acting_in, bodies_for, bodies_of, members
-from bot.services.read_models.decision import DecisionBrief, RegisterLine
+from bot.services.people.in_body import bodies_of
+from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.decision_for_reader import brief_of
-from bot.services.read_models.register import LIMIT, may_open_in, register_lines
-from storage.facts import Act, DecisionState, InterestEnd, MandateKind, OfferState
+from bot.services.read_models.register import may_open_in
+from storage.facts import Act, MandateKind, OfferState
 from storage.facts.absences import Absence
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping
     from datetime import datetime
 
-    from bot.rules.facts.record import Choice
-    from bot.rules.terms.parts import Terms
     from bot.services.duties.duty import Duty
     from bot.services.duties.lists import DutyLine
     from storage.facts import Body, Person
@@ -54,11 +49,8 @@ class HomeBrief:
     """
 
     person: Person | None
-    open: tuple[RegisterLine, ...]
-    recent: tuple[RegisterLine, ...]
     bodies: tuple[Body, ...]
     """The bodies in which the reader is a member, officer or attendee, or a deputy for more than one decision."""
-    places: tuple[HomePlace, ...] = ()
     duties: tuple[DutyLine, ...] = ()
     opens_in: str = ""
     roles: tuple[HomeRole, ...] = ()
@@ -82,7 +74,6 @@ class HomeBrief:
         return tuple(line.owed for line in self.duties if line.owed.since is not None)
 
 
-HOME_LIMIT = 10
 JUST_VOTED = timedelta(minutes=1)
 """For this long after a vote the next one is only a row, so that a second tap cannot land on its buttons."""
 MAX_OVERDUE = 3
@@ -91,110 +82,7 @@ MAX_OVERDUE = 3
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HomeQuery:
-    """With `tab_only`, the brief has only what Home shows: `open`, `recent` and `places` stay empty."""
-
     act: Act
-    tab_only: bool = False
-
-
-ACCEPTED = OfferState.ACCEPTED
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Instructed:
-    """The reader's instruction to their proxy on an open decision. No one else is shown it."""
-
-    ref: str
-    proxy: str
-    choice: Choice | None
-    """None if the proxy holder may choose."""
-    accepted: bool
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class HomePlace:
-    """A person's position in one body. Seats are IDs from the terms, and people are Slack IDs."""
-
-    body: Body
-    terms: Terms
-    seats: tuple[str, ...]
-    attends_as: str
-    """The role in which the reader attends without being a member, or ""."""
-    offices: tuple[str, ...]
-    alternates: tuple[str, ...]
-    """The reader's current deputies."""
-    acting_for: tuple[str, ...]
-    proxies_given: tuple[str, ...]
-    """The people who currently hold the reader's proxies."""
-    proxies_held: tuple[str, ...]
-    """The seats for which the reader currently holds a proxy."""
-    declared: int | None
-    """The number of standing interests: 0 for a nil return, None if the reader has made no declaration."""
-    next_meeting: datetime | None
-    instructed: tuple[Instructed, ...] = ()
-
-
-def places_of(tx: Transaction, person: str, now: datetime) -> tuple[HomePlace, ...]:
-    """Return the person's seats, offices, deputies and proxies in each of their bodies, ordered by body key."""
-    return tuple(_place(tx, body, person, now) for body in bodies_for(tx, person))
-
-
-def _place(tx: Transaction, body: Body, person: str, now: datetime) -> HomePlace:
-    seats = members(tx, body).get(person, ())
-    acting = acting_in(tx, body)
-    running = [decision for decision in tx.unsettled(body.id) if decision.state is DecisionState.OPEN]
-    lodged = [(decision.ref, proxy) for decision in running for proxy in tx.proxies(decision.id)]
-    proxies = (
-        *_list_standing_proxies(tx, body),
-        *((p.grantor, p.holder_person) for _, p in lodged if p.state is ACCEPTED),
-    )
-    return HomePlace(
-        body=body,
-        terms=tx.terms(body.terms),
-        seats=seats,
-        attends_as=next((place for place, holder in tx.attendees(body.id).items() if holder == person), ""),
-        offices=tuple(office for body_id, office in tx.offices_of(person) if body_id == body.id),
-        alternates=tuple(holder for holder, places in acting.items() if set(places) & set(seats)),
-        acting_for=acting.get(person, ()),
-        proxies_given=tuple(dict.fromkeys(holder for seat, holder in proxies if seat in seats)),
-        proxies_held=tuple(dict.fromkeys(seat for seat, holder in proxies if holder == person)),
-        declared=_count_interests(tx, body, person),
-        next_meeting=next((meeting.held_at for meeting in tx.meetings(body.id, after=now)), None),
-        instructed=tuple(
-            Instructed(ref=ref, proxy=proxy.id, choice=proxy.instruction, accepted=proxy.state is ACCEPTED)
-            for ref, proxy in lodged
-            if proxy.lodged_by == person and proxy.state in LIVE_OFFER_STATES
-        ),
-    )
-
-
-def _list_standing_proxies(tx: Transaction, body: Body) -> Iterator[tuple[str, str]]:
-    """Yield (seat, holder) for each accepted proxy whose period or meeting is not over."""
-    for mandate in list_current_cover(tx, body.id, MandateKind.PROXY):
-        yield mandate.seat, mandate.person
-
-
-def _count_interests(tx: Transaction, body: Body, person: str) -> int | None:
-    standing = [
-        interest
-        for interest in tx.interests(body.id)
-        if interest.person == person and interest.ended is InterestEnd.STANDS
-    ]
-    return sum(interest.kind != NOTHING for interest in standing) if standing else None
-
-
-def home_of(tx: Transaction, query: HomeQuery) -> HomeBrief:
-    """Return the Home of the person who asks."""
-    person, now = query.act.person, tx.now()
-    brief = _load_tab(tx, person, now)
-    if query.tab_only:
-        return brief
-    return replace(
-        brief,
-        places=places_of(tx, person, now),
-        open=register_lines(tx, brief.bodies, DecisionState.OPEN, LIMIT),
-        recent=register_lines(tx, brief.bodies, DecisionState.CLOSED, HOME_LIMIT),
-    )
 
 
 def prepare_home(tx: Transaction, query: HomeQuery) -> None:
@@ -255,7 +143,9 @@ def _load_votes(
     return vote, briefs
 
 
-def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
+def home_of(tx: Transaction, query: HomeQuery) -> HomeBrief:
+    """Return the Home of the person who asks."""
+    person, now = query.act.person, tx.now()
     bodies, own = list_task_bodies(tx, person), bodies_of(tx, person)
     roles = list_roles(tx, bodies, person)
     covering = [mandate.person for role in roles for mandate in role.given]
@@ -279,8 +169,6 @@ def _load_tab(tx: Transaction, person: str, now: datetime) -> HomeBrief:
     absences = (find_uncovered_absence(tx, body, person) for body in absent_in)
     return HomeBrief(
         person=tx.person(person),
-        open=(),
-        recent=(),
         bodies=own,
         duties=tasks,
         opens_in=next((body.id for body in own if may_open_in(tx, body, person, Channel.REMOTE).met), ""),

@@ -421,8 +421,6 @@ class RegisterLine:
     dispute: Dispute | None = None
     corrected_as: str | None = None
     is_confidential: bool = False
-    is_unauthorised: bool = False
-    """This repeats one of the `conditions`, for programs that were written before them."""
     withdrawal: Withdrawal | None = None
     conditions: Conditions = NO_CONDITIONS
     zone: str = "Europe/London"

@@ -54,6 +54,5 @@ def _build_line(tx: Transaction, body: Body, stored: Decision) -> RegisterLine:
         dispute=dispute_on(tx, decision),
         corrected_as=decision.corrected_as,
         is_confidential=decision.confidential is not None,
-        is_unauthorised=conditions.is_unauthorised,
         conditions=conditions,
     )

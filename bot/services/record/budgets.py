@@ -42,15 +42,10 @@ class BudgetBrief:
     changes: tuple[Budget, ...]
     used: tuple[Decision, ...]
     """Oldest first, each with the amount that counts against the budget."""
-    refused: frozenset[str] = frozenset()
-    replaced: frozenset[str] = frozenset()
-    """These two have the IDs with those `states`, for programs that were written before it."""
     states: Mapping[str, State] = field(default_factory=dict)
     """The state of each of them, by ID."""
     statuses: Mapping[str, DecisionStatus] = field(default_factory=dict)
     """The status of those that the ledger has in force, by ID. Only filled in for the page that lists them."""
-    in_doubt: frozenset[str] = frozenset()
-    """The IDs of those in `statuses` that are disputed or to be confirmed, for programs that were written before it."""
     reduced_to: Mapping[str, int] = field(default_factory=dict)
     """The cost in pence, by ID, of those in force for which more than their cost counts."""
     left_out: tuple[Decision, ...] = ()
@@ -274,8 +269,6 @@ def _build_brief(tx: Transaction, budget: Budget, entries: Iterable[Budget], spe
         currency=get_currency(tx, budget.body),
         changes=tuple(entry for entry in entries if entry.adds_to == budget.id),
         used=tuple(commitment.counted for commitment in own),
-        refused=frozenset(commitment.decision.id for commitment in own if commitment.refused),
-        replaced=frozenset(commitment.decision.id for commitment in own if commitment.replaced),
         states={commitment.decision.id: commitment.state for commitment in own},
         reduced_to={
             line.decision.id: cost

@@ -48,8 +48,6 @@ class CastBallot:
     choice: Choice
     seat: str | None = None
     """The seat to vote in, for someone who holds several."""
-    asked_at: tuple[str, str] = ("", "")
-    """Ignored, and kept for older callers. Delivery finds the request that the receipt replaces."""
     reason: str = ""
     """The reason for a vote against, if the terms require one."""
 

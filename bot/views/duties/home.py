@@ -55,8 +55,8 @@ _DECLARATIONS = frozenset({"declare-first", "meeting-declare"})
 """The acts of the tasks whose answers are on Home itself, because there is nothing to read first."""
 
 
-def home(brief: HomeBrief, words: Words, visit: str = "") -> Block:
-    """Render the Home tab. `visit` has no effect, and is accepted for programs that pass it."""
+def home(brief: HomeBrief, words: Words) -> Block:
+    """Render the Home tab."""
     if not (brief.roles or brief.bodies):
         return {"type": "home", "blocks": _render_without_committee(brief, words)}
     task_bodies = {line.body.id for line in (*brief.duties, *brief.overdue)}  # These can include a sub-committee.
@@ -76,7 +76,7 @@ def home(brief: HomeBrief, words: Words, visit: str = "") -> Block:
     blocks = _render_to_do(brief, words, several=several)
     for key, rows in sections.items():
         blocks += [header(words.say(key)), *rows] if rows else []
-    footer = render_footer(brief, words, visit)
+    footer = render_footer(brief, words)
     if any(role.is_officer for role in brief.roles):  # Their Home is long, so the row with New decision goes first.
         blocks.insert(0, footer.pop(0))
     blocks += [divider(), *footer, *render_roles(brief.roles, brief.names, words)]
@@ -278,7 +278,7 @@ def _format_start(entry: HomeMeeting, words: Words) -> str:
     return capital(words.deadline(entry.meeting.held_at, entry.role.terms.time_zone))
 
 
-def render_footer(brief: HomeBrief, words: Words, visit: str = "") -> list[Block]:  # noqa: ARG001  see `home`
+def render_footer(brief: HomeBrief, words: Words) -> list[Block]:
     """Render the buttons for the reader's roles. Whatever belongs to one committee is on that committee's page."""
     is_member = any(role.seats for role in brief.roles)
     is_secretary = any(role.is_secretary for role in brief.roles)

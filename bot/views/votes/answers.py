@@ -192,7 +192,7 @@ def signature_given(brief: DecisionBrief, data: Data, words: Words) -> Message:
     return compose_about(brief, words, lead, reason, *lines, *row, facts=[get_cost(brief, words)])
 
 
-def ratified(brief: DecisionBrief, data: Data, words: Words) -> Message:  # noqa: ARG001 - a released name
+def ratified(brief: DecisionBrief, data: Data, words: Words) -> Message:  # noqa: ARG001 - every renderer takes these
     """Render a ratification announcement queued by an earlier release. It now shows the decision's result."""
     return result(brief, words)
 

@@ -152,8 +152,8 @@ def withdrawable(brief: DecisionBrief, vote: RecordedVote) -> bool:
     return brief.state == "closed" and vote.disowned and vote.ballot in brief.taken_down and not again
 
 
-def stand_by(brief: DecisionBrief, words: Words, ballot: str = "") -> Block:  # noqa: ARG001
-    """Return the button that opens the form in which an objection is changed or withdrawn. `ballot` is ignored."""
+def stand_by(brief: DecisionBrief, words: Words) -> Block:
+    """Return the button that opens the form in which an objection is changed or withdrawn."""
     return buttons.about(brief, "vote.object", words.say("button-confirm-again"), words)
 
 

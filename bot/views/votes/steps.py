@@ -257,7 +257,7 @@ def casting(brief: DecisionBrief, choice: str, words: Words) -> Block:
     return asking_first(control, title, question, label, words.say("close-form"))
 
 
-def casting_given(brief: DecisionBrief, data: Data, words: Words) -> Message | None:  # noqa: ARG001 - a released name
+def casting_given(brief: DecisionBrief, data: Data, words: Words) -> Message | None:  # noqa: ARG001 - every renderer takes these
     """Render a casting vote announcement queued by an earlier release. It now shows the decision's result."""
     return None if brief.outcome is None else result(brief, words)
 

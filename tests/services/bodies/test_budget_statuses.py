@@ -42,7 +42,7 @@ async def test_the_page_is_the_same_without_the_statuses_that_it_does_not_list(w
         assert ("Settlement" in str(shown.blocks)) is (reader == MEMBER)
         assert limited.budgets[0].statuses.keys() < whole.budgets[0].statuses.keys()
         sums = await read_page(world, reader, max_statuses=0)
-        assert sums.budgets == (replace(whole.budgets[0], statuses={}, in_doubt=frozenset()),)
+        assert sums.budgets == (replace(whole.budgets[0], statuses={}),)
     assert "To be confirmed. Do not spend yet." in str(shown.blocks)
 
 

@@ -135,7 +135,7 @@ async def test_a_dollar_committee_has_no_pound_in_any_message_or_file(world, tmp
 
 
 async def read_home(world, person):
-    return str(home(await world.ask(home_of, HomeQuery, person, tab_only=True), words()))
+    return str(home(await world.ask(home_of, HomeQuery, person), words()))
 
 
 def run_verifier(verifier, bundle):

@@ -37,7 +37,7 @@ OTHER_FIELDS = {
     """,
     Draft: """
         decision_class channel amount_pence closes_at entered zone budget project opened_by holders matter rescinds
-        replaced_pence cost_confirmed_by named_pence lacks_cost was_asked asked_matter is_additional
+        replaced_pence cost_confirmed_by named_pence lacks_cost was_asked
     """,
     Decision: """
         agreed correction hold rescinds uploads

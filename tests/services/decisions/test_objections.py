@@ -11,7 +11,6 @@ from bot.rules.facts.record import Choice, Ruling
 from bot.services.decisions.objections import ObjectionWithdrawn, WithdrawObjection, withdraw_objection
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Signed
-from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.ratification import Ratified
 from bot.services.read_models.decision_log import LogQuery
 from bot.services.read_models.explanation import VerifyQuery, verify
@@ -53,11 +52,10 @@ async def test_a_meeting_can_refuse_it_and_that_settles_it(either):
     assert (await either.ask(verify, VerifyQuery)).problems == ()
 
 
-async def test_register_and_own_page_know_of_the_dispute(world):
+async def test_the_register_knows_of_the_dispute(world):
     decision = await disputed(world)
     (line,) = await world.ask(list_log_lines, LogQuery, PEOPLE["lead"])
     assert (line.id, line.dispute) == (decision, await dispute(world, decision))
-    (line,) = (await world.ask(home_of, HomeQuery, PEOPLE["lead"])).recent
     assert line.dispute.ratifiable
 
 

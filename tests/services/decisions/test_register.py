@@ -58,14 +58,15 @@ async def test_whoever_rules_has_the_conflict_on_their_home_page(world):
     assert (asked.name, asked.final) == (f"Person {PEOPLE['pharmacy']}", False)
 
 
-async def test_the_home_page_lists_the_decisions_of_ones_own_bodies(world):
+async def test_home_and_the_log_have_ones_own_bodies(world):
     await world.opened()
     for person in (PEOPLE["gp"], ATTENDING["finance"], SIGNATORY, SECRETARY):
         home = await world.ask(home_of, HomeQuery, person)
-        assert [line.ref for line in home.open] == ["cluster-2026-1"]
+        lines = await world.ask(list_log_lines, LogQuery, person)
+        assert [line.ref for line in lines] == ["cluster-2026-1"]
         assert [body.key for body in home.bodies] == ["cluster"]
     home = await world.ask(home_of, HomeQuery, STRANGER)
-    assert (home.open, home.recent, home.bodies) == ((), (), ())
+    assert (home.open_votes, home.bodies) == ((), ())
 
 
 async def test_the_register_is_newest_first_with_what_became_of_each(world):

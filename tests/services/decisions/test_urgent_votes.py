@@ -73,7 +73,7 @@ async def test_members_the_channel_and_the_chair_hear_three_working_hours_before
 async def test_the_card_request_task_and_email_say_urgent(world):
     decision, inbox, heading = await start(world), Inbox(world, "card", "reminder"), "Urgent: vote by Wed 25 Nov, 2pm"
     assert [heading in text for text in (*await inbox.texts(CHANNEL), *await inbox.texts(LAST))] == [True, True]
-    home, english = await world.ask(home_of, HomeQuery, LAST, tab_only=True), words().at(world.now)
+    home, english = await world.ask(home_of, HomeQuery, LAST), words().at(world.now)
     (task,) = (line.owed for line in home.duties if line.owed.name == "vote")
     assert format_due(task, english, late=False).startswith("Urgent: vote by ")
     email = write_text("reminder", await world.brief(decision, LAST), {"slot": "opened"}, english.away())

@@ -30,7 +30,7 @@ async def load_page(world, person, body=""):
 
 
 async def load_rows(world, person):
-    return (await world.ask(home_of, HomeQuery, person, tab_only=True)).committees
+    return (await world.ask(home_of, HomeQuery, person)).committees
 
 
 async def test_the_secretary_sees_what_is_overdue_and_a_member_sees_no_one_elses_tasks(world):

@@ -1,68 +1,24 @@
 from __future__ import annotations
 
-from dataclasses import replace
-
 from bot.rules.facts.record import Choice
 from bot.rules.terms.interests import Confirms
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.duties.home import HomeQuery, Instructed, home_of
+from bot.services.duties.home import HomeQuery, home_of
 from bot.services.interests.confirmations import ConfirmYearly, confirm_yearly
 from bot.services.interests.declarations import DeclareInterest, declare_interest
 from bot.services.votes.my_votes import VotesQuery, my_votes
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from tests.support.services.alternates.alternates import nominate
-from tests.support.services.world import ATTENDING, COLLEAGUE, PEOPLE, SECRETARY, STRANGER
+from tests.support.services.world import ATTENDING, COLLEAGUE, PEOPLE, SECRETARY
 
 
-async def place(world, person):
-    (found,) = (await world.ask(home_of, HomeQuery, person)).places
-    return found
-
-
-async def test_a_member_sees_the_seat_and_what_is_declared_at_one_glance(world):
-    seen = await place(world, PEOPLE["dental"])
-    assert (seen.seats, seen.attends_as, seen.offices) == (("dental",), "", ())
-    assert seen.declared is None
-    assert seen.next_meeting is not None
-    body = seen.body.id
-    await world.do(declare_interest, DeclareInterest, PEOPLE["dental"], body=body, kind="nothing")
-    assert (await place(world, PEOPLE["dental"])).declared == 0
-    entered = {"body": body, "kind": "financial", "nature": "Shares in a laboratory", "organisation": "Lab Ltd"}
-    await world.do(declare_interest, DeclareInterest, PEOPLE["dental"], **entered)
-    assert (await place(world, PEOPLE["dental"])).declared == 1
-
-
-async def test_alternates_and_proxies_stand_on_both_sides_while_the_decision_is_open(world):
-    from bot.services.alternates.nominations import AnswerNomination, answer_nomination
-
+async def test_an_instructed_vote_is_listed_for_its_member_and_not_for_its_holder(world):
     decision = await world.opened()
-    named = await nominate(world, decision)
-    await world.do(answer_nomination, AnswerNomination, COLLEAGUE, nomination=named.nomination, accept=True)
     facts = {"decision": decision, "holder_person": PEOPLE["gp"], "instruction": Choice.FOR}
     given = await world.do(give_proxy, GiveProxy, PEOPLE["ahp"], **facts)
-    assert (await place(world, PEOPLE["ahp"])).proxies_given == ()
-    asked = Instructed(ref="cluster-2026-1", proxy=given.proxy, choice=Choice.FOR, accepted=False)
-    assert (await place(world, PEOPLE["ahp"])).instructed == (asked,)
     await world.do(answer_proxy, AnswerProxy, PEOPLE["gp"], proxy=given.proxy, accept=True)
-    assert (await place(world, PEOPLE["ahp"])).proxies_given == (PEOPLE["gp"],)
-    assert (await place(world, PEOPLE["gp"])).proxies_held == ("ahp",)
-    assert (await place(world, PEOPLE["ahp"])).instructed == (replace(asked, accepted=True),)
-    assert (await place(world, PEOPLE["gp"])).instructed == ()
     (mine,) = await world.ask(my_votes, VotesQuery, PEOPLE["ahp"])
     assert (mine.choice, mine.ballot, mine.carried_by, mine.ended) == (Choice.FOR, given.proxy, PEOPLE["gp"], "")
     assert await world.ask(my_votes, VotesQuery, PEOPLE["gp"]) == ()
-    acting = (await place(world, COLLEAGUE)).acting_for
-    assert len(acting) == 1
-    assert (await place(world, PEOPLE[acting[0]])).alternates == (COLLEAGUE,)
-    await world.close(decision)
-    assert (await place(world, PEOPLE["gp"])).proxies_held == ()
-
-
-async def test_officers_and_those_in_attendance_have_a_place_and_strangers_none(world):
-    assert (await place(world, SECRETARY)).offices == ("secretariat",)
-    name, person = next(iter(ATTENDING.items()))
-    assert (await place(world, person)).attends_as == name
-    assert (await world.ask(home_of, HomeQuery, STRANGER)).places == ()
 
 
 async def first(world, person):

@@ -80,7 +80,7 @@ async def test_a_secretary_of_many_bodies_is_answered_by_few_statements(either, 
     double_years(either, 1)
     day = (either.now + timedelta(days=1)).date()
     query, kind, more = {
-        "home": (home_of, HomeQuery, {"tab_only": True}),
+        "home": (home_of, HomeQuery, {}),
         "duties": (duties_of, DutiesQuery, {}),
         "register": (search_log, LogQuery, {}),
         "search": (search_log, LogQuery, {"search": Search(words="clinic 12.5k")}),

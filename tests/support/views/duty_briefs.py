@@ -70,7 +70,7 @@ def waiting(act: str = "vote", title: str = "Wound clinic", **more: object) -> D
 
 def page(*lines: DutyLine, **more: object) -> HomeBrief:
     """Return a Home page's brief that has only these duties."""
-    default = {"open": (), "recent": (), "bodies": (b.body(),)}
+    default = {"bodies": (b.body(),)}
     return HomeBrief(person=None, duties=lines, **{**default, **more})
 
 

@@ -7,4 +7,4 @@ GP, LEAD = PEOPLE["gp"], PEOPLE["lead"]
 
 
 async def load(world, person):
-    return await world.ask(home_of, HomeQuery, person, tab_only=True)
+    return await world.ask(home_of, HomeQuery, person)

@@ -15,6 +15,6 @@ def find_back_buttons(blocks, label="I’m back"):
 
 async def list_offers(world, person=MEMBER, label="I’m back"):
     """Return the values of I'm back on Home, and in the list of deputies."""
-    tab = home(await world.ask(home_of, HomeQuery, person, tab_only=True), words())
+    tab = home(await world.ask(home_of, HomeQuery, person), words())
     listed = acting(await world.ask(read_cover_list, ActingQuery, person, body=world.body), words())
     return find_back_buttons(tab["blocks"], label), find_back_buttons(listed.blocks, label)
