@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.views.bodies import setup
 from tests.stories.helpers.setup_pages import DATES, USER
 from tests.support.services.bodies.interviewed import hall
-from tests.support.stories.body_set_up import send_for_activation, shown, start_setup, workspace
+from tests.support.stories.body_set_up import open_details, send_for_activation, shown, start_setup, workspace
 from tests.support.stories.forms import list_fields, read_page, read_store, submit_pages
 from tests.support.stories.interviews import add_old_draft, name_people, resume
 from tests.support.stories.your_rules import change_rule
@@ -22,7 +22,9 @@ def enter(workspace, values):
 
 
 async def submit_first_of_all_pages(workspace, values):
-    await workspace.slack.press_view(USER, "setup.more")
+    """Complete the short form, then reopen the details from "Your rules", and go on to their second page."""
+    await workspace.slack.submit(USER, DATES)
+    await open_details(workspace, USER)
     await workspace.slack.submit(USER, values)
 
 

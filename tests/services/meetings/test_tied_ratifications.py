@@ -159,7 +159,7 @@ async def test_a_voters_later_interest_stops_the_confirmation(world):
     await finish_meeting(world, meeting)
     world.now += timedelta(minutes=1)
     accepted(await call(world, date=(world.now + timedelta(days=26)).date().isoformat()))
-    offered = await world.ask(list_declarable_items, DeclarationQuery, PEOPLE["dental"])
+    offered = await world.ask(list_declarable_items, DeclarationQuery, PEOPLE["dental"], meeting=meeting)
     accepted(await declare(world, next(row.item for row in offered if row.ratifies), "dental"))
     assert isinstance(await answer(world, meeting), Refusal)
 
