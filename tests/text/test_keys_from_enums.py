@@ -57,7 +57,7 @@ NEVER_RENDERED = {
 NOT_FROM_AN_ENUM = {
     *("decided-{}", "next-if-{}", "outcome-is-{}"),
     *("go-{}", "list-own-{}", "minute-list-{}", "interest-{}-done", "title-page-{}"),
-    *("asked-words-{}", "asked-{}", "button-alternate-{}", "button-help-{}", "button-home-{}", "button-{}"),
+    *("asked-{}", "button-alternate-{}", "button-help-{}", "button-home-{}", "button-{}"),
     *("card-{}", "column-{}", "contact-{}", "decision-notice-{}", "duty-{}"),
     *("duty-became-{}", "earlier-ruling-{}", "replay-{}", "setup-{}", "site-{}", "submit-{}", "title-{}"),
     *("terms-part-{}", "paper-short-{}", "corrected-{}", "corrected-{}-why", "correct-what-{}", "erase-in-{}"),

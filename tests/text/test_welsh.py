@@ -20,7 +20,7 @@ from tests.text.sentences import sentences
 SAY = words("cy")
 LABEL, MODAL_WORD = 75, 24
 OWN = ("alternate", "deputy", "substitute", "representative")
-BRACED = {"date-token", "date-token-short", "problem-name-or-blank", "problem-true-or-blank", "problem-number-or-blank"}
+BRACED = {"date-token-short", "problem-name-or-blank", "problem-true-or-blank", "problem-number-or-blank"}
 """Braces that are meant: Slack's date, and how a blank is written in a file of terms."""
 
 

@@ -293,7 +293,6 @@ quorum-short-among = { $heads }, gan gynnwys { $offices }
 quorum-short-office = { $offices } (neu { MEDDAL($alternate) })
 quorum-short-office-sent = { $alternate } yn lle { $offices }
 quorum-short-office-out = Nid oes cworwm heb yr aelod hwn, sydd wedi’i atal oherwydd buddiant: { $offices }. Gall dyfarniad newydd adael i rywun arall bleidleisio ({ $alternate }).
-vote-may-change = Gallwch newid eich pleidlais cyn hynny.
 meeting-deadline = pan fydd y bleidlais yn cau yn y cyfarfod
 
 ## The decision log

@@ -127,15 +127,6 @@ asked-title-money = { $what ->
     [class] { $sum }
    *[any] Gwariant
  }
-asked-words-members = Yr aelodau yw’r rhai sydd ar y rhestr hon.
-asked-words-quorum = Y cworwm yw { $share ->
-    [majority] mwy na hanner yr aelodau.
-    [half] hanner yr aelodau.
-    [third] traean yr aelodau.
-    [quarter] chwarter yr aelodau.
-    [two-thirds] dwy ran o dair o’r aelodau.
-   *[number] { $count } aelod.
- }
 asked-share = { $share ->
     [majority] mwy na hanner
     [two-thirds] o leiaf ddwy ran o dair
@@ -146,46 +137,6 @@ asked-share = { $share ->
     [members] o’r aelodau sy’n cael pleidleisio
    *[voting] o’r pleidleisiau a fwriwyd
  }
-asked-words-vote = Mae cynnig yn cael ei dderbyn os yw { $share } o blaid.
-asked-words-money = { $what }: mae cynnig yn cael ei dderbyn os yw { $share } o blaid.
-asked-words-tie = { $casting ->
-    [yes] Os yw’r bleidlais yn gyfartal, mae gan y Cadeirydd bleidlais fwrw.
-   *[no] Os yw’r bleidlais yn gyfartal, mae’r cynnig yn methu.
- }
-asked-words-between = { $days ->
-    [0] Dim ond mewn cyfarfodydd y mae pleidleisio.
-    [two] Mae pleidlais rhwng cyfarfodydd ar agor am o leiaf 2 ddiwrnod.
-   *[other] Mae pleidlais rhwng cyfarfodydd ar agor am o leiaf { $days } diwrnod.
- }
-asked-words-notice = { $days ->
-    [0] Nid oes angen rhybudd o gyfarfod.
-    [two] Mae angen o leiaf 2 ddiwrnod clir o rybudd cyn cyfarfod.
-   *[other] Mae angen o leiaf { $days } diwrnod clir o rybudd cyn cyfarfod.
- }
-asked-words-conflicts = Nid yw aelod sydd â gwrthdaro buddiannau yn pleidleisio, { $counts ->
-    [counted] ond mae’n cyfrif tuag at y cworwm.
-   *[away] ac nid yw’n cyfrif tuag at y cworwm.
- }
-asked-case-voteless = Heb bleidlais: { $who }
-asked-case-quorum = Mae cworwm: { $count } yn bresennol
-asked-case-no-quorum = Nid oes cworwm: { $count } yn bresennol
-asked-case-carried = { $what }: { $for } o blaid, { $against } yn erbyn, wedi’i dderbyn
-asked-case-lost = { $what }: { $for } o blaid, { $against } yn erbyn, wedi’i wrthod
-asked-case-tie-carried = { $count } o blaid, { $count } yn erbyn: wedi’i dderbyn ar y bleidlais fwrw
-asked-case-tie-lost = { $count } o blaid, { $count } yn erbyn: wedi’i wrthod
-asked-case-only-meetings = Ni all neb ddechrau pleidlais rhwng cyfarfodydd
-asked-case-open = Hyd pleidlais rhwng cyfarfodydd, mewn dyddiau: mae { $days } yn ddigon
-asked-case-open-too-short = { $days ->
-    [0] Nid yw awr yn ddigon i bleidlais rhwng cyfarfodydd
-   *[other] Hyd pleidlais rhwng cyfarfodydd, mewn dyddiau: nid yw { $days } yn ddigon
- }
-asked-case-called = Gall y Cadeirydd alw cyfarfod heb rybudd
-asked-case-notice = Dyddiau clir o rybudd: mae { $days } yn ddigon
-asked-case-notice-too-short = { $days ->
-    [0] Nid yw galw cyfarfod ar gyfer trannoeth yn ddigon o rybudd
-   *[other] Dyddiau clir o rybudd: nid yw { $days } yn ddigon
- }
-asked-case-conflict = Gwrthdaro buddiannau, felly heb bleidlais: { $who }
 
 ## Step 3: membership
 

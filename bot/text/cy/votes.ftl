@@ -319,7 +319,6 @@ card-falls-under = Daw o dan: { $plan }
 card-reason = Pam nawr: { $reason }
 card-consulted = Ymgynghori yn ôl “{ $title }”{ $cited }: { $who }
 details-proposal = Cynnig
-vote-stands = Ni allwch newid eich pleidlais ar ôl ei bwrw.
 
 ## What a type of decision needs
 

@@ -324,7 +324,6 @@ quorum-short-among = { $heads }, including { $offices }
 quorum-short-office = { $offices } (or { A($alternate) })
 quorum-short-office-sent = { A($alternate) } for { $offices }
 quorum-short-office-out = Not quorate without { $offices }, who is barred by an interest. A new ruling can let { A($alternate) } vote instead.
-vote-may-change = You can change your vote until then.
 meeting-deadline = the close of the vote at the meeting
 
 ## The decision log

@@ -127,18 +127,6 @@ asked-title-money = { $what ->
     [class] { $sum }
    *[any] Spending
  }
-asked-words-members = The members are those listed here.
-asked-words-quorum = The quorum is { $share ->
-    [majority] more than half of the members.
-    [half] half of the members.
-    [third] a third of the members.
-    [quarter] a quarter of the members.
-    [two-thirds] two thirds of the members.
-   *[number] { $count ->
-    [one] 1 member.
-   *[other] { $count } members.
- }
- }
 asked-share = { $share ->
     [majority] more than half
     [two-thirds] at least two thirds
@@ -149,54 +137,6 @@ asked-share = { $share ->
     [members] of the members who can vote
    *[voting] of the votes cast
  }
-asked-words-vote = A proposal is carried if { $share } are in favour.
-asked-words-money = { $what }: a proposal is carried if { $share } are in favour.
-asked-words-tie = { $casting ->
-    [yes] If a vote is tied, the Chair has a casting vote.
-   *[no] If a vote is tied, the motion falls.
- }
-asked-words-between = { $days ->
-    [0] Votes are held only at meetings.
-    [one] A vote between meetings is open for at least 1 day.
-   *[other] A vote between meetings is open for at least { $days } days.
- }
-asked-words-notice = { $days ->
-    [0] Meetings need no notice.
-    [one] Meetings need at least 1 clear day’s notice.
-   *[other] Meetings need at least { $days } clear days’ notice.
- }
-asked-words-conflicts = A member with a conflict of interest does not vote, { $counts ->
-    [counted] but counts towards the quorum.
-   *[away] and does not count towards the quorum.
- }
-asked-case-voteless = { $who } has no vote
-asked-case-quorum = Quorate with { $count } present
-asked-case-no-quorum = Not quorate with { $count } present
-asked-case-carried = { $what }: { $for } for and { $against } against is carried
-asked-case-lost = { $what }: { $for } for and { $against } against is not carried
-asked-case-tie-carried = { $count } for and { $count } against is carried on the casting vote
-asked-case-tie-lost = { $count } for and { $count } against is not carried
-asked-case-only-meetings = No one can start a vote between meetings
-asked-case-open = { $days ->
-    [one] 1 day is
-   *[other] { $days } days is
- } long enough for a vote between meetings
-asked-case-open-too-short = { $days ->
-    [0] An hour
-    [one] 1 day
-   *[other] { $days } days
- } is too short for a vote between meetings
-asked-case-called = The Chair can call a meeting without notice
-asked-case-notice = { $days ->
-    [one] 1 clear day
-   *[other] { $days } clear days
- } is enough notice
-asked-case-notice-too-short = { $days ->
-    [0] Calling a meeting for the next day
-    [one] 1 clear day
-   *[other] { $days } clear days
- } is not enough notice
-asked-case-conflict = { $who } has a conflict of interest and does not vote
 
 ## Step 3: membership
 

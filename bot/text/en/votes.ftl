@@ -356,7 +356,6 @@ card-falls-under = Falls under: { $plan }
 card-reason = Why now: { $reason }
 card-consulted = Consulted under “{ $title }”{ $cited }: { $who }
 details-proposal = Proposal
-vote-stands = You can’t change your vote once it is cast.
 
 ## What a type of decision needs
 
