@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 import re
+from itertools import takewhile
 from typing import TYPE_CHECKING
 
 from bot.imports import role_words
 from bot.imports.headings import folded
 from bot.imports.people import apart, readings
+from bot.imports.whole_names import remove_name
 from bot.rules.facts.problems import near
 from bot.rules.terms.numbered import RoleGroup, group_roles
 from bot.rules.terms.titles import names_of
 from bot.services.imports.closest import RoleTitles
 from bot.services.imports.organisations import Organisations
 from bot.services.imports.rosters import Part
-from bot.services.people.names import near_names, plain_name
+from bot.services.people.names import TITLES, near_names, plain_name
 from bot.services.people.places import list_needed_places, list_ordinary_seats
 from bot.services.people.seats import signing_office
 from storage.facts import PlaceKind
@@ -30,6 +32,7 @@ if TYPE_CHECKING:
 _MENTION = re.compile(r"<@([UW][A-Z0-9]+)(?:\|[^>]*)?>|@?([UW][A-Z0-9]+)", re.IGNORECASE)
 _WORD = re.compile(r"<@[^<>]+>|\w[\w'’-]*")
 _MAX_NAME_WORDS = 5
+_MAX_SHORTENED = 10
 _OFFICES = {
     "secretariat": ("secretary", "clerk", "ysgrifenyddiaeth", "ysgrifennydd", "clerc"),
     "signatory": ("authorised signatory", "authorized signatory", "llofnodwr", "llofnodwr awdurdodedig"),
@@ -50,9 +53,13 @@ class KnownPeople:
         self._exact: dict[str, list[str]] = {}
         self._plain: dict[str, list[str]] = {}
         self._any_order: dict[str, list[str]] = {}
+        self._endings: dict[str, list[tuple[str, str]]] = {}
+        """The initial and member ID of everyone whose name ends with these words."""
         for person in people:
             self.names[person.id] = person.name
             plain = plain_name(person.name)
+            for at in range(1, len(words := plain.split())):
+                self._endings.setdefault(" ".join(words[at:]), []).append((plain[0], person.id))
             for by, name in (
                 (self._exact, _normalise(person.name)),
                 (self._plain, plain),
@@ -103,12 +110,43 @@ class KnownPeople:
         lengths = range(len(words), 1, -1)
         return next((length for length in lengths if _sort_words(" ".join(words[:length])) in self._any_order), 0)
 
+    def find_short(self, text: str) -> list[str]:
+        """Return the names in a text that may be short for someone's, such as "Dr Lee" or "A Lee"."""
+        words = list(_WORD.finditer(text))
+        names, start = [], 0
+        while start < len(words):
+            written = (text[words[start].start() : last.end()] for last in words[start : start + _MAX_NAME_WORDS])
+            fits = [(length, name) for length, name in enumerate(written, start=1) if self._list_shortened(name)]
+            length, name = max(fits, default=(1, ""))
+            names += [name] if name else []
+            start += length
+        return names
+
+    def _list_shortened(self, typed: str) -> list[str]:
+        """Return the IDs of those whose surname this is, after a title or their initial. It proves no match."""
+        words = typed.replace(".", " ").split()
+        before = list(takewhile(lambda word: word.casefold() in TITLES or (len(word) == 1 and word.isupper()), words))
+        surname = " ".join(words[len(before) :])
+        if not before or not surname[:1].isupper():
+            return []
+        initial = next((plain_name(word) for word in before if len(word) == 1), "")
+        return [ident for first, ident in self._endings.get(plain_name(surname), ()) if initial in {"", first}]
+
+    def find_alone(self, text: str) -> str:
+        """Return the whole or short name that a text consists of, give or take one word and a remark, or ""."""
+        text = text.partition("(")[0]
+        names = self.find_all(text) or self.find_short(text)
+        return names[0] if names and len(remove_name(text, names[0]).split()) <= 1 else ""
+
     def near(self, typed: str) -> tuple[str, ...]:
         """Return the IDs of people with a similar spelling or the same surname, as suggestions."""
         if len(typed) > _MAX_NAME:
             return ()
         names = dict.fromkeys(similar for name in readings(typed) for similar in near_names(name, self.names.values()))
-        return tuple(ident for name in names for ident, full_name in self.names.items() if full_name == name)
+        similar = (ident for name in names for ident, full_name in self.names.items() if full_name == name)
+        within = self.find_alone(typed)
+        likely = self.called(within) or self._list_shortened(within)[:_MAX_SHORTENED]
+        return tuple(dict.fromkeys((*likely, *similar)))
 
 
 def find_ordinary_role(terms: Terms) -> RoleGroup | None:

@@ -27,7 +27,7 @@ from bot.imports.whole_names import find_aside, find_names, remove_name
 from bot.rules.facts.findings import Finding
 from bot.rules.parsing.addresses import has_stray_words, straighten, to_sendable
 from bot.services.imports.known import KnownPeople, KnownPlaces
-from bot.services.imports.others import Other, clear_others, list_others, quote_row, separate_people
+from bot.services.imports.others import Other, clear_others, find_runs, list_others, quote_row, separate_people
 from bot.services.imports.roles import Kind, Role, RoleFinder, is_bare_role
 from bot.services.imports.rosters import (
     BOTH,
@@ -166,32 +166,43 @@ def _start_roster(reader: _Reader, table: Table, columns: Columns, rows: Sequenc
 
 def _read_own_rows(reader: _Reader, table: Table) -> Roster:
     columns, jobs = read_jobs(table.rows, reader.has_name)
+    runs = reader.find_runs(table.rows, columns)
     standings = _start_roster(reader, table, columns, [job.row for job in jobs])
     reader.roster.organisations = reader.answers.organisations if reader.answers else ()
     for job in jobs:
-        if job.names:
+        if job.row.number in runs:
+            for number, other in enumerate(runs[job.row.number]):
+                reader.read_other_job(other, number)
+        elif job.names:
             reader.read_job(job, columns)
         else:
             reader.skip(job.row, standings)
     for number, other in reader.find_others(table.rows, columns):
-        row, texts = Row(other.row, (other.words,)), [other.title] if other.title else []
-        reader.read_job(Job(row=row, names=[other.name], addresses=[other.email], texts=texts), Columns(), number)
+        reader.read_other_job(other, number)
     return reader.roster
 
 
 def _read_rows(reader: _Reader, table: Table) -> Roster:
     places = reader.places
     lines = attach_roles(drop_markers(table.rows), reader.is_role_line) if places.copies else table.rows
-    columns, rows = columns_of(
-        lines,
-        reader.is_only_place,
-        reader.people.is_named,
-        reader.people.has_known_surname,
+    choose_columns = partial(
+        columns_of,
+        is_place=reader.is_only_place,
+        is_person=reader.people.is_named,
+        has_known_surname=reader.people.has_known_surname,
         needs_place=not places.ordinary,
     )
+    columns, rows = choose_columns(lines)
+    if runs := reader.find_runs(rows, columns):
+        columns, _ = choose_columns([line for line in lines if line.number not in runs])
+        rows = tuple(row for row in rows if row not in columns.titles)
     standings = _start_roster(reader, table, columns, rows)
     finder = RoleFinder(places, columns, reader.people)
     for written in rows:
+        if written.number in runs:
+            for number, other in enumerate(runs[written.number]):
+                reader.read_other(other, number * _ROLES_EACH)
+            continue
         whole = reader.move_name(written, columns)
         for number, moved in enumerate([whole] if reader.answers is None else separate_people(whole, columns)):
             row, role = finder.read(clear_others(moved, columns, reader.people))
@@ -200,10 +211,8 @@ def _read_rows(reader: _Reader, table: Table) -> Roster:
                 reader.skip(moved, standings)
             else:
                 reader.read(row, moved, standings, role, number * _ROLES_EACH)
-    finder = RoleFinder(places, _PLAIN, reader.people)
     for number, other in reader.find_others(table.rows, columns):
-        row, role = finder.read(Row(other.row, (other.title, other.name, other.email)))
-        reader.read_people(row, _PLAIN, role, "" if other.words == other.name else other.words, number)
+        reader.read_other(other, number)
     reader.roster.drop_second_entries()
     return reader.roster
 
@@ -237,6 +246,8 @@ class _Reader:
     """The heading that the current row is under."""
     seen: set[str] = field(default_factory=set)
     """The member IDs and plain names of the people in the rows so far."""
+    within: set[tuple[int, str]] = field(default_factory=set)
+    """The row of each name that was listed with another word beside it, such as "Ann Lee" in "Ann Lee MP"."""
     repeats: Counter[str] = field(default_factory=Counter)
 
     @property
@@ -301,12 +312,31 @@ class _Reader:
                 self._add_people(Entry(row=row.number, place=place, since=since), named, role.at)
                 self._add_office(office, self.roster.held(place), row.number, since)
 
+    def read_other_job(self, other: Other, number: int) -> None:
+        row, texts = Row(other.row, (other.words,)), [other.title] if other.title else []
+        self.read_job(Job(row=row, names=[other.name], addresses=[other.email], texts=texts), Columns(), number)
+
+    def read_other(self, other: Other, number: int) -> None:
+        if self.places.ordinary and other.title and not self.is_place(other.title):  # "(unwell)" is not a new role.
+            words = other.words if other.title in other.words else " · ".join(filter(None, (other.words, other.title)))
+            other = other._replace(title="", words=words)
+        finder = RoleFinder(self.places, _PLAIN, self.people)
+        row, role = finder.read(Row(other.row, (other.title, other.name, other.email)))
+        self.read_people(row, _PLAIN, role, "" if other.words == other.name else other.words, number)
+
+    def find_runs(self, rows: Sequence[Row], columns: Columns) -> dict[int, list[Other]]:
+        """Return the runs of names in a list that is not a table with headings, where each person is asked about."""
+        if self.trusts_titles or sum(map(bool, columns.headings)) > 1:
+            return {}
+        return find_runs([row for row in rows if not (row.struck or row.partly_struck)], self.people, self.is_place)
+
     def find_others(self, rows: Sequence[Row], columns: Columns) -> Iterator[tuple[int, Other]]:
         """Yield each person who is named but has no row, with a number that is unique in the row that names them."""
         self.heading = ""
         others = list_others(rows, columns, self.people, self.is_place) if self.answers is not None else ()
         for number, other in enumerate(others):
-            if self.seen.isdisjoint(self.people.called(other.name) or [plain_name(other.name)]):
+            is_new = self.seen.isdisjoint(self.people.called(other.name) or [plain_name(other.name)])
+            if is_new and (other.row, other.name) not in self.within:
                 yield _FIRST_OTHER + number * _ROLES_EACH, other
 
     def _ask_part(self, row: Row, claim: Claim, title: str, words: str) -> Part | None:
@@ -318,6 +348,7 @@ class _Reader:
         key = hashlib.sha256(f"{identity}{self.repeats[identity]}".encode()).hexdigest()[:12]
         answer = self.answers.parts.get(key) if self.answers else None
         part, people = Part(answer) if answer else None, self._see(name)
+        self.within.add((row.number, self.people.find_alone(name)))
         self.roster.listed.append(
             Listed(
                 key=key,
@@ -364,6 +395,8 @@ class _Reader:
         if self._starts_non_voting(cells):
             return True
         if self.people.is_named(name) or self.places.is_title(called) or (role.places and len(cells) > 1):
+            return False
+        if self.people.called(name.partition(" (")[0]):
             return False
         if section_standing(cells[0]) and (len(cells) == 1 or all(map(column_kind, cells[1:]))):
             return True
@@ -431,7 +464,7 @@ class _Reader:
         named = () if is_vacant else self._list_people(row, columns)
         has_room = role.places[0] in self.places.copies if role.places else self.places.alike(role.called)
         groups = self._divide(named) if has_room or self.answers is not None else [named]
-        title = self.places.get_title(role.title or role.called)
+        title = self.places.get_title(role.title if role.kind is Kind.ORDINARY else role.title or role.called)
         adds_role = role.kind is Kind.OWN and self.seating.can_add_roles
         for number, people in enumerate(groups, start=first):
             who, address = people[0] if len(people) == 1 else (name, email)
@@ -487,7 +520,7 @@ class _Reader:
         self.roster.states_vacancy |= claim.is_vacant and bool(name)
         if len(matches) == 1:
             place = matches[0]
-        elif (chosen := self._ask_place(claim.at, role, matches, self._find_closest(row, columns, role))) is None:
+        elif (chosen := self._ask_place(claim, role, matches, self._find_closest(row, columns, role))) is None:
             return
         elif self.seating.has_copy(chosen, person):
             self.roster.repeated.append((row.number, claim.name))
@@ -545,7 +578,7 @@ class _Reader:
             return (people[0] if rows[address] == min(rows.values()) else address), ""
         return (address, answer) if answer == invitees.get(address) else (people[0], "")
 
-    def _ask_place(self, at: str, role: Role, matches: tuple[Place, ...], closest: Place | None) -> Place | None:
+    def _ask_place(self, claim: Claim, role: Role, matches: tuple[Place, ...], closest: Place | None) -> Place | None:
         """Ask which place a row means. Return None if that is unanswered, or the row is to be left out."""
         called = (role.title or role.called) if role.kind is Kind.ASKED else (role.called or role.title)
         alike = self.places.alike(called)
@@ -559,7 +592,9 @@ class _Reader:
             code = "row-place-missing"
         if role.one_of_two:
             code = "row-two-roles"
-        facts: dict[str, Fact] = {"name": called, "near": near[0][1] if near else "none"} if called else {}
+        facts: dict[str, Fact] = {"name": called, "near": near[0][1] if near else "none"}
+        if not called:
+            facts = {"name": claim.name}
         if role.kind is Kind.ASKED and role.part and (alike or role.places or self.places.called(called)):
             code = "row-place-unsuited"
             facts = {"name": called, "part": role.part.value}
@@ -570,7 +605,7 @@ class _Reader:
         known = self.places.by_choice
         offered = dict.fromkeys((*likely, *self.places.choices))
         choices = tuple(choice for choice in offered if choice in known and self.places.suits(known[choice], role.part))
-        answer = self._ask(at, "place", choices, preset, code=code, **facts)
+        answer = self._ask(claim.at, "place", choices, preset, code=code, **facts)
         return known[answer] if answer and answer in choices else None
 
     def _parse_start(self, row: int, cell: str) -> str | None:

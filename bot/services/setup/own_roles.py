@@ -250,6 +250,8 @@ class _Planner:
 
     def _find_officers(self, office: str, members: Mapping[str, _Post]) -> list[str]:
         """Return the rows that name an office, or else those with the title of a role that has it now."""
+        if self.terms.id == PLANNING_GROUP:  # There, a "Chair" without a vote may well chair another body.
+            members = {at: post for at, post in members.items() if post.row.part is Part.VOTES}
         word = VICE_CHAIR if office == "vice-chair" else CHAIR
         held = {"chair": {self.terms.chair}, "vice-chair": {self.terms.vice_chair}}.get(office, self.terms.may_preside)
         return (

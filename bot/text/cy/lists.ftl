@@ -85,6 +85,7 @@ list-own-organisations = Sefydliadau ag 1 bleidlais yr un: { $count }
 list-own-clusters = Pwy yw Arweinwyr y Clystyrau?
     .hint = Maent yn rhannu 1 bleidlais.
 list-own-organisation = Dros ba sefydliad mae’r aelod hwn yn pleidleisio? { $who }
+list-own-employer = O ba sefydliad mae’r aelod hwn? { $who }
 list-own-no-organisation = Dim un o’r rhain
 finding-list-clusters-apart = Rhowch un sefydliad i Arweinwyr y Clystyrau, gan eu bod yn rhannu 1 bleidlais. I’w ailenwi, tapiwch Newid y pleidleiswyr
 list-own-lead = Pwy sy’n bwrw pleidlais { $organisation }?

@@ -967,7 +967,7 @@ finding-row-place-unknown = Rhes { $row }: nid oes rôl o’r enw “{ $name }�
     [none] { "" }
    *[other] . Yr agosaf yw “{ $near }”
  }
-finding-row-place-missing = Rhes { $row }: nid oes rôl gan y person hwn
+finding-row-place-missing = Rhes { $row }: nid oes rôl gan { $name }
 finding-row-place-several = Rhes { $row }: mae mwy nag un rôl o’r enw “{ $name }”
 finding-row-namesake = Rhes { $row }: mae { $name } ar y rhestr gyda chyfeiriadau gwahanol
 finding-list-chair-unclear = Nid yw’r rhestr yn enwi un person sy’n cadeirio

@@ -86,6 +86,7 @@ list-own-organisations = Organisations with 1 vote each: { $count }
 list-own-clusters = Who are the Cluster Leads?
     .hint = They share 1 vote.
 list-own-organisation = Which organisation does this member vote for? { $who }
+list-own-employer = Which organisation is this member from? { $who }
 list-own-no-organisation = None of these
 finding-list-clusters-apart = Give the Cluster Leads one organisation, because they share 1 vote. To rename it, tap Change who votes
 list-own-lead = Who casts the vote of { $organisation }?

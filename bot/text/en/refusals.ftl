@@ -1049,7 +1049,7 @@ finding-row-place-unknown = Row { $row }: there’s no role called “{ $name }�
     [none] { "" }
    *[other] . The closest is “{ $near }”
  }
-finding-row-place-missing = Row { $row }: this person has no role
+finding-row-place-missing = Row { $row }: { $name } has no role
 finding-row-place-several = Row { $row }: more than one role is called “{ $name }”
 finding-row-namesake = Row { $row }: { $name } is listed with different addresses
 finding-list-chair-unclear = The list doesn’t name one person who chairs

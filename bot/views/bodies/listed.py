@@ -44,6 +44,8 @@ _NO_ADDRESS = frozenset({"row-person-unknown", "row-email-taken", "row-email-und
 _MAX_TITLES = 30
 MAX_LEFT_OUT = 10
 """How many skipped rows of each type are quoted. The rest are given by number."""
+_MAX_SKIPPED = 200
+"""Enough of a skipped sentence to show the names in it."""
 _MAX_SMALL_PRINT = 2000
 
 
@@ -217,7 +219,9 @@ def describe_unused(roster: Roster, words: Words) -> Iterator[str]:
     skipped = {"list-former": roster.former, "list-deputies": roster.deputies, "setup-list-left-out": roster.left_out}
     skipped |= {"list-repeated": roster.repeated, "list-undated": roster.undated}
     for key, rows in skipped.items():
-        quoted = [words.say("list-row", text=own(text, 60), row=str(row)) for row, text in rows[:MAX_LEFT_OUT]]
+        quoted = [
+            words.say("list-row", text=own(text, _MAX_SKIPPED), row=str(row)) for row, text in rows[:MAX_LEFT_OUT]
+        ]
         if rest := [row for row, _ in rows[MAX_LEFT_OUT:]]:
             quoted.append(words.say("list-more-rows", rows=_format_ranges(rest, words)))
         if quoted:

@@ -25,6 +25,8 @@ QUESTIONS = (
 def render_question(doubt: Doubt, terms: Terms, words: Words) -> list[Block]:
     """Render a question, below the reason why its last answer can't be used."""
     key, entered = f"list-own-{doubt.about}", doubt.answer or doubt.rejected
+    if doubt.about == "organisation" and NOBODY in doubt.choices:  # The member has no vote.
+        key = "list-own-employer"
     facts = body_words(terms) | {name: own(str(fact), 1000) for name, fact in doubt.finding.facts.items()}
     field = form.question(doubt.field, key, words, optional=doubt.about == "clusters", own=facts)
     no_one = words.say("rules-members-lead.no" if doubt.about == "lead" else "list-own-no-organisation")

@@ -64,5 +64,7 @@ def _name(person: Listed, roster: Roster, words: Words) -> str:
 
 def _quote(person: Listed, words: Words) -> str:
     struck = words.say("list-struck-out") if person.is_struck else ""
-    text = " · ".join(filter(None, (struck, own(person.words, LABEL))))
+    # The label has the name from Slack, which lacks any remark that the list put beside it.
+    remark = person.name.partition("(")[2].removesuffix(")") if len(person.people) == 1 else ""
+    text = " · ".join(filter(None, (struck, own(remark, LABEL), own(person.words, LABEL))))
     return text or words.say("list-row-number", row=str(person.row))

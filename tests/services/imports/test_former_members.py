@@ -193,7 +193,7 @@ def test_a_workbook_gives_its_current_members_and_names_everything_else():
     }
     assert notes(roster) == [
         "Skipped, because they have left: Huw Bevan (row 4)",
-        "Skipped, with no role or name: Committee 2026 (row 1)",
+        "Skipped, because no role or name was recognised: Committee 2026 (row 1)",
         "Hidden rows not used: 5",
         "Columns not used: Phone and column D",
         "Comments not used: column B (“Name”), rows 3 to 4; column F, row 9",

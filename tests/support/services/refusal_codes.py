@@ -226,7 +226,7 @@ FOUNDING: Mapping[str, str] = {
     "row-two-roles": "A row's title seems to name two roles. Facts: row, name, near (one of them).",
     "row-place-vacant": "An earlier row says that the role is vacant. Facts: row.",
     "row-place-unsuited": "A row's role disagrees with the answer about its person's vote. Facts: row, name, part.",
-    "row-place-missing": "A row names a person but no role. Facts: row.",
+    "row-place-missing": "A row names a person but no role. Facts: row, name.",
     "row-place-several": "A row's role title matches several roles. Facts: row, name.",
     "row-places-full": "Earlier rows already fill every role with this row's title. Facts: row, name, count.",
     "row-namesake": "Rows with different addresses have the name of one person in Slack. Facts: row, name.",

@@ -71,13 +71,13 @@ def test_the_offices_of_the_terms_are_asked_for_and_no_others():
 def test_errors_stand_at_their_fields_and_those_of_rows_at_the_roster():
     view = founding.people(brief(), SAY)
     errors = {
-        "roster.3": Finding(code="row-place-missing", met=False, facts={"row": 3}),
+        "roster.3": Finding(code="row-place-missing", met=False, facts={"row": 3, "name": "Ann Lee"}),
         "roster.5": Finding(code="row-place-unknown", met=False, facts={"row": 5, "name": "dentl", "near": "dental"}),
         "seats.gp": Finding(code="holder-unknown", met=False, facts={"person": "U9"}),
     }
     said = founding.errors_at(errors, view, SAY)
     assert said["roster"] == (
-        "Row 3: this person has no role. Row 5: there’s no role called “dentl”. The closest is “dental”."
+        "Row 3: Ann Lee has no role. Row 5: there’s no role called “dentl”. The closest is “dental”."
     )
     assert "isn’t an active member" in said["seats.gp"]
 

@@ -52,7 +52,7 @@ def test_what_is_certain_stands_in_a_table(language, said):
 
 def test_what_was_not_used_is_said():
     text = str(drawn())
-    assert "Skipped, with no role or name: Members 2026 (row 1); In attendance (row 11)" in text
+    assert "Skipped, because no role or name was recognised: Members 2026 (row 1); In attendance (row 11)" in text
     assert "Members name their own deputies" in text
 
 
