@@ -247,7 +247,7 @@ class _Reader:
     seen: set[str] = field(default_factory=set)
     """The member IDs and plain names of the people in the rows so far."""
     within: set[tuple[int, str]] = field(default_factory=set)
-    """The row of each name that was listed with another word beside it, such as "Ann Lee" in "Ann Lee MP"."""
+    """Each row's names and addresses that are listed under other words, such as "Ann Lee" in "Ann Lee MP"."""
     repeats: Counter[str] = field(default_factory=Counter)
 
     @property
@@ -294,6 +294,7 @@ class _Reader:
         office, title = next(offices, None), ", ".join(job.texts)
         words = quote_row(job.row, columns, [*job.names, *job.texts]) if len(job.names) == 1 else ""
         for number, named in enumerate(groups, start=first):
+            self.within |= {(row.number, address) for _, address in named if address}
             claim = Claim(row.number, " / ".join(who or address for who, address in named), part=number)
             if (part := self._ask_part(row, claim, title, words)) is None:
                 continue
@@ -336,7 +337,7 @@ class _Reader:
         others = list_others(rows, columns, self.people, self.is_place) if self.answers is not None else ()
         for number, other in enumerate(others):
             is_new = self.seen.isdisjoint(self.people.called(other.name) or [plain_name(other.name)])
-            if is_new and (other.row, other.name) not in self.within:
+            if is_new and (other.row, other.email or other.name) not in self.within:
                 yield _FIRST_OTHER + number * _ROLES_EACH, other
 
     def _ask_part(self, row: Row, claim: Claim, title: str, words: str) -> Part | None:

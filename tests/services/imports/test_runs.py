@@ -65,6 +65,12 @@ async def test_an_address_that_is_added_after_a_name_lets_that_person_take_part(
     assert "ola@example.org" in await setup.save(vacancies=0)
 
 
+async def test_someone_with_an_address_is_offered_once_when_commas_do_not_mark_columns(setup):
+    await setup.start("pmg")
+    text = "Ann Lee – Director\nBob Ward – Treasurer\nOla Kent, Head of Estates, ola@example.org"
+    assert [person.name for person in (await setup.enter(text)).listed] == ["Ann Lee", "Bob Ward", "Ola Kent"]
+
+
 async def test_a_short_name_in_a_sentence_is_offered_and_the_whole_sentence_is_quoted(setup):
     await setup.start("cluster")
     sentence = "Apologies for absence had been received before the meeting from Dr Ward and Dr Kent"
