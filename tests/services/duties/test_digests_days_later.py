@@ -54,6 +54,6 @@ async def test_when_one_duty_is_settled_the_others_stay_in_the_message_that_told
     await done(world)
     await sweep(world.store)
     owed = await digests(world, GP)
-    await delivered(world, screen, lambda: screen.drawn)
+    await delivered(world, screen, lambda: "A1" not in screen.buttons())
     assert screen.buttons() == {"A2"}
     assert await digests(world, GP) == owed, "nothing is told again"
