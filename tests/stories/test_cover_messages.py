@@ -61,6 +61,8 @@ async def ask(away, kind, cover, member=MEMBER, way="home", **values):
     await away.enter(member, way)
     await away.choose(member, miss=away.targets[kind], cover=cover)
     defaults = {name: value for name, value in TASKS[kind, cover][0].items() if name != "words"}
+    if (kind, cover) == ("vote", "proxy"):  # An instructed vote is not a request.
+        defaults["instruction"] = "free"
     assert (await away.send(member, **defaults | values)).result == "clear"
     await away.workspace.until(lambda: "away.cancel" in inbox(away, member)[1], "Cancel request")
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import timedelta
+from functools import partial
 from unittest.mock import patch
 
 from bot.services.duties import closed_decisions, task_cache
@@ -50,7 +51,7 @@ async def test_everyone_sees_the_same_as_if_every_task_were_worked_out(either):
 
 
 async def test_a_secretary_sees_each_overdue_answer_that_holds_up_an_open_vote(world):
-    for title, ask in (("Dressings", declare), ("Parking", nominate), ("Training", give)):
+    for title, ask in (("Dressings", declare), ("Parking", nominate), ("Training", partial(give, instruction=None))):
         await ask(world, await world.opened(title=title, text=title, date="2026-12-20"))
     awaited = {"rule-on-conflict", "answer-nomination", "answer-proxy"}
     assert not names((await compare(world, SECRETARY)).overdue) & awaited

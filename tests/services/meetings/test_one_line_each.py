@@ -64,20 +64,16 @@ async def test_cover_that_was_not_arranged_is_asked_about(world, answer, occupan
     assert await find_occupant(world, meeting, EXECUTIVE) == occupant
 
 
-@pytest.mark.parametrize(("answer", "occupant"), [("dental", COLLEAGUE), (NO_ONE, None)])
-async def test_a_tick_that_would_displace_proxy_votes_is_asked_about(world, answer, occupant):
+async def test_a_tick_displaces_no_instructed_vote_and_so_is_not_asked_about(world):
     meeting, key = await called(world), f"dental:{COLLEAGUE}"
     await naming.answer(world, await naming.name(world))
-    await naming.answer(
-        world, await naming.lodge(world, instruction=Choice.AGAINST, scope="meeting", meeting=meeting), "gp"
-    )
+    lodged = await naming.lodge(world, instruction=Choice.AGAINST, scope="meeting", meeting=meeting)
+    await naming.answer(world, lodged, "gp")
     await here(world, meeting, "dental", PresenceState.APOLOGIES)
     world.now = HELD
-    assert list(read_ticks((await open_form(world, meeting)).expected, (key,), {}).questions) == [COLLEAGUE]
-    await start(world, meeting, *WITHOUT_DENTIST, key, covers={COLLEAGUE: answer})
-    assert await find_occupant(world, meeting, "dental") == occupant
-    minutes = await close(world, meeting)
-    assert ("In attendance:" in minutes) is ("Proxies:" in minutes) is (answer == NO_ONE)
+    assert read_ticks((await open_form(world, meeting)).expected, (key,), {}).questions == {}
+    await start(world, meeting, *WITHOUT_DENTIST, key)
+    assert await find_occupant(world, meeting, "dental") == COLLEAGUE
 
 
 @pytest.mark.parametrize("is_ruled_first", [True, False])

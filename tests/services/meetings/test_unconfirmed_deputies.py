@@ -12,6 +12,7 @@ import pytest
 from bot.evidence.verifier.write_ups import WriteUps
 from bot.rules.facts.record import Choice
 from bot.rules.forecast.ratified import count_votes
+from bot.services.common.fields import FieldErrors
 from bot.services.corrections.sending_answers import answer_sending_and_release
 from bot.services.meetings.alternate_confirmations import AnswerSending
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
@@ -79,16 +80,21 @@ async def test_a_ratification_waits_only_if_it_depends_on_the_deputy(
     await verify(world, tmp_path)
 
 
-@pytest.mark.parametrize(("sent", "votes"), [(True, (10, 0)), (False, (9, 1))])
-async def test_the_deputy_replaces_a_proxy_unless_the_member_denies_sending_them(world, sent, votes):
+@pytest.mark.parametrize("sent", [True, False])
+async def test_an_instructed_vote_counts_whether_or_not_the_member_sent_the_deputy(world, sent):
     decision, _ = await meet(world, 9, Choice.AGAINST)
     await records(world, decision, voted=True)
     await answers(world, AWAY, sent=sent)
-    assert await count(world, decision) == votes
+    assert await count(world, decision) == (9, 1)
 
 
-async def test_a_consensus_falls_if_a_proxy_against_it_comes_back(world):
-    decision, meeting = await meet(world, 7, Choice.AGAINST)
+async def test_a_deputy_makes_no_consensus_over_an_instructed_vote_against(world):
+    decision, _ = await meet(world, 7, Choice.AGAINST)
+    assert isinstance(await records(world, decision), FieldErrors)
+
+
+async def test_a_consensus_falls_if_the_deputy_who_made_its_quorum_was_not_sent(world):
+    decision, meeting = await meet(world, 5)
     assert (await records(world, decision)).awaits_deputy
     assert "atified" in repr(noted(await look(world, meeting), {"sending": await asked(world, AWAY)}, words()))
     await answers(world, AWAY, sent=False)
