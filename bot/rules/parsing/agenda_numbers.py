@@ -47,6 +47,8 @@ class _Figure:
     part: str
     """What follows the main item's number, such as ".1" or "a"."""
     is_marked: bool
+    is_enclosed: bool
+    """It has a bracket on both sides."""
     is_in_sentence: bool
     indent: int
 
@@ -110,6 +112,7 @@ def _read_figure(at: int, match: re.Match[str], indent: int, serials: Collection
         value=tuple(map(int, re.findall(r"\d+", main))),
         part=text.removeprefix(main).removesuffix(".0"),
         is_marked=is_marked,
+        is_enclosed=match["label"].startswith("("),
         is_in_sentence=is_in_sentence,
         indent=indent,
     )
@@ -118,6 +121,8 @@ def _read_figure(at: int, match: re.Match[str], indent: int, serials: Collection
 def _select_series(figures: Sequence[_Figure], restart: int | None) -> list[_Figure]:
     """Return the figures of one style that are numbers, if that is the agenda's style."""
     candidates = [figure for figure in figures if not figure.part]
+    if candidates and not candidates[0].is_enclosed:  # A figure such as (2) has another shape, so it starts no item.
+        candidates = [figure for figure in candidates if not figure.is_enclosed]
     mains: list[_Figure] = []
     inner = None
     for figure in candidates:
