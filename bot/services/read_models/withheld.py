@@ -6,6 +6,7 @@ empty `person` means an audience that anyone may be in, such as a channel.
 
 from __future__ import annotations
 
+from collections import Counter
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
@@ -14,7 +15,7 @@ from bot.services.common.redaction import redact
 from bot.services.people.confidence import can_read_decision, decision_told, is_item_hidden, item_told
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Collection, Iterable, Mapping, Sequence
 
     from bot.services.read_models.around_meeting import Around
     from bot.services.read_models.decision import DecisionBrief
@@ -37,10 +38,10 @@ def items_shown(
     The financial log and corrections to the minutes are free text that may mention those items, so they go too.
     """
     visible = tuple(_redact_item(tx, brief, person) for brief in items)
-    hidden = {old.item.id: old.item for old, new in zip(items, visible, strict=True) if old is not new}
+    hidden = {old.item.id for old, new in zip(items, visible, strict=True) if old is not new}
     if not hidden:
         return {}
-    matters, _ = split_notice(sitting.matters, hidden.values())
+    matters, _ = split_notice(sitting.matters, [brief.item for brief in items], hidden)
     financial_log = None if sitting.financial_log is None else ""
     return {
         "items": visible,
@@ -50,13 +51,31 @@ def items_shown(
     }
 
 
-def split_notice(matters: str, items: Iterable[AgendaItem]) -> tuple[str, str]:
-    """Return a notice's business without the lines that name these items, and then those lines."""
-    titles = {title for item in items for title in item.titles}
+def split_notice(matters: str, items: Sequence[AgendaItem], hidden: Collection[str]) -> tuple[str, str]:
+    """Return a notice's business without the lines that name the items with these IDs, and then those lines.
+
+    If both parts have a line with the same title, such as "Minutes", the item that is not hidden keeps its own.
+    """
+    titles = Counter(title for item in items if item.id in hidden for title in set(item.titles))
     lines = read_lines(matters)
-    named = [line for line in lines if titles & _list_titles(line)]
+    named = [line for line in lines if titles.keys() & _list_titles(line)]
+    for item in items:
+        if item.id not in hidden and item.title in titles and (own := _find_own_line(item, named, titles[item.title])):
+            named.remove(own)
     others = [line for line in lines if line not in named]
     return "\n".join(map(str, others)), "\n".join(map(str, named))
+
+
+def _find_own_line(item: AgendaItem, named: Sequence[AgendaLine], twins: int) -> AgendaLine | None:
+    """Return the line of an item whose title `twins` hidden items have too, unless they account for every such line.
+
+    Prefer one that has the item's number, and then one that doesn't come directly after another in `named`.
+    """
+    if sum(item.title in list_readings(line) for line in named) <= twins:
+        return None
+    rows = {line.row for line in named}
+    same = (line for line in named if line.title == item.title)
+    return min(same, key=lambda line: (line.label != item.label, line.row - 1 in rows), default=None)
 
 
 def _list_titles(line: AgendaLine) -> set[str]:

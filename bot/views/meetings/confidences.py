@@ -48,7 +48,7 @@ def _redact_items(brief: MeetingBrief) -> MeetingBrief:
         return brief
     views = tuple(redact(view) if view.item in hidden else view for view in brief.around.views)
     marks = tuple(redact(mark) if mark.item in hidden else mark for mark in brief.around.marks)
-    matters, _ = split_notice(brief.sitting.matters, (entry.item for entry in brief.items if entry.item.id in hidden))
+    matters, _ = split_notice(brief.sitting.matters, [entry.item for entry in brief.items], hidden)
     return replace(
         brief,
         sitting=replace(brief.sitting, matters=matters),

@@ -160,8 +160,9 @@ def notice(brief: MeetingBrief, _data: Data, words: Words) -> Message:
 
 def _split_matters(brief: MeetingBrief) -> tuple[list[str], list[str]]:
     """Return the notice's Part I, and as much of Part II as the reader may see."""
-    items = (entry.item for entry in brief.items if entry.item.confidential is not None)
-    public, confidential = split_notice(brief.sitting.matters, items)
+    items = [entry.item for entry in brief.items]
+    part_two = {item.id for item in items if item.confidential is not None}
+    public, confidential = split_notice(brief.sitting.matters, items, part_two)
     return _list_quotations(public if confidential else brief.sitting.matters), _list_quotations(confidential)
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
@@ -183,7 +185,7 @@ async def test_a_figure_that_an_earlier_release_took_as_a_number_stays_one(world
     meeting = await called(world, matters="AB/2031/0007 Barn")
     barn = (await read_items(world, meeting))["Barn"]
     lines = ("3. Planning", "AB/2031/0007 Barn", "4. Hall")
-    assert split_notice("\n".join(lines), [barn])[0] == "3. Planning\n4. Hall"
+    assert split_notice("\n".join(lines), [barn], {barn.id})[0] == "3. Planning\n4. Hall"
     await paste(world, meeting, *lines)
     again = (await read_items(world, meeting))["Barn"]
     assert (again.id, again.label, again.heading) == (barn.id, "AB/2031/0007", None)
@@ -194,6 +196,8 @@ async def test_a_figure_that_an_earlier_release_took_as_a_number_stays_one(world
     [
         "3. Staff|>(1) Rota|>(2) Appeal|>>To hear it|4. Hall",
         "3. Staff|>(1) Rota|>>a) Days|>>b) Nights|>(2) Appeal|>>a) Letter|>>>i) Copy|>>b) Reply|4. Hall",
+        "1. Staff|>(1) Rota|>(2) Appeal|>>To hear it",
+        "3. Hall|4. Staff|>Under the Act|>(2) The public may be asked to leave|5. Roof",
         "3. Staff|>- Rota|>>    - Days|>>>To agree them|>- Appeal|>>* Letter|4. Hall",
         "3. Staff|>3.1 Appeal|>>3.45 pm at the surgery|>3.2 Rota|4. Hall",
         "3. Staff|>a) Rota|>c) Appeal|>>14 March 2031|>>>40 Church Row|>d) Leave|4. Hall",
@@ -261,3 +265,10 @@ async def test_an_upgrade_keeps_the_divider_of_part_two_out_of_an_earlier_notice
         with Operations.context(MigrationContext.configure(connection)):
             notice_dividers.upgrade()
     assert (await look(world, meeting)).sitting.matters == public
+
+
+async def test_a_later_item_with_the_same_title_brings_no_confidential_line_into_the_notice(world):
+    meeting = await called(world, matters="3. Lease\n4. Hall")
+    lease = await find(world, meeting, "Lease")
+    (item,) = (item for item in await world.look(lambda tx: tx.items(meeting)) if item.id == lease)
+    assert split_notice("3. Lease\n4. Hall", [item, replace(item, id="later")], {lease}) == ("4. Hall", "3. Lease")

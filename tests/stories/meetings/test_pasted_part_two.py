@@ -157,3 +157,18 @@ async def test_moving_an_item_to_part_two_shows_where_that_stops_and_can_cover_m
     await screen.submit(down_to="Church Row", reason="Personal")
     assert_part_two(screen, "Planning", "To object", "Church Row", "letter")
     assert "Hall" in screen.text.partition("Part II (confidential)")[0]
+
+
+@pytest.mark.parametrize(
+    ("matters", "chosen", "public"),
+    [
+        ("1. Staff|a) Roof|2. Roof", "Staff", "2. Roof"),
+        ("1. Staff|a) Report|b) Costs|2. Roof|a) Report|b) Costs", "Staff", "2. Roof|a) Report|b) Costs"),
+        ("1. Roof|2. Hall|In camera|1. Roof|2. Lease", "In camera", "1. Roof|2. Hall"),
+    ],
+)
+async def test_the_notice_keeps_a_public_line_whose_title_is_in_part_two_as_well(workspace, matters, chosen, public):
+    screen = await call(workspace, matters=matters.replace("|", "\n"))
+    await screen.submit(part_two=[chosen], part_two_reason="Personal")
+    notice = await workspace.said("Additional meeting on ")
+    assert notice["text"].partition("For discussion\n")[2].splitlines() == public.split("|")
