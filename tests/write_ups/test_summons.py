@@ -47,9 +47,7 @@ async def try_as(council, name, service, command, title, **facts):
 
 async def refuse_motion(council, title):
     motion = {"text": "That £4,000 be spent.", "decision_class": "financial", "amount": "4000"}
-    about = PutDecision(
-        act=council.make_act(SECRETARY), item=await council.find_item(title), title="", can_ask=True, **motion
-    )
+    about = PutDecision(act=council.make_act(SECRETARY), item=await council.find_item(title), title="", **motion)
     return (await council.workspace.demo.bot.store.run(put_decision, about)).finding
 
 

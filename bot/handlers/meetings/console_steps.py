@@ -532,7 +532,6 @@ def _plan_put(
         is_different_question=bool(values.get("different")),
         same_matter=same_matter or {},
         covers=tuple(values[COVERS].split(",")) if COVERS in values else None,
-        can_ask=True,
     )
     chosen = choose_service(terms, command, how)
     if chosen is None:
@@ -548,9 +547,7 @@ def _plan_hands(console: Console, tap: Interaction, _words: Words) -> Plan:
         return None  # It was submitted before the names on each side could be rendered.
     reply, decision = read_reply(tap.entered(CONSENSUS_FIELD)), console.step.decision
     if has_count_fields(values := tap.all_entered):
-        count = RecordCount(
-            act=tap.act, decision=decision, entered=values, consensus=reply, closes_for_chair=True, can_ask=True
-        )
+        count = RecordCount(act=tap.act, decision=decision, entered=values, consensus=reply, closes_for_chair=True)
         return Call(commands.record_hands, count)
     command = RecordHands(act=tap.act, decision=decision, entered=entered, consensus=reply, closes_for_chair=True)
     return Call(commands.record_hands, command)

@@ -108,7 +108,6 @@ def _rebuild_form(tx: Transaction, meeting: MeetingFacts, motion: Decision, tabl
         rescinds=rescinded is not None,
         is_different_question=any(proxy.set_aside_by for proxy in tx.proxies(motion.id)),
         covers=tuple((tabled.covers or "").split()) if tabled.covers_chosen else None,
-        can_ask=True,
     )
 
 

@@ -28,7 +28,6 @@ def choose_covered(
     item: AgendaItem,
     answer: Collection[str] | None,
     *,
-    can_ask: bool,
     replaces: Collection[str] = (),
 ) -> str | FieldErrors | None:
     """Return the IDs of the covered parts as they are stored, or the question to ask. None if the item has no parts.
@@ -38,7 +37,7 @@ def choose_covered(
     parts = list_parts(tx.items(item.meeting), item.id)
     if not parts:
         return None
-    if answer is None and can_ask and _has_own_safeguards(tx, meeting, item, parts):
+    if answer is None and _has_own_safeguards(tx, meeting, item, parts):
         return FieldErrors(errors={COVERS: Finding(code="covers-unanswered", met=False, reading="entry")})
     continued = {decision.matter for ident in replaces if ident and (decision := tx.decision(ident))} - {item.matter}
     return " ".join(part.id for part in parts if answer is None or part.id in answer or part.matter in continued)

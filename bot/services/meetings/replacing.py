@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from itertools import takewhile
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
@@ -10,23 +9,19 @@ from bot.rules.facts.record import Channel
 from bot.rules.terms.bands import at_cost
 from bot.services.common.fields import FieldErrors
 from bot.services.common.spending import is_spending
-from bot.services.decisions.reopening import find_waiting_in_words
 from bot.services.decisions.replaced_spending import ask_whole_cost, check_spending_kept
 from bot.services.meetings.decided_since import is_live, was_decided_since
-from bot.services.record.confirmers import is_answerable
-from bot.services.record.dispute_stage import led_to_dispute
 from bot.services.record.disputes import is_disputed
 from bot.services.record.lost_before import bare
 from bot.services.record.matter_links import SAME, can_motion_replace
-from bot.services.record.outcomes import ended, find_rescinded, list_motions, list_versions, put_before
+from bot.services.record.outcomes import ended, find_rescinded, list_motions, list_versions
 from bot.services.record.referrals import is_referred, list_related_referrals
 from bot.services.record.replaceable import build_question, is_waiting, needs_answer
 from bot.services.record.ties import needs_casting_vote
-from storage.facts import DecisionState, ItemKind, ItemState
+from storage.facts import DecisionState
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
-    from datetime import datetime
 
     from bot.rules.terms.parts import Terms
     from bot.services.decisions.proposal import Draft
@@ -87,18 +82,11 @@ def ask_if_replacing(
     answers: Mapping[str, str],
     *,
     has_cost: bool,
-    can_ask: bool = True,
 ) -> FieldErrors | None:
-    """Return the question of what a motion replaces, if it needs an answer and has none.
-
-    A caller with no form has to answer only about spending that was decided after the meeting.
-    """
+    """Return the question of what a motion replaces, if it needs an answer and has none."""
     offered = list_offered(tx, item, text)
     later = [decision for decision in offered if was_decided_since(tx, meeting, decision)]
-    if can_ask:
-        about = [decision for decision in offered if _is_in_question(tx, decision, text, has_cost=has_cost)]
-    else:
-        about = [decision for decision in later if has_cost and is_spending(tx, decision)]
+    about = [decision for decision in offered if _is_in_question(tx, decision, text, has_cost=has_cost)]
     if SAME in answers.values():
         standing = _list_said_to_stand(tx, item, later)
         about = [decision for decision in about if decision not in standing]
@@ -130,52 +118,3 @@ def check_motion_keeps_spending(
         tx, at_cost(terms, draft.amount_pence), draft.decision_class, Channel.MEETING, earlier
     )
     return None if problem is None else FieldErrors(errors={"class": problem})
-
-
-def choose_replaced(tx: Transaction, item: AgendaItem, text: str, replaces: str, *, is_asked: bool = False) -> str:
-    """Return the ID of the decision that a motion puts again. Wording decides only if no one can be asked."""
-    if replaces or is_asked:
-        return replaces
-    before = tx.decision(put_before(tx, item))
-    if before is not None and led_to_dispute(tx, before.id):
-        return before.id
-    if before is not None and _is_unconfirmed_vote(tx, before):
-        return before.id
-    if repeated := find_repeated(tx, item, text):
-        return repeated
-    if before is not None and before.state is DecisionState.CLOSED and bare(before.text) == bare(text):
-        return before.id
-    return find_waiting_in_words(tx, tx.matter_decisions(item.matter), text)
-
-
-def _is_unconfirmed_vote(tx: Transaction, vote: Decision) -> bool:
-    return vote.channel is Channel.REMOTE and is_answerable(tx, vote)
-
-
-def find_repeated(tx: Transaction, item: AgendaItem, text: str) -> str:
-    """Return the ID of the latest closed decision that has the same words, or "" if there is none.
-
-    It is a motion under this item, or a vote between meetings that was still undecided when the item was first added.
-    """
-    motions = {tabled.decision for tabled in tx.tabled_at(item.meeting) if tabled.item == item.id}
-    added_at = _find_first_added(tx, item)
-    repeated = [
-        decision.id
-        for decision in tx.matter_decisions(item.matter)
-        if decision.state is DecisionState.CLOSED
-        and (decision.id in motions or _has_closed_since(decision, added_at))
-        and bare(decision.text) == bare(text)
-    ]
-    return repeated[-1] if repeated else ""
-
-
-def _find_first_added(tx: Transaction, item: AgendaItem) -> datetime:
-    """Return when an item was added to an agenda, going back through the meetings that left it unfinished."""
-    items = (other for other in tx.matter_items(item.matter) if other.kind is ItemKind.MATTER)
-    earlier = [other for other in items if other.proposed_at < item.proposed_at]
-    unfinished = takewhile(lambda other: other.state is not ItemState.DONE, reversed(earlier))
-    return min(other.proposed_at for other in (item, *unfinished))
-
-
-def _has_closed_since(vote: Decision, moment: datetime) -> bool:
-    return vote.channel is Channel.REMOTE and vote.closed_at is not None and vote.closed_at > moment

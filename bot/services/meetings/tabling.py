@@ -50,7 +50,6 @@ from bot.services.meetings.replacing import (
     ask_if_replacing,
     check_motion_keeps_spending,
     check_replaces,
-    choose_replaced,
     list_offered,
 )
 from bot.services.meetings.vote_requests import open_in_slack
@@ -127,8 +126,7 @@ class PutDecision:
     replaces: str = ""
     """The ID of the decision that this motion is put in place of."""
     same_matter: Mapping[str, str] = field(default_factory=dict)
-    can_ask: bool = False
-    """This and `same_matter` are as in `OpenDecision`."""
+    """As in `OpenDecision`."""
     is_counted: bool = False
     """The meeting took a show of hands."""
     is_uncounted: bool = False
@@ -172,14 +170,13 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
     if command.same_matter.get(item.matter) == DIFFERENT and separate_item(tx, meeting, item):
         item = tx.item(item.id) or item  # The form was refused after it had joined them, and the answer has changed.
     replaces = (command.replaces, *list_answers(command.same_matter))
-    covers = choose_covered(tx, meeting.meeting, item, command.covers, can_ask=command.can_ask, replaces=replaces)
+    covers = choose_covered(tx, meeting.meeting, item, command.covers, replaces=replaces)
     if isinstance(covers, FieldErrors):
         return covers
     item = replace(item, motion_covers=covers)
     meeting = return_seats(tx, meeting, item.id, (covers or "").split())
     roll = take_roll(tx, meeting, item)
-    finding = check_chair_is_known(tx, roll, item) if command.can_ask else None
-    if (finding := finding or check_chair_is_free(roll)) is not None:
+    if (finding := check_chair_is_known(tx, roll, item) or check_chair_is_free(roll)) is not None:
         tx.update_item(item.id, motion_covers=covers)  # The next step then asks who takes the chair for these parts.
         return refuse_at(tx, "decision", finding, meeting)
     read = _read_rescinding(tx, item, replace(command, title=clean_text(command.title) or name_after_item(item)))
@@ -234,7 +231,7 @@ def _check_and_put(
     error = out_of_order(tx, meeting, item, draft.decision_class, command.supported_by, needs_names=is_online)
     error = error or (_check_cost_is_stated(draft) if is_online else None)
     error = error or check_replaces(tx, item, command.replaces, draft.text, rescinds=command.rescinds)
-    after = _choose_earlier(tx, item, draft, command)
+    after = _choose_earlier(tx, command)
     earlier = find_reopened(tx, item.body, after)
     if not after:
         error = error or _ask_if_replacing(tx, meeting, item, draft, command)
@@ -244,7 +241,7 @@ def _check_and_put(
     finding = check_may_put(tx, meeting, draft, tx.act.person) or _check_not_ruled_out(tx, roll, item, draft)
     finding = finding or check_no_waiting_tie(tx, [item.matter], after)
     finding = finding or inquorate(tx, meeting, item, draft.decision_class)
-    finding = finding or check_motion_not_in_dispute(tx, item, earlier, was_asked=_was_asked(command))
+    finding = finding or check_motion_not_in_dispute(tx, item, earlier)
     finding = finding or check_not_decided_since(tx, meeting, earlier)
     finding = finding or _check_other_votes(tx, item, draft, command, earlier)
     if finding is not None:
@@ -269,14 +266,8 @@ def _check_cost_is_stated(draft: Draft) -> FieldErrors | None:
     return FieldErrors(errors={"amount": finding}) if draft.lacks_cost else None
 
 
-def _choose_earlier(tx: Transaction, item: AgendaItem, draft: Draft, command: PutDecision) -> str:
-    if command.rescinds:
-        return follow_last_attempt(tx, command.replaces)
-    return choose_replaced(tx, item, draft.text, command.replaces, is_asked=_was_asked(command))
-
-
-def _was_asked(command: PutDecision) -> bool:
-    return command.can_ask or bool(command.replaces) or _is_answered(command)
+def _choose_earlier(tx: Transaction, command: PutDecision) -> str:
+    return follow_last_attempt(tx, command.replaces) if command.rescinds else command.replaces
 
 
 def _read_replaced(tx: Transaction, item: AgendaItem, command: PutDecision) -> PutDecision:
@@ -299,9 +290,7 @@ def _ask_if_replacing(
     if command.is_separate:
         return None
     has_cost = bool(draft.amount_pence or draft.lacks_cost)
-    return ask_if_replacing(
-        tx, meeting, item, draft.text, command.same_matter, has_cost=has_cost, can_ask=command.can_ask
-    )
+    return ask_if_replacing(tx, meeting, item, draft.text, command.same_matter, has_cost=has_cost)
 
 
 def _check_other_votes(
@@ -310,7 +299,7 @@ def _check_other_votes(
     """A motion that replaces one payment is in addition to any others on the matter. A rescission has no cost."""
     if command.rescinds:
         return None
-    is_additional = command.can_ask and SAME in command.same_matter.values()
+    is_additional = SAME in command.same_matter.values()
     adds = is_additional or (earlier is not None and can_motion_replace(tx, earlier))
     after = earlier.id if earlier else ""
     return check_no_open_vote(tx, [item.matter], after, text=draft.text, adds=adds, is_answered=_is_answered(command))
@@ -325,7 +314,7 @@ def _read_motion(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, comma
     if not meeting.terms.bands:
         return draft
     replaces = command.replaces or _find_links(tx, item, draft, command).replaces
-    after = _choose_earlier(tx, item, draft, replace(command, replaces=replaces))
+    after = _choose_earlier(tx, replace(command, replaces=replaces))
     return apply_replaced_cost(tx, meeting.terms, draft, find_reopened(tx, item.body, after))
 
 
@@ -359,7 +348,7 @@ def _describe_motion(item: AgendaItem, wording: Wording, command: PutDecision) -
         person=command.act.person,
         wording=wording,
         answers=command.same_matter,
-        can_ask=command.can_ask,
+        can_ask=True,
         matter=item.matter,
         can_replace=not command.replaces,
     )
@@ -469,8 +458,8 @@ def _put(
     tx: Transaction, house: MeetingFacts, item: AgendaItem, draft: Draft, *, agreed: bool, form: PutDecision
 ) -> DecisionPut:
     now = tx.now()
-    frozen = replace(draft, holders=house.holders, matter=item.matter, was_asked=_was_asked(form) or None)
-    after = _choose_earlier(tx, item, draft, form)
+    frozen = replace(draft, holders=house.holders, matter=item.matter, was_asked=True)
+    after = _choose_earlier(tx, form)
     among = list_attempts(tx, item.matter, find_reopened(tx, item.body, after)) if frozen.was_asked else None
     attempt = attempt_now(tx, house, item, draft.decision_class, among)
     decision = enter(tx, house.body, frozen, now, attempt=attempt, after=after)

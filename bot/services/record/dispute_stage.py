@@ -103,12 +103,10 @@ def check_item_not_in_dispute(tx: Transaction, item: AgendaItem) -> Finding | No
     return None if dispute is None else still_in_dispute(tx, dispute.decision.id)
 
 
-def check_motion_not_in_dispute(
-    tx: Transaction, item: AgendaItem, earlier: Decision | None, *, was_asked: bool
-) -> Finding | None:
+def check_motion_not_in_dispute(tx: Transaction, item: AgendaItem, earlier: Decision | None) -> Finding | None:
     """Return a finding if a motion that replaces `earlier` would continue a proposal that is still in dispute."""
     versions = {version.id for version in list_versions(tx, earlier)} if earlier else set()
     for dispute in _list_disputes(tx, (earlier or item).matter, item.meeting):
-        if dispute.ended is None and (dispute.decision.id in versions or not was_asked):
+        if dispute.ended is None and dispute.decision.id in versions:
             return still_in_dispute(tx, dispute.decision.id)
     return None

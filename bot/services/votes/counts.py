@@ -58,8 +58,6 @@ class RecordCount:
     entered: Mapping[str, str]
     consensus: ConsensusReply | None = None
     closes_for_chair: bool = False
-    can_ask: bool = False
-    """The form can ask about people who are not in the count."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -113,7 +111,7 @@ def check_entered_count(tx: Transaction, command: RecordCount) -> CheckedCount |
     if form.has_shared_votes and has_head_count(terms, judge_count(terms, record, count)):
         return FieldErrors(errors={form.name_field(Choice.FOR): BY_ORGANISATION})
     missing, box = len(form.voters) - count.total, MISSING_FIELD + "-".join(map(str, count.figures))
-    is_unexplained = command.can_ask and missing > 0 and not command.entered.get(box)
+    is_unexplained = missing > 0 and not command.entered.get(box)
     if is_unexplained and could_missing_hands_matter(terms, record, count, missing):
         question = Finding(code="count-incomplete", met=False, reading="entry", facts={"missing": missing})
         return FieldErrors(errors={box: question})

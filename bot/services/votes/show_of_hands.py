@@ -143,7 +143,7 @@ class RecordHands:
     consensus: ConsensusReply | None = None
     """If it is unanswered and must be asked, the question is returned as a field error. With None it is not asked."""
     closes_for_chair: bool = False
-    """The secretary also records that the vote was closed. Callers written against 0.2.0 close it themselves."""
+    """The secretary also records that the vote was closed. Otherwise only the Chair's entry closes it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

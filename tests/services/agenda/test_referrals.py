@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.console.entering_again import RemoveMotion, remove_motion
+from bot.services.decisions import opening
+from bot.services.meetings import tabling
 from bot.services.meetings.running import SettleItem, settle_item
 from storage.facts import ItemState
 from tests.services.agenda.helpers.referrals import AGREE, REFUSE, SPLIT, Partnership
@@ -86,7 +90,6 @@ async def test_a_dispute_stops_only_its_own_motion(group, step):
         assert await group.vote(subject, SPLIT, replaces) == result
     assert await group.comes_back()
     refused(await group.answer("two beds", "fewer beds"), "still-in-dispute")
-    refused(await group.submit("two beds", can_ask=False), "still-in-dispute")
     assert await group.vote("a van", AGREE, "a car") == "carried"
     assert await group.list_disputes() == ["fewer beds"]
 
@@ -110,11 +113,17 @@ async def test_a_motion_that_continues_a_referred_rescission_rescinds(world, gro
 
 @pytest.mark.parametrize(("is_asked", "comes_back"), [(False, False), (True, True)])
 async def test_a_motion_about_which_no_one_was_asked_settles_the_item_as_in_earlier_releases(
-    group, is_asked, comes_back
+    group, monkeypatch, is_asked, comes_back
 ):
-    await group.vote("beds", SPLIT, can_ask=False)
+    def write_old_row(tx, body, draft, *args, **kwargs):
+        return opening.enter(tx, body, replace(draft, was_asked=None), *args, **kwargs)
+
+    monkeypatch.setattr(tabling, "enter", write_old_row)
+    await group.vote("beds", SPLIT)
     assert await group.comes_back()
-    await group.vote("a car", AGREE, can_ask=is_asked)
+    if is_asked:
+        monkeypatch.setattr(tabling, "enter", opening.enter)
+    await group.vote("a car", AGREE)
     assert await group.comes_back() is comes_back
 
 

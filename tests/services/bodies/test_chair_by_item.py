@@ -43,12 +43,6 @@ async def name_chair(world, meeting, seat):
     return await world.do(preside, Preside, SECRETARY, meeting=meeting, seat=seat, is_for_earlier_item=True)
 
 
-async def test_a_program_that_cannot_be_asked_still_puts_its_motion(world):
-    meeting = await hold(world)
-    item = await go_back_after_election(world, meeting)
-    accepted(await m.put(world, meeting, SECRETARY, item, supported_by=(ANN, BOB), can_ask=False))
-
-
 @pytest.mark.parametrize(("seat", "chair", "other"), [("chair", ANN, CAT), ("councillor-1", CAT, ANN)])
 async def test_an_item_above_an_election_waits_to_be_told_who_chaired_it(world, tmp_path, seat, chair, other):
     meeting = await hold(world)

@@ -64,7 +64,7 @@ async def test_a_decision_that_is_moved_to_another_item_is_shown(world):
     meeting, minibus, report = await plan(world)
     await start(world, meeting, 10)
     first = await spend(world, meeting, minibus, is_in_slack=False)
-    form = {**REWORDED, **SPENDING, "consensus": "agreed", "declared": "All asked.", "can_ask": True}
+    form = {**REWORDED, **SPENDING, "consensus": "agreed", "declared": "All asked."}
     motion = PutDecision(act=world.act(SECRETARY), item=report.id, **form)
     moved = await world.do(
         enter_again, EnterAgain, SECRETARY, decision=first, service=put_with_all_in_favour, motion=motion

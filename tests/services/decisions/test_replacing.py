@@ -150,12 +150,11 @@ async def test_a_late_write_up_says_which_came_first_and_never_replaces_the_late
     assert await get_state(world, later) != "replaced"
 
 
-@pytest.mark.parametrize("can_ask", [False, True])
-async def test_a_late_write_up_adds_to_later_spending_only_with_an_answer(world, can_ask):
+async def test_a_late_write_up_adds_to_later_spending_only_with_an_answer(world):
     meeting = await start_write_up(world)
     await enters(world)
     later = await carry(world, 7000, matter=(await m.matters(world, meeting))[0].matter)
-    form = {**costing(6000), "can_ask": can_ask}
+    form = costing(6000)
     asked = await m.put(world, meeting, SECRETARY, **form)
     assert "came later and replaced this" in render(asked)
     refused(await m.put(world, meeting, SECRETARY, **form, same_matter=reply(asked, later)), "decided-since")

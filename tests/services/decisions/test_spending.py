@@ -10,7 +10,7 @@ import pytest
 
 from bot.doctor.spending import check_spending
 from bot.jobs import report_changed_balances
-from bot.rules.facts.record import Channel, Choice, Ruling
+from bot.rules.facts.record import Channel, Choice
 from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.decisions.committed import CommittedRecorded
@@ -40,7 +40,6 @@ from bot.views.papers.in_short import in_short
 from bot.views.papers.minute_money import build_spending_table
 from bot.views.votes import answers, committed, signing, statement_forms
 from storage.facts import ItemState
-from tests.services.conflicts.helpers.matters import EIGHT, declare, rule
 from tests.services.upgraded import mark_upgraded
 from tests.support.services.bodies.budgets import enters, left
 from tests.support.services.decisions.spending import (
@@ -431,8 +430,7 @@ async def test_a_motion_waits_until_an_open_vote_on_its_matter_has_ended(world):
     assert await get_spent(world) == 6000
 
 
-@pytest.mark.parametrize("can_ask", [True, False])
-async def test_a_motion_replaces_a_vote_in_its_words_that_closed_after_the_item_was_added(world, can_ask):
+async def test_a_motion_replaces_a_vote_in_its_words_that_closed_after_the_item_was_added(world):
     await enters(world)
     wording = {"title": "Foot clinic", "text": "That we fund a foot clinic.", "amount": "6000"}
     vote = await start(world, **wording)
@@ -447,7 +445,6 @@ async def test_a_motion_replaces_a_vote_in_its_words_that_closed_after_the_item_
         decision_class="financial",
         consensus="agreed",
         **wording,
-        can_ask=can_ask,
         if_asked="replaces",
     )
     assert motion.result == "carried"
@@ -641,29 +638,7 @@ async def test_an_open_vote_on_spending_cannot_be_started_again_beside_itself(wo
     refused(await world.open(amount="6000", date=day, after=vote), "matter-being-voted-on")
 
 
-@pytest.mark.parametrize("text", ["That we fund a foot clinic.", "That we fund the foot clinic."])
-async def test_an_old_programs_motion_replaces_or_waits_for_a_vote_whose_result_needs_a_ruling(world, text):
-    await enters(world)
-    wording = {"title": "Foot clinic", "text": "That we fund a foot clinic.", "amount": "6000"}
-    vote = await start(world, **wording)
-    conflict = await declare(world, vote)
-    await finish(world, vote, seats=(*EIGHT, "dental"))
-    meeting = await begin_meeting(world)
-    item = await add(world, meeting, "lead", "Foot clinic", same_matter={vote: "same"}, can_ask=True)
-    motion = await put(
-        world, meeting, item=item.item, decision_class="financial", **{**wording, "text": text}, can_ask=False
-    )
-    if text == wording["text"]:
-        await world.votes(motion.decision, SEATS)
-        await close(world, motion.decision)
-    else:
-        refused(motion, "matter-being-voted-on")
-    await rule(world, conflict, Ruling.TAKE_PART)
-    assert await get_spent(world) == 6000
-
-
-@pytest.mark.parametrize("can_ask", [True, False])
-async def test_a_motion_replaces_a_vote_in_its_words_although_the_item_was_deferred(world, can_ask):
+async def test_a_motion_replaces_a_vote_in_its_words_although_the_item_was_deferred(world):
     await enters(world)
     await world.meets(MEETING + timedelta(days=28))
     wording = {"title": "Foot clinic", "text": "That we fund a foot clinic.", "amount": "6000"}
@@ -684,7 +659,6 @@ async def test_a_motion_replaces_a_vote_in_its_words_although_the_item_was_defer
             decision_class="financial",
             consensus="agreed",
             **wording,
-            can_ask=can_ask,
             if_asked="replaces",
         )
     ).result == "carried"

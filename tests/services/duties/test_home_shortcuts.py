@@ -81,7 +81,7 @@ async def test_the_chair_of_the_committee_that_names_signatories_is_asked_to_nam
 
 async def test_a_question_about_two_matters_falls_to_the_first_reviewer_of_both(world):
     earlier = await world.opened()
-    # A form asks at once, so only an old program leaves these questions for later.
+    # A form asks at once, so only a command with no form leaves these questions for later.
     await add(world, await called(world), title="Wound clinic at the hub", can_ask=False)
     await world.opened(title="Parking permits", text="That we buy parking permits.")
     await world.opened(title="Parking permits again", text="That we buy more parking permits.", can_ask=False)

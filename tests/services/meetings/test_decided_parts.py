@@ -87,7 +87,7 @@ async def test_a_carried_part_is_dealt_with_unless_it_has_its_own_referral(world
     part = group.item
     group.item = await add_under(world, group.meetings[0], None, "Plans")
     await write(world, lambda tx: tx.update_item(part, heading=group.item))
-    motion = accepted(await group.submit("transport", covers=(part,), can_ask=False))
+    motion = accepted(await group.submit("transport", covers=(part,), if_asked="different"))
     assert await group.count("transport", motion, AGREE) == "carried"
     console = await read_screen(world, group.meetings[0], CHIEF)
     assert any(entry.dealt_with_under for entry in console.meeting.items) is not is_referred

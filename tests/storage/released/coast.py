@@ -50,16 +50,18 @@ async def hold_meeting(world, meeting, spending):
     await seat_deputy(world, meeting, COVERED, by=SECRETARY)
     hands = {"voted": True, "against": (OPPONENT,), "declared": "Asked aloud."}
     await world.do(ratify, Ratify, LEAD, decision=spending, ratified=True, **hands)
-    for title in (GRANTS, INHALERS, WALKS):
+    await vote_on_grant(world, meeting, items[GRANTS], GRANTS, covers=(items[INHALERS], items[WALKS]))
+    for title in (INHALERS, WALKS):
         await vote_on_grant(world, meeting, items[title], title)
     for title in (INHALERS, WALKS, GRANTS):
         await World.do(world, settle_item, SettleItem, SECRETARY, item=items[title], outcome=ItemState.DONE)
     await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True)
 
 
-async def vote_on_grant(world, meeting, item, title):
+async def vote_on_grant(world, meeting, item, title, **form):
     """Nine vote for and one against. The pharmacist also tries to vote for, and the deputy does not vote."""
-    motion = (await put(world, meeting, LEAD, item, title=title, text=f"That we fund: {title}.", **SPENDING)).decision
+    form |= {"title": title, "text": f"That we fund: {title}.", **SPENDING}
+    motion = (await put(world, meeting, LEAD, item, **form)).decision
     await World.do(world, cast_ballot, CastBallot, PEOPLE["pharmacy"], decision=motion, choice=Choice.FOR)
     await world.votes(motion, [seat for seat in PRESENT if seat not in ("pharmacy", OPPONENT)])
     await world.vote(motion, OPPONENT, Choice.AGAINST)

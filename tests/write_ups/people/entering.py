@@ -285,9 +285,7 @@ class Recorder:
             return
         item = self.items["motion"]
         motion = {"title": "", "text": "That visitors park at the rear.", "decision_class": "ordinary", "money": "none"}
-        put = self.run(
-            put_for_show_of_hands, PutDecision, SECRETARY, item=item, consensus="vote", can_ask=True, **motion
-        )
+        put = self.run(put_for_show_of_hands, PutDecision, SECRETARY, item=item, consensus="vote", **motion)
         decision = self.decisions["motion"] = put.decision
         hands = self._fill_in_hands("motion", self._read_console().hands)
         answers = {"entered": hands, "consensus": ConsensusReply.NO, "closes_for_chair": True}
