@@ -9,7 +9,7 @@ import sqlite3
 import sys
 import time
 from collections.abc import Awaitable, Callable
-from contextlib import AsyncExitStack
+from contextlib import AsyncExitStack, suppress
 from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import TYPE_CHECKING
@@ -25,9 +25,8 @@ from bot.delivery.mail_server import MailServer
 from bot.delivery.outbox import Delivery
 from bot.delivery.slack_client import CountingClient
 from bot.handlers.core.context import HandlerContext
-from bot.handlers.core.stored_minutes import store_outstanding_minutes
 from bot.handlers.listeners import create_bolt_app
-from bot.jobs import JobContext, store_outstanding_headings, store_outstanding_states, sweep
+from bot.jobs import JobContext, sweep
 from bot.portal.routes import PortalRoutes
 from bot.proxies import open_session
 from bot.scheduler import Scheduler, list_jobs
@@ -35,13 +34,14 @@ from bot.services.decisions.status_changes import announce_changes
 from bot.settings import Settings
 from bot.slack_connection import Connection, connect
 from bot.text import words
+from bot.upgrades.runner import upgrade_data
 from bot.web.calendar_feeds import FeedRoutes
 from bot.web.file_downloads import FileRoutes
 from bot.web.metrics import Metrics, build_metrics_app
 from bot.web.server import Health, listen, log_incidents
 from bot.web.slack_http import MAX_BYTES, SlackRoutes
 from bot.web.slack_socket import SocketConnection
-from storage.database.failures import SchemaError
+from storage.database.failures import NotStoredError, SchemaError
 from storage.database.sqlite_file import may_lose_pages
 from storage.store import Store, open_store
 
@@ -119,9 +119,8 @@ class Quorate:
         self._on_stop(CLOSE_SECONDS, self.store.stop)
         await self.store.refuse_unfinished_restore()
         await self.store.mark_in_use()
-        await store_outstanding_minutes(self.store)
-        await store_outstanding_headings(self.store)
-        await store_outstanding_states(self.store)
+        with suppress(NotStoredError):  # A job tries again as soon as the scheduler starts, and logs any failure.
+            await upgrade_data(self.store, is_server=True)
         self._job_context = JobContext(self._can_hear_slack)
         self._connect()
         self._on_stop(CLOSE_SECONDS, self._session.close)

@@ -17,12 +17,9 @@ from typing import TypeVar
 import structlog
 
 from bot.services.agenda.coming import CheckAgendas, check_agendas
-from bot.services.agenda.earlier_headings import StoreEarlierHeadings, has_unstored_headings, store_earlier_headings
 from bot.services.agenda.guests import SettleGuests, settle_guests
 from bot.services.alternates.applied_mandates import BeginMandates
-from bot.services.alternates.standing_deputies import ask_about_standing
 from bot.services.bodies.appointments import settle
-from bot.services.bodies.double_roles import CheckMembers, ask_to_check, needs_asking
 from bot.services.bodies.holders import SettlePlaces
 from bot.services.bodies.practice import EndPractice, end_practice
 from bot.services.bodies.signatory_contacts import CheckSignatories, has_unreported_contacts, report_contacts
@@ -35,7 +32,6 @@ from bot.services.decisions.casting_vote import EndTie, end_due_tie
 from bot.services.decisions.closing import CloseDecision, CloseEarly, close_early
 from bot.services.decisions.discussing import BeginVoting, begin_voting
 from bot.services.decisions.quorum_warnings import WarnOfQuorum, warn_of_quorum
-from bot.services.decisions.status_changes import NoteEarlierStates, has_unnoted_states, note_earlier_states
 from bot.services.decisions.urgent_signature import AskAgain, ask_again
 from bot.services.decisions.vote_reminders import Remind, remind
 from bot.services.duties.home import HomeQuery, prepare_home
@@ -43,18 +39,11 @@ from bot.services.duties.settled_decisions import SettleDecision
 from bot.services.interests.confirmation_rounds import AskYearly, ask_yearly
 from bot.services.interests.publication_notices import BodyRequest, send_notices
 from bot.services.meetings.ratification import PromptRatification, prompt_ratification
-from bot.services.record.earlier_rows import Backlog, adopt_batch, end_backlog, list_batches
-from bot.services.registers.changed_balances import (
-    ChangedBalancesQuery,
-    announce_changed_balances,
-    list_changed_balances,
-)
 from bot.services.reminders.calendar_invitations import UpdateInvitations, update_invitations
 from bot.services.reminders.next_check import Look, LookAt, Looked, find_due_work, record_check, retry_check
 from bot.services.reminders.redrawn_digests import RedrawDigests, redraw_digests
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
 from bot.services.reminders.tomorrow import TellOfMeetings, tell_of_meetings
-from bot.services.setup.earlier_records import CheckRecords, ask_to_check_records, is_unchecked
 from bot.services.setup.offers import OfferTerms, offer_terms
 from bot.services.votes.calling import CallVote, call_due_vote
 from bot.services.web.deputy_addresses import ReviewAddresses, review_addresses
@@ -128,66 +117,13 @@ async def offer_new_terms(store: Store) -> None:
             await _run_step(store, offer_terms, OfferTerms(act=_system_act(body.team), body=body.id))
 
 
-async def ask_about_standing_deputies(store: Store) -> None:
-    """After an upgrade, ask members once whether a standing deputy should act only when they are away."""
+async def report_signatory_contacts(store: Store) -> None:
+    """Tell the secretary, once, about any signatory who can't sign."""
     with contextlib.suppress(NotStoredError):
         for body in await store.bodies():
-            await _run_step(store, ask_about_standing, BeginMandates(act=_system_act(body.team), body=body.id))
-
-
-async def report_changed_balances(store: Store) -> None:
-    """After an upgrade, tell each secretary once which decisions count differently against the budgets."""
-    with contextlib.suppress(NotStoredError):
-        for body in await store.bodies():
-            query = ChangedBalancesQuery(act=_system_act(body.team), body=body.id)
-            if await store.read(list_changed_balances, query):
-                await _run_step(store, announce_changed_balances, query)
-
-
-async def ask_to_check_members(store: Store) -> None:
-    """Ask once about anyone who holds an office and an ordinary place, and about any signatory who can't sign."""
-    with contextlib.suppress(NotStoredError):
-        for body in await store.bodies():
-            query = CheckMembers(act=_system_act(body.team), body=body.id)
-            if await store.read(needs_asking, query):
-                await _run_step(store, ask_to_check, query)
             check = CheckSignatories(act=_system_act(body.team), body=body.id)
             if await store.read(has_unreported_contacts, check):
                 await _run_step(store, report_contacts, check)
-
-
-async def ask_to_check_earlier_records(store: Store) -> None:
-    """After an upgrade, ask each committee's officers once about its voters, signatories and public business."""
-    with contextlib.suppress(NotStoredError):
-        for body in await store.bodies():
-            command = CheckRecords(act=_system_act(body.team), body=body.id)
-            if await store.read(is_unchecked, command):
-                await _run_step(store, ask_to_check_records, command)
-
-
-async def store_outstanding_headings(store: Store) -> None:
-    """After an upgrade, give sub-items their headings' safeguards. This runs before any request is taken."""
-    for body in await store.bodies():
-        command = StoreEarlierHeadings(act=_system_act(body.team), body=body.id)
-        if await store.read(has_unstored_headings, command):
-            await _run_step(store, store_earlier_headings, command)
-
-
-async def store_outstanding_states(store: Store) -> None:
-    """After an upgrade, note which decisions allow spending. This runs before any request can stop one."""
-    for body in await store.bodies():
-        command = NoteEarlierStates(act=_system_act(body.team), body=body.id)
-        if await store.read(has_unnoted_states, command):
-            await _run_step(store, note_earlier_states, command)
-
-
-async def fingerprint_earlier_rows(store: Store) -> None:
-    """After an upgrade, bring the rows that were already stored under the audit log, in short transactions."""
-    for team in await store.fingerprint_backlogs():
-        backlog = Backlog(act=_system_act(team))
-        for batch in await store.read(list_batches, backlog):
-            await store.run(adopt_batch, batch)
-        await store.run(end_backlog, backlog)
 
 
 async def review_address_requests(store: Store) -> None:

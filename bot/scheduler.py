@@ -17,6 +17,7 @@ from apscheduler.schedulers.asyncio import AsyncIOScheduler
 from apscheduler.triggers.interval import IntervalTrigger
 
 from bot import jobs
+from bot.upgrades.runner import upgrade_data
 from storage.store import Store
 
 log = structlog.get_logger(__name__)
@@ -51,12 +52,9 @@ def list_jobs(
         Job("reminders-and-ratification-prompts", partial(sweep, COOLDOWN_INTERVALS * interval), interval),
         Job("clean-up", partial(jobs.clean_up, store), _DAILY, is_housekeeping=True),
         Job("offer-new-terms", partial(jobs.offer_new_terms, store), _DAILY, is_housekeeping=True),
-        Job("standing-deputies", partial(jobs.ask_about_standing_deputies, store), _DAILY, is_housekeeping=True),
-        Job("changed-balances", partial(jobs.report_changed_balances, store), _DAILY, is_housekeeping=True),
-        Job("check-records", partial(jobs.ask_to_check_earlier_records, store), _DAILY, is_housekeeping=True),
-        Job("check-members", partial(jobs.ask_to_check_members, store), _DAILY, is_housekeeping=True),
-        Job("fingerprint-earlier-rows", partial(jobs.fingerprint_earlier_rows, store), _DAILY, is_housekeeping=True),
+        Job("signatory-contacts", partial(jobs.report_signatory_contacts, store), _DAILY, is_housekeeping=True),
         Job("review-addresses", partial(jobs.review_address_requests, store), _DAILY, is_housekeeping=True),
+        Job("finish-upgrade", partial(upgrade_data, store, is_server=True), RETRY_DELAY, is_housekeeping=True),
         Job("prepare-homes", partial(jobs.prepare_homes, store), timedelta(minutes=1), is_housekeeping=True),
         Job("heartbeat", partial(jobs.record_heartbeat, store, context), timedelta(minutes=1), is_housekeeping=True),
     ]

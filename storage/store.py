@@ -34,6 +34,7 @@ from storage.queries.log import lock_head
 from storage.queries.people import BODIES
 from storage.queries.redraws import SUMMARY, mark_announced, mark_linked
 from storage.queries.repeated_requests import retire_earlier_requests, retire_request
+from storage.queries.upgrades import PENDING_UPGRADES
 from storage.recent_activity import RecentActivity
 from storage.transaction import DecisionFollower, Transaction
 
@@ -227,9 +228,9 @@ class Store:
         """Return `(team, person)` for everyone who holds an office in more than this many bodies."""
         return await self._read(lambda link: link.rows(everywhere.BUSY_OFFICERS, bodies=bodies))
 
-    async def fingerprint_backlogs(self) -> list[str]:
-        """Return the tenants that still have rows from before the upgrade that introduced fingerprints."""
-        return [team for (team,) in await self._read(lambda link: link.rows(everywhere.FINGERPRINT_BACKLOGS))]
+    async def pending_upgrades(self) -> list[tuple[str, str, str]]:
+        """Return `(team, step, subject)` for each step that data from an earlier release still needs."""
+        return await self._read(lambda link: link.rows(PENDING_UPGRADES))
 
     def time(self) -> datetime:
         """Estimate the database's time without a query: its time at the last claim, plus the time elapsed since."""

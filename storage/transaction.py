@@ -34,8 +34,8 @@ from storage.queries.repeated_requests import has_newer_request
 from storage.queries.restoring import RestoreQueries
 from storage.queries.sent_files import SentFileQueries
 from storage.queries.stating import StatementQueries
-from storage.queries.unchecked import UncheckedBodyQueries
 from storage.queries.unsent import UnsentQueries
+from storage.queries.upgrades import UpgradeQueries
 from storage.queries.uploads import UploadQueries
 
 DecisionFollower = Callable[["Transaction", list[str]], None]
@@ -65,7 +65,7 @@ class Transaction(
     RecordCorrectionQueries,
     DecisionSearchQueries,
     UnsentQueries,
-    UncheckedBodyQueries,
+    UpgradeQueries,
     AnnouncedStateQueries,
 ):
     """One service call's access to the database.

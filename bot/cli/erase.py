@@ -10,11 +10,11 @@ from threading import current_thread, main_thread
 from typing import TYPE_CHECKING, TextIO
 
 from bot.cli.database import find_body, run_with_store
-from bot.handlers.core.stored_minutes import store_outstanding_minutes
 from bot.services.bodies.erasure import Erase, WordsErased, erase, preview_erasure
 from bot.services.bodies.erasure_preview import ErasurePreview
 from bot.services.common.local_time import LocalTimeQuery, read_local_time
 from bot.text import words as words_of
+from bot.upgrades.runner import upgrade_data
 from bot.views.bodies.erasing import describe_place, describe_preview, describe_remains, instead
 from storage.facts import Act
 
@@ -46,7 +46,7 @@ def erase_words(wanted: Wanted, *, database: str, out: TextIO, err: TextIO, ask:
 
 async def _erase(store: Store, *, wanted: Wanted, out: TextIO, err: TextIO, ask: Ask | None) -> int:
     words, body = words_of(), await find_body(store, wanted.body, wanted.team)
-    await store_outstanding_minutes(store, [body], strict=True)
+    await upgrade_data(store)
     act = Act(team=body.team, person="", request="", via="terminal")
     zone = (await store.read(read_local_time, LocalTimeQuery(act=act, body=body.id))).zone
     command = Erase(

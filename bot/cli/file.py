@@ -9,13 +9,13 @@ from bot.cli.database import find_bodies, run_with_store
 from bot.cli.options import CommandError
 from bot.cli.output import stage_files
 from bot.delivery.files import AlteredFileError, issue, make_file
-from bot.handlers.core.stored_minutes import store_outstanding_minutes
 from bot.rules.facts.findings import Refusal
 from bot.rules.parsing.days import DateOrder, day_typed
 from bot.services.common.files import ORIGINAL
 from bot.services.common.local_time import LocalTimeQuery, read_local_time
 from bot.services.read_models.documents import OF_A_MEETING, OF_REGISTERS, Document, DocumentQuery, document
 from bot.text import words
+from bot.upgrades.runner import upgrade_data
 from bot.views.papers.documents import DOCUMENTS
 from storage.facts import Act
 from storage.store import Store
@@ -88,7 +88,7 @@ async def _write_in_each_workspace(store: Store, wanted: Wanted, to: tuple[TextI
         raise CommandError(words().say("replay-no-body", body=wanted.body))
     await store.refuse_unfinished_restore()
     bodies = await find_bodies(store, wanted.body, wanted.team)
-    await store_outstanding_minutes(store, bodies, strict=True)
+    await upgrade_data(store)
     return max([await write_for(store, body.team, wanted, len(bodies) > 1, to) for body in bodies])
 
 

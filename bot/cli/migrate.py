@@ -1,4 +1,4 @@
-"""`quorate migrate`: upgrade the tables, then store any minutes that an earlier version did not."""
+"""`quorate migrate`: upgrade the tables, and then the data in them."""
 
 from __future__ import annotations
 
@@ -10,8 +10,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import make_url
 
-from bot.handlers.core.stored_minutes import store_outstanding_minutes
-from bot.jobs import store_outstanding_headings
+from bot.upgrades.runner import upgrade_data
 from storage.store import open_store
 
 if TYPE_CHECKING:
@@ -49,7 +48,6 @@ def _remove_if_empty(file: Path) -> None:
 async def _finish_upgrade(store: Store) -> None:
     await store.start()
     try:
-        await store_outstanding_minutes(store, strict=True)
-        await store_outstanding_headings(store)
+        await upgrade_data(store)
     finally:
         await store.stop()

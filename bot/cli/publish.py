@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, TextIO
 from bot.cli.database import find_body, run_with_store
 from bot.cli.site_folder import SiteFolder
 from bot.delivery.files import AlteredFileError, read_minutes_file
-from bot.handlers.core.stored_minutes import store_outstanding_minutes
 from bot.papers.kept import packed
 from bot.rules.facts.findings import Refusal
 from bot.services.common.files import ORIGINAL
@@ -19,6 +18,7 @@ from bot.services.read_models.issuing import HoldQuery, IssueFile, IssueFiles, i
 from bot.services.read_models.letterheads import LetterheadQuery, letterhead_file
 from bot.services.registers.published import Site, SiteQuery, site
 from bot.text import own, words
+from bot.upgrades.runner import upgrade_data
 from bot.views.papers.site_pages import list_documents, name_public_copy, render_document, render_lists
 from bot.writers import page, plot, written
 from bot.writers.letterhead_content import find_logo
@@ -51,8 +51,8 @@ def publish(body: str, folder: Path, *, database: str, out: TextIO, err: TextIO,
 
     async def run(store: Store) -> int:
         committee = await find_body(store, body, team)
-        await store_outstanding_minutes(store, [committee], strict=True)
         await store.refuse_unfinished_restore()
+        await upgrade_data(store)
         act = Act(team=committee.team, person="", request="", via="terminal")
         about = await store.read(site, SiteQuery(act=act, body=committee.key))
         if about is None or not about.asked.body.public:

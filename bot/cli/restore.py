@@ -31,9 +31,8 @@ from bot.cli.restore_files import (
 )
 from bot.cli.restore_report import describe_outcome
 from bot.delivery.trouble import in_plain_words, is_disk_full
-from bot.handlers.core.stored_minutes import store_outstanding_minutes
-from bot.jobs import store_outstanding_headings
 from bot.services.restore.comparison import has_gaps, is_older_copy, plan_from_earlier, plan_restore
+from bot.upgrades.runner import upgrade_data
 from storage.snapshot import Snapshot, connect_read_only, open_snapshot, read_sqlite
 from storage.store import open_store
 
@@ -99,7 +98,7 @@ def _restore_file(backup: Path, target: Path, replaced: Sequence[str]) -> list[s
                 if has_gaps(steps):
                     steps = [*_plan_from_kept_files(restored, target), *steps]
                 is_unrelated = _holds_other_committees(restored, old)
-            results = asyncio.run(_apply(url, steps, store_minutes=True))
+            results = asyncio.run(_apply(url, steps))
             with closing(sqlite3.connect(staged)) as connection:
                 merge_journal(connection, staged)
                 if not is_intact(connection):
@@ -207,12 +206,10 @@ def _finish_postgres(database: str, replaced: Sequence[str]) -> list[str]:
     return ["The restored database is ready", *describe_outcome(asyncio.run(_apply(database, steps)))]
 
 
-async def _apply(database: str, steps: list[Step], *, store_minutes: bool = False) -> list[object]:
-    """Run the restore steps in one transaction. `store_minutes` first finishes an upgrade, like `quorate migrate`."""
+async def _apply(database: str, steps: list[Step]) -> list[object]:
+    """Upgrade the data of an older backup, and then run the restore steps in one transaction."""
     async with open_existing_store(database) as store:
-        if store_minutes:
-            await store_outstanding_minutes(store)
-            await store_outstanding_headings(store)
+        await upgrade_data(store)
         results = await store.run_together(steps)
         await store.mark_in_use()
         return results

@@ -29,10 +29,10 @@ WORKING_TABLES = frozenset(
         "notedrafts",
         "outbox",
         "passes",
+        "pendingupgrades",
         "practices",
         "reminders",
         "toldlines",
-        "uncheckedbodies",
     }
 )
 """Tables that keep the program running and are no part of a committee's record."""

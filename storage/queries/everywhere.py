@@ -32,5 +32,4 @@ BUSY_OFFICERS = Prepared(
     .group_by(_office.team, _office.person)
     .having(func.count(_office.body.distinct()) > bindparam("bodies"))
 )
-FINGERPRINT_BACKLOGS = Prepared(select(t.table_of(t.Fingerprints).c.team).where(text("source = ''")))
 PING = Prepared(update(t.table_of(t.Instance)).values(clock=bindparam("at")))

@@ -75,7 +75,7 @@ from storage.tables.practices import Practices
 from storage.tables.proposals import Proposals
 from storage.tables.record_corrections import RecordCorrections
 from storage.tables.stating import Comments, MoneyWords, RecordedVotes, RuleAnswers, Statements, Steps, UnnamedCounts
-from storage.tables.unchecked import UncheckedBodies
+from storage.tables.upgrades import PendingUpgrades
 from storage.tables.uploads import UploadFiles, Uploads
 
 __all__ = [
@@ -150,6 +150,7 @@ __all__ = [
     "Outbox",
     "Parents",
     "Passes",
+    "PendingUpgrades",
     "People",
     "Petitions",
     "Practices",
@@ -177,7 +178,6 @@ __all__ = [
     "Texts",
     "ToldLines",
     "Translations",
-    "UncheckedBodies",
     "UnnamedCounts",
     "UploadFiles",
     "Uploads",

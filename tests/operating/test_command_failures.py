@@ -6,7 +6,7 @@ import errno
 import subprocess
 import sys
 from pathlib import Path
-from unittest.mock import Mock
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 
@@ -78,7 +78,8 @@ def test_a_stored_letterhead_is_not_reported_as_a_failure_when_its_sample_is_not
 
 
 def test_migrate_says_in_one_line_that_it_could_not_store_earlier_minutes(run, monkeypatch):
-    monkeypatch.setattr("bot.handlers.core.stored_minutes.list_unstored", lambda *_: ["meeting"])
+    monkeypatch.setattr("storage.store.Store.pending_upgrades", AsyncMock(return_value=[("T", "minutes", "B")]))
+    monkeypatch.setattr("bot.upgrades.minutes.list_unstored", lambda *_: ["meeting"])
     monkeypatch.setattr("storage.store.Store.run", Mock(side_effect=NotStoredError("no room")))
     assert run("migrate") == (2, "", "The database cannot be used: no room\n")
 

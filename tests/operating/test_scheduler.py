@@ -15,6 +15,7 @@ from bot import jobs
 from bot.app import Quorate
 from bot.scheduler import Job, Scheduler, list_jobs
 from bot.settings import Settings
+from bot.upgrades.runner import upgrade_data
 from tests.bench import SECRET
 from tests.bench.servers import stand_in
 from tests.support.databases import sqlite_url
@@ -138,11 +139,9 @@ def test_the_table_holds_all_periodic_work():
         (jobs.sweep, timedelta(seconds=5), False),
         (jobs.clean_up, timedelta(days=1), True),
         (jobs.offer_new_terms, timedelta(days=1), True),
-        (jobs.ask_about_standing_deputies, timedelta(days=1), True),
-        (jobs.report_changed_balances, timedelta(days=1), True),
-        (jobs.ask_to_check_members, timedelta(days=1), True),
-        (jobs.fingerprint_earlier_rows, timedelta(days=1), True),
+        (jobs.report_signatory_contacts, timedelta(days=1), True),
         (jobs.review_address_requests, timedelta(days=1), True),
+        (upgrade_data, timedelta(minutes=1), True),
         (jobs.prepare_homes, timedelta(minutes=1), True),
         (jobs.record_heartbeat, timedelta(minutes=1), True),
     ]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.jobs import ask_to_check_members
+from bot.jobs import report_signatory_contacts
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.bodies.terms_versions import add_contact
 from bot.services.decisions.signature import Sign, Signed, sign
@@ -66,7 +66,7 @@ async def test_a_draft_that_was_already_sent_cannot_take_the_parents_right_to_na
     await world.do(submit_draft, SubmitDraft, SECRETARY, draft=draft)
     await add_parent(world)
     assert await approve(world, draft) == ()
-    await ask_to_check_members(world.store)
+    await report_signatory_contacts(world.store)
     await room.deliver()
     assert len(room.told_secretary("Ask another officer, from Planning")) == 1
 
@@ -76,7 +76,7 @@ async def test_the_secretary_is_told_once_about_a_contact_who_is_listed_once_whe
     await do(room, lambda tx: add_contact(tx, world.body, "signatory", "Ann Lee", "Ann@example.org"))
     await do(room, lambda tx: store_invitee(tx, ANN))
     for _ in range(2):
-        await ask_to_check_members(world.store)
+        await report_signatory_contacts(world.store)
         await room.deliver(days=1)
     (told,) = room.slack.list_contents(SECRETARY)
     assert "can’t sign for Cwm Taf North Cluster" in told
@@ -86,7 +86,7 @@ async def test_the_secretary_is_told_once_about_a_contact_who_is_listed_once_whe
     await world.do(appoint, Appoint, SECRETARY, body=world.body, place="office:signatory", person=ann, agreed="Minute")
     assert await world.look(lambda tx: tx.contacts(world.body)) == ()
     await do(room, lambda tx: add_contact(tx, world.body, "signatory", "Ann Lee", "ann@example.org"))
-    await ask_to_check_members(world.store)
+    await report_signatory_contacts(world.store)
     assert await world.look(lambda tx: tx.contacts(world.body)) == ()
     assert len(await world.parcels("person-alert")) == 1
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()

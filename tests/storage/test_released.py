@@ -17,8 +17,8 @@ from tests.support.databases import sqlite_url
 from tests.support.storage.looking import has_current_schema
 from tests.support.storage.raw import REFUSED, count, execute
 
-ALWAYS_EMPTY = {"erasing"}
-"""Has a row only inside the transaction that erases text. A committed row would unlock the append-only tables."""
+ALWAYS_EMPTY = {"erasing", "pendingupgrades"}
+"""`erasing` has a row only inside the transaction that erases text. `pendingupgrades` is filled only by migrations."""
 
 
 @pytest.fixture(params=EACH, ids="-".join)

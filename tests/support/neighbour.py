@@ -35,7 +35,7 @@ _OVERRIDES = {
     t.Decisions: {"closes_at": None, "title": TITLE, "text": TEXT},
     t.Inbox: {"day": 1_000_000, "answer": f'{{"title":"{TITLE}","text":"{TEXT}"}}'},
     t.Translations: {"words": f"{TITLE}. {TEXT}"},
-    t.Fingerprints: {"source": "seats", "key": f"{BODY}/lead"},  # in place of the marker that starts a job
+    t.Fingerprints: {"source": "seats", "key": f"{BODY}/lead"},  # in place of the marker of rows without fingerprints
     # Tests of erasure search the whole file for unusual words, and verification codes are made of such words.
     t.Checkpoints: {"words": "one-two-three-four"},
 }
@@ -53,6 +53,8 @@ def add_neighbour(source_url: str, url: str) -> None:
             rows = [_convert(table, row, renamed) for row in rows]
             if table.name not in _PARENTS:
                 rows = sorted(rows, key=lambda row: (DECISION not in row, BODY not in row))[:MAX_ROWS]
+            if table is t.table_of(t.PendingUpgrades):  # An upgrade rightly works in every workspace.
+                rows = []
             if table is t.table_of(t.Outbox):  # Cleanup works through the numbers, so leave no gap.
                 rows = [(number, *row[1:]) for number, row in enumerate(rows, start=1)]
             insert = f"INSERT INTO {table.name} ({names}) VALUES ({', '.join([placeholder] * len(table.c))})"

@@ -25,7 +25,7 @@ DRAWN = {*RENDER, *AT_MEETINGS, *RENDER_DAILY}
 
 def _owed():
     """Each kind that a service owes by its name, with where: `tx.post(kind, ...)`, or through a function that posts it."""
-    trees = {path: parse(path) for path in (ROOT / "bot/services").rglob("*.py")}
+    trees = {path: parse(path) for folder in ("bot/services", "bot/upgrades") for path in (ROOT / folder).rglob("*.py")}
     functions = [node for tree in trees.values() for node in walk(tree) if isinstance(node, ast.FunctionDef)]
     place = {"post": 0}
     while more := {

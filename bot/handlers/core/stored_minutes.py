@@ -3,9 +3,6 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING
-
-import structlog
 
 from bot.services.corrections.drafts import save_corrections
 from bot.services.corrections.late_entries import backdate_interest
@@ -19,26 +16,10 @@ from bot.services.minutes.corrections import amend_notes, answer_correction
 from bot.services.minutes.minutes import approve_minutes, send_minutes
 from bot.services.minutes.write_up_answers import answer_write_up
 from bot.services.own_minutes import use_own_minutes
-from bot.services.read_models.storing_minutes import (
-    StoreEarlierMinutes,
-    UnstoredQuery,
-    list_unstored,
-    store_earlier_minutes,
-    store_minutes,
-)
+from bot.services.read_models.storing_minutes import store_minutes
 from bot.views.minutes.actions import describe_correction
 from bot.views.minutes.corrections import describe_deputy_correction
 from bot.views.papers.minutes_renderer import MinutesRenderer
-from storage.database.failures import FrozenError, NotStoredError
-from storage.facts import Act
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from storage.facts import Body
-    from storage.store import Store
-
-log = structlog.get_logger(__name__)
 
 _RENDERER = MinutesRenderer()
 _store_copies = partial(store_minutes, renderer=_RENDERER)
@@ -62,24 +43,3 @@ lodge_and_store = partial(lodge_and_recount, store_copies=_store_copies)
 disown_and_store = partial(disown_and_withdraw, store_copies=_store_copies)
 settle_and_store = partial(settle_doubt, store_copies=_store_copies)
 approve_and_store = partial(approve_minutes, store_copies=_store_copies, count_doubts=count_doubts)
-
-
-async def store_outstanding_minutes(store: Store, bodies: Iterable[Body] | None = None, *, strict: bool = False) -> int:
-    """Store all minutes that were sent or approved without being stored, and return how many.
-
-    Several processes can run this at once. A meeting that fails is tried again on the next run. `bodies` defaults
-    to all. With `strict`, NotStoredError is raised instead of logged, so that a command can end on a full disk.
-    """
-    service, count = partial(store_earlier_minutes, renderer=_RENDERER), 0
-    for body in await store.bodies() if bodies is None else bodies:
-        act = Act(team=body.team, person="", via="upgrade")
-        for meeting in await store.read(list_unstored, UnstoredQuery(act=act, body=body.id)):
-            try:
-                count += await store.run(service, StoreEarlierMinutes(act=act, meeting=meeting))
-            except FrozenError:
-                break
-            except Exception as error:
-                if strict and isinstance(error, NotStoredError):
-                    raise
-                log.exception("minutes not stored", meeting=meeting)
-    return count

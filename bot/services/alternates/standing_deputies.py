@@ -5,14 +5,14 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from bot.rules.facts.findings import Refusal
-from bot.services.alternates.applied_mandates import BeginMandates, join_open_votes
+from bot.services.alternates.applied_mandates import join_open_votes
 from bot.services.alternates.ending_mandates import end_on_open_votes
 from bot.services.alternates.mandate_answers import MandateAnswered, found_mandate
-from bot.services.alternates.mandate_messages import offer_change, on_record, refresh_mandate_messages, tell_mandate
-from bot.services.common.cover import ENDED_ON_REQUEST, is_current, list_current_cover, list_register
+from bot.services.alternates.mandate_messages import on_record, refresh_mandate_messages, tell_mandate
+from bot.services.common.cover import ENDED_ON_REQUEST, is_current, list_register
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
-from storage.facts import Act, Body, Mandate, MandateKind, OfferState
+from storage.facts import Act, Body, Mandate, OfferState
 from storage.transaction import Transaction
 
 
@@ -21,15 +21,6 @@ class AnswerStanding:
     act: Act
     mandate: str
     only_when_away: bool
-
-
-def ask_about_standing(tx: Transaction, command: BeginMandates) -> bool:
-    """Ask each member with a standing deputy who has not been asked before."""
-    tx.lock_mandates(command.body)
-    if (body := tx.body(command.body)) is not None:
-        for mandate in list_current_cover(tx, body.id, MandateKind.ALTERNATE):
-            offer_change(tx, body, mandate)
-    return True
 
 
 def answer_standing(tx: Transaction, command: AnswerStanding) -> MandateAnswered | Refusal:

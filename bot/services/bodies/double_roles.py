@@ -18,13 +18,12 @@ from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.came import get_first_day
 from bot.services.people.in_body import may_sit
-from bot.services.people.places import list_ordinary_seats, roles_in, tell_those_in_charge
+from bot.services.people.places import list_ordinary_seats, roles_in
 from storage.facts import Act, Appointment, AppointmentState, Body, PlaceKind
 from storage.queries.inbox import service_result
 from storage.transaction import Transaction
 
 VACANT = "vacant"
-ASKED = "sweep:members:check-asked"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -87,21 +86,6 @@ def _find_removed(tx: Transaction, body: Body, office: str, offered: set[str]) -
     removed = [post for post in last if post.place in offices and post.ended_why == "succeeded"]
     removed = [post for post in removed if post.person not in members and may_sit(tx.person(post.person))]
     return max(removed, key=lambda post: (post.ended_at or post.entered_at, post.place == office), default=None)
-
-
-def needs_asking(tx: Transaction, query: CheckMembers) -> bool:
-    body = tx.body(query.body)
-    return body is not None and bool(list_double_roles(tx, body)) and not tx.entries_of(body.id, ASKED)
-
-
-def ask_to_check(tx: Transaction, command: CheckMembers) -> bool:
-    """Ask the secretaries, once, to check the members of a committee in which someone has two places."""
-    body = tx.lock_body(command.body)
-    if body is None or not needs_asking(tx, command):
-        return False
-    tx.log(body.id, ASKED, {})
-    tell_those_in_charge(tx, "check-members", body, body.id, {"body_name": body.name, "body_id": body.id})
-    return True
 
 
 def read_double_roles(tx: Transaction, query: CheckMembers) -> list[DoubleRole] | None:

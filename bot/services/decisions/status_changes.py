@@ -6,7 +6,7 @@ decisions whose messages it redraws. Only their status is compared, so no servic
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
@@ -17,7 +17,7 @@ from bot.services.decisions.spending_notices import tell_to_resume, tell_to_stop
 from bot.services.record.decision_status import RECEIPTS, MayAct, State
 from bot.services.record.rules_input import load_facts
 from bot.services.record.spending import is_committed_amount_due
-from bot.services.record.status_facts import read_outcome, read_status, read_status_of
+from bot.services.record.status_facts import read_outcome, read_status_of
 from bot.services.record.ties import find_casting_voter
 from storage.facts.acts import REPEATED
 from storage.facts.announced import AnnouncedState
@@ -27,14 +27,8 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping
 
     from bot.services.record.decision_status import DecisionStatus
-    from storage.facts import Act, Decision
+    from storage.facts import Decision
     from storage.transaction import Transaction
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class NoteEarlierStates:
-    act: Act
-    body: str
 
 
 def announce_changes(tx: Transaction, decisions: Iterable[str]) -> None:
@@ -49,12 +43,12 @@ def announce_changes(tx: Transaction, decisions: Iterable[str]) -> None:
             before is None and decision.outcome is not None and decision.outcome.result is Result.UNDETERMINED
         )
         status = read_status_of(tx, decision, decision.outcome if is_undecided else read_outcome(tx, decision))
-        after = _read_state(tx, decision, status, before or AnnouncedState(team=tx.team, decision=ident))
+        after = read_state(tx, decision, status, before or AnnouncedState(team=tx.team, decision=ident))
         if after != before and tx.store_announced_state(after) and before is not None:
             _announce(tx, decision, status, before, after)
 
 
-def _read_state(tx: Transaction, decision: Decision, status: DecisionStatus, before: AnnouncedState) -> AnnouncedState:
+def read_state(tx: Transaction, decision: Decision, status: DecisionStatus, before: AnnouncedState) -> AnnouncedState:
     return replace(
         before,
         allows_spending=_find_permission(tx, decision, status, was_allowed=before.allows_spending is not None),
@@ -71,16 +65,16 @@ def _find_permission(tx: Transaction, decision: Decision, status: DecisionStatus
     """
     if status.allows_action or (RECEIPTS in status.steps and status.may_act is MayAct.NOT_YET):
         return True if was_allowed or _needs_notices(tx, decision) else None
-    is_unknown = status.conditions.is_unannounced and not _is_let_through(tx, decision)
+    is_unknown = status.conditions.is_unannounced and not is_let_through(tx, decision)
     return False if was_allowed and not is_unknown else None
 
 
 def _needs_notices(tx: Transaction, decision: Decision) -> bool:
     """Return whether a decision is spending, or is other business that a signatory has let through."""
-    return is_spending(tx, decision) or _is_let_through(tx, decision)
+    return is_spending(tx, decision) or is_let_through(tx, decision)
 
 
-def _is_let_through(tx: Transaction, decision: Decision) -> bool:
+def is_let_through(tx: Transaction, decision: Decision) -> bool:
     answer = tx.signature(decision.id)
     return decision.unopposed_at is not None or (answer is not None and answer.signed)
 
@@ -113,27 +107,3 @@ def _ask_again(
     about = name_reopened(decision.id, tx.new_id())
     for person in sorted({message.to for message in earlier} - tx.newly_told(decision.id, {kind})):
         notify(tx, kind, decision, person, about, data=data)
-
-
-def has_unnoted_states(tx: Transaction, query: NoteEarlierStates) -> bool:
-    return bool(tx.decisions_without_announced_state(query.body))
-
-
-def note_earlier_states(tx: Transaction, command: NoteEarlierStates) -> None:
-    """After an upgrade, store how each closed decision stands and tell no one, so that only later changes are news."""
-    for decision in filter(None, map(tx.decision, tx.decisions_without_announced_state(command.body))):
-        status = read_status(tx, decision)
-        allows_spending = False if _was_stopped(tx, decision, status) else None
-        earlier = AnnouncedState(team=tx.team, decision=decision.id, allows_spending=allows_spending)
-        tx.store_announced_state(_read_state(tx, decision, status, earlier))
-
-
-def _was_stopped(tx: Transaction, decision: Decision, status: DecisionStatus) -> bool:
-    """Return whether a decision that an earlier release let start is now stopped or held."""
-    outcome = decision.outcome
-    if outcome is None or not (status.may_act is MayAct.STOP or decision.hold is not None):
-        return False
-    if _is_let_through(tx, decision):
-        return True
-    needs_no_signature = outcome.result is Result.CARRIED and Waiting.SIGNATURE not in outcome.waiting_for
-    return needs_no_signature and is_spending(tx, decision)

@@ -1,4 +1,4 @@
-"""List the spending that counts differently from how an earlier release counted it, and tell the secretary once."""
+"""List the spending that counts differently from how an earlier release counted it."""
 
 from __future__ import annotations
 
@@ -8,14 +8,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.ledger import State, build_ledger
 from bot.services.common.batch_reads import read_decisions
-from bot.services.common.messages import notify_about_body
-from bot.services.decisions.committed import ask_committed
-from bot.services.people.confidence import can_read_decision
-from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.chosen_budget import find_budget
 from bot.services.record.ledger_facts import read_versions
 from bot.services.record.outcomes import get_closing_order, list_versions
-from bot.services.record.spending import is_committed_amount_due
 from bot.services.record.spending_reports import find_later_report
 from bot.services.registers.decisions import MAX_DECISIONS
 from bot.services.registers.redated_spending import RedatedSpendingQuery, list_redated_spending
@@ -110,21 +105,3 @@ def _list_causes(
 def _describe(tx: Transaction, decision: Decision, cause: Cause) -> ChangedBalance:
     budget = tx.budget(find_budget(tx, decision) or "")
     return ChangedBalance(decision=decision.id, ref=decision.ref, budget=budget.name if budget else "", cause=cause)
-
-
-def announce_changed_balances(tx: Transaction, command: ChangedBalancesQuery) -> bool:
-    """Send each secretary one list of the changes that they may read. Return False if there are none."""
-    body, changes = tx.body(command.body), list_changed_balances(tx, command)
-    if body is None or not changes:
-        return False
-    decisions = {change.decision: row for change in changes if (row := tx.decision(change.decision))}
-    for person in tx.officers(body.id, SECRETARIAT):
-        visible = {name for name, row in decisions.items() if can_read_decision(tx, row, person)}
-        rows = [[change.ref, change.budget, change.cause.value] for change in changes if change.decision in visible]
-        if rows:
-            data = {"body_name": body.name, "changes": rows}
-            notify_about_body(tx, "balances-changed", body, person, body.id, data=data)
-    for change in changes:
-        if change.cause is Cause.UNANSWERED and is_committed_amount_due(tx, decisions[change.decision]):
-            ask_committed(tx, decisions[change.decision])
-    return True

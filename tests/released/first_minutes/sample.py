@@ -12,8 +12,8 @@ import sys
 import zlib
 from datetime import UTC, datetime
 
-from bot.handlers.core.stored_minutes import store_outstanding_minutes
 from bot.services.minutes.stored import list_stored, load_copy
+from bot.upgrades.runner import upgrade_data
 from tests.storage.released.kept import upgraded
 from tests.support.databases import run_folder
 from tests.support.services.world import World
@@ -33,7 +33,7 @@ async def reconstruct_minutes(release, folder, now=UPGRADED_AT):
     world = await World.start(url)
     world.now = now
     try:
-        await store_outstanding_minutes(world.store)
+        await upgrade_data(world.store)
         return await world.look(lambda tx: list(_list_lines(tx)))
     finally:
         await world.store.stop()

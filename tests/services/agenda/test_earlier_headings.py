@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from bot.cli.command import main
-from bot.jobs import store_outstanding_headings
 from bot.rules.facts.record import Ruling
 from bot.services.agenda import carried_parts, sub_items
 from bot.services.meetings.agenda_editing import AddItems, add_items
@@ -19,6 +18,7 @@ from tests.support.services.meetings.proxy_world import lodge, start, write
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.write_up_world import enter_motion
 from tests.support.storage.raw import count, execute
+from tests.support.upgrades import run_upgrade
 
 pytestmark = pytest.mark.real_codes
 
@@ -32,7 +32,7 @@ def upgrade(world, monkeypatch):
 
         async def run():
             earlier.undo()
-            await store_outstanding_headings(world.store)
+            await run_upgrade(world.store, "headings")
 
         yield run
 

@@ -5,21 +5,15 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 import pytest
-from sqlalchemy import insert
 
-from bot.jobs import ask_to_check_earlier_records
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.bodies.parent_naming import NameParent, name_parent
 from bot.services.decisions.disclosure import Disclose, disclose
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import saved
-from bot.services.setup.earlier_records import KIND
-from storage import tables
-from storage.database.connection import Prepared
+from bot.upgrades.records import KIND
 from storage.facts import Act
 from tests.services.decisions.helpers.signatories import names
-from tests.storage.helpers.released_go_on import resume
-from tests.storage.released.kept import upgraded
 from tests.support.services.bodies.founding import ready
 from tests.support.services.decisions.spending import start
 from tests.support.services.inbox import Inbox
@@ -29,6 +23,7 @@ from tests.support.services.running.own_terms import where
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import OTHER, SECRETARY
 from tests.support.services.write_up_world import MEMBERS, enter_motion, finish_meeting
+from tests.support.upgrades import finish_upgrade, run_upgrade
 
 
 @dataclass(frozen=True)
@@ -41,11 +36,8 @@ async def write(world, change):
 
 
 async def upgrade(world):
-    """Mark the committee as the migration does, run the job twice, and return what its secretary reads."""
-    mark = Prepared(insert(tables.table_of(tables.UncheckedBodies)))
-    await write(world, lambda tx: tx._link.change(mark, team=tx.team, body=world.body))
-    for _ in range(2):
-        await ask_to_check_earlier_records(world.store)
+    """Run the step, and return what the secretary reads."""
+    await run_upgrade(world.store, "records")
     return await Inbox(world, KIND).texts(SECRETARY)
 
 
@@ -72,7 +64,7 @@ async def test_no_one_is_asked_if_the_members_were_picked(world):
 
 async def test_no_one_is_asked_about_a_committee_that_is_newer_than_the_upgrade(world):
     await set_up(world, is_listed=True)
-    await ask_to_check_earlier_records(world.store)
+    await finish_upgrade(world.store)
     assert await world.parcels(KIND) == []
 
 
@@ -118,15 +110,3 @@ async def test_public_business_that_followed_from_confidential_business_is_liste
     assert "followed from confidential business: talks-2026-2 and item " in text
     assert "4\N{NO-BREAK SPACE}Feb\N{NO-BREAK SPACE}2027" in text
     assert "Pangolin" not in text
-
-
-@pytest.mark.e2e
-@pytest.mark.parametrize("database", ["sqlite", "postgresql"])
-async def test_the_upgrade_leaves_every_committee_to_be_checked_once(database, tmp_path):
-    world = await resume(upgraded("0147", database, tmp_path))
-    try:
-        assert await world.look(lambda tx: {tx.is_unchecked(body.id) for body in tx.bodies()}) == {True}
-        await ask_to_check_earlier_records(world.store)
-        assert await world.look(lambda tx: {tx.is_unchecked(body.id) for body in tx.bodies()}) == {False}
-    finally:
-        await world.store.stop()

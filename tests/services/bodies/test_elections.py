@@ -6,7 +6,6 @@ from datetime import timedelta
 
 import pytest
 
-from bot.jobs import ask_to_check_members
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.bodies.appointments import Appointed
@@ -56,6 +55,7 @@ from tests.support.services.deciding import adopt
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, Query, refused, terms_data
 from tests.support.services.write_up_world import LATER, answer, audit, finish_meeting, get_result
+from tests.support.upgrades import run_upgrade
 
 ORDINARY = {"decision_class": "ordinary", "amount": ""}
 
@@ -364,12 +364,12 @@ async def elect_as_earlier_releases_did(world):
 @pytest.mark.parametrize("belongs", [ANN, "vacant"])
 async def test_the_secretary_is_asked_once_about_a_member_with_two_places(world, tmp_path, belongs):
     await make_board(world, "company")
-    await ask_to_check_members(world.store)
+    await run_upgrade(world.store, "members")
     assert await list_told(world, "check-members") == []
     decision = await world.opened(**ORDINARY)
     await elect_as_earlier_releases_did(world)
     for _ in range(2):
-        await ask_to_check_members(world.store)
+        await run_upgrade(world.store, "members")
     assert await list_told(world, "check-members") == [SECRETARY]
     assert (
         (await world.events()).count("sweep:members:check-asked") == len(await list_tasks(world, "check-members")) == 1

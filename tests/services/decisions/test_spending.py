@@ -9,7 +9,6 @@ from functools import partial
 import pytest
 
 from bot.doctor.spending import check_spending
-from bot.jobs import report_changed_balances
 from bot.rules.facts.record import Channel, Choice
 from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
@@ -59,6 +58,7 @@ from tests.support.services.meeting_world import LEAD, add, attended, close, gat
 from tests.support.services.meetings.following import ratifies, signs
 from tests.support.services.votes.urgent import URGENT
 from tests.support.services.world import MEETING, PEOPLE, SEATS, SECRETARY, SIGNATORY, refused
+from tests.support.upgrades import run_upgrade
 from tests.support.views.meetings.consoles import motion_step
 
 
@@ -703,7 +703,7 @@ async def test_balances_that_an_upgrade_changes_are_listed_once_with_their_cause
     world.now += timedelta(hours=1)
     await signs(world, await decide(5, 1000), signed=False, reason="After the upgrade")
     for _ in range(2):
-        await report_changed_balances(world.store)
+        await run_upgrade(world.store, "balances")
     (message,) = await world.parcels("balances-changed")
     causes = [(ref[-1], cause) for ref, _, cause in message["data"]["changes"]]
     assert (message["to"], causes) == (

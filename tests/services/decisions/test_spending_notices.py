@@ -11,7 +11,6 @@ from datetime import datetime
 import pytest
 from sqlalchemy import delete
 
-from bot.jobs import store_outstanding_states
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.corrections.notices import set_hold, tell_result
 from bot.services.corrections.wording import DraftWording, draft_wording
@@ -39,6 +38,7 @@ from tests.support.services.votes.urgent import URGENT
 from tests.support.services.world import FILL, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query, terms_data
 from tests.support.services.write_up_world import SPENDING, enter_motion, finish_meeting, start_write_up
 from tests.support.services.write_up_world import answer as confirm
+from tests.support.upgrades import run_upgrade
 from tests.support.views.reading import read
 from tests.write_ups.description import ZONE, Meeting, Motion
 from tests.write_ups.entering import enter_meeting
@@ -272,7 +272,7 @@ async def upgrade(world):
     states = t.table_of(t.AnnouncedStates)
     await run(world, lambda tx: tx._link.change(Prepared(delete(states).where(states.c.team == tx.team))))
     before = await world.parcels()
-    await store_outstanding_states(world.store)
+    await run_upgrade(world.store, "states")
     assert await world.parcels() == before
 
 

@@ -24,6 +24,7 @@ from tests.support.services.past_meeting_world import read_minutes
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import PEOPLE, SECRETARY
 from tests.support.services.write_up_world import enter_motion
+from tests.support.upgrades import run_upgrade
 
 
 async def save(world, meeting, change, reason):
@@ -102,7 +103,9 @@ async def test_minutes_that_were_approved_before_they_were_stored_keep_their_lis
     held = await send_draft(world)
     await fix_spelling(world, held.meeting)
     await stored.approve(world, held, approve_minutes)
-    assert await storing.store_outstanding_minutes(world.store) == 1
+    stores = (await world.events()).count("record:minutes:stored")
+    await run_upgrade(world.store, "minutes")
+    assert (await world.events()).count("record:minutes:stored") == stores + 1
     assert "Spelling. Corrected." in await read_minutes(world, held.meeting)
 
 

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.handlers.core.stored_minutes import answer_and_store, store_outstanding_minutes
+from bot.handlers.core.stored_minutes import answer_and_store
 from bot.papers.kept import alike, said_in
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
@@ -53,6 +53,7 @@ from tests.services.registers.helpers.publication import start as start_publishi
 from tests.support.services.bodies.budgets import YEAR
 from tests.support.services.meeting_world import LEAD, gathered, look, matters, put
 from tests.support.services.world import CHANNEL, SEATS, SECRETARY, refused
+from tests.support.upgrades import run_upgrade
 
 ERASED = "[Erased: by request]"
 
@@ -218,7 +219,9 @@ async def test_a_released_caller_still_approves_the_stored_draft(world):
     await change(world, lambda tx: tx.update_item(held.open_item, note="Members objected strongly."))
     before = await read(world, held, SECRETARY)
     assert (before.status.startswith("Approved on"), OPEN_NOTE in said_in(before)) == (True, True)
-    assert await store_outstanding_minutes(world.store) == 1
+    stores = (await world.events()).count("record:minutes:stored")
+    await run_upgrade(world.store, "minutes")
+    assert (await world.events()).count("record:minutes:stored") == stores + 1
     assert alike(await read(world, held, SECRETARY), before)
 
 

@@ -9,11 +9,11 @@ from datetime import timedelta
 import pytest
 
 from bot.cli.command import main
-from bot.handlers.core.stored_minutes import store_outstanding_minutes
 from bot.papers.kept import packed, said_in
 from bot.services.minutes.minutes import approve_minutes, send_minutes
 from bot.services.read_models.issuing import IssueFile, issue_file
 from bot.text import words
+from bot.upgrades.runner import upgrade_data
 from bot.views.papers import first_minutes
 from storage.facts import MinutesState
 from tests.services.minutes.stored_world import (
@@ -33,7 +33,8 @@ from tests.storage.released import fen
 from tests.storage.released.kept import EACH, opened
 from tests.storage.released.story import Told
 from tests.support.services.meeting_world import look
-from tests.support.services.world import SECRETARY
+from tests.support.services.world import SECRETARY, TEAM
+from tests.support.upgrades import mark_pending, run_upgrade
 
 pytestmark = pytest.mark.real_codes
 
@@ -61,7 +62,7 @@ async def approve_as_before(world, *, confidential, issued="draft"):
 @pytest.mark.parametrize("issued", ["draft", "approved"])
 async def test_the_issued_copy_is_used_and_a_copy_that_was_never_issued_is_reconstructed(world, issued):
     held = await approve_as_before(world, confidential=False, issued=issued)
-    assert await store_outstanding_minutes(world.store) == 1
+    await run_upgrade(world.store, "minutes")
     english, welsh = await text(world, held, SECRETARY), await text(world, held, SECRETARY, language="cy")
     assert ("Mostyn-Rees" in english, "reconstructed" in english, "Approved on" in english) == (False, False, True)
     assert "may request corrections" not in english
@@ -70,7 +71,7 @@ async def test_the_issued_copy_is_used_and_a_copy_that_was_never_issued_is_recon
 
 async def test_an_issued_copy_with_confidential_items_reaches_only_those_who_may_read_them_all(world):
     held = await approve_as_before(world, confidential=True)
-    await store_outstanding_minutes(world.store)
+    await run_upgrade(world.store, "minutes")
     expected = {"both parts": (DISPUTE_NOTE, STAFFING_NOTE), "ruled out": (STAFFING_NOTE,)}
     editions = await read_every_edition(world, held)
     for (reader, _), paper in editions.items():
@@ -83,8 +84,9 @@ async def test_an_issued_copy_with_confidential_items_reaches_only_those_who_may
 
 async def test_several_processes_store_the_minutes_once(either):
     await approve_as_before(either, confidential=True)
-    assert sum(await asyncio.gather(*(store_outstanding_minutes(either.store) for _ in range(3)))) == 1
-    assert await store_outstanding_minutes(either.store) == 0
+    await mark_pending(either.store, TEAM, "minutes", either.body)
+    await asyncio.gather(*(upgrade_data(either.store) for _ in range(3)))
+    assert await either.store.pending_upgrades() == []
     assert (await either.events()).count("record:minutes:stored") == 1
 
 
@@ -95,7 +97,7 @@ async def test_migrate_stores_the_minutes_of_a_released_database(kept, tmp_path)
     assert await asyncio.to_thread(main, ["migrate", "--database", url]) == 0
     world = await Told.start(url)
     try:
-        assert await store_outstanding_minutes(world.store) == 0
+        assert "minutes" not in {step for _, step, _ in await world.store.pending_upgrades()}
         sittings = await world.look(lambda tx: [sitting for body in tx.bodies() for sitting in tx.sittings(body.id)])
         briefs = [
             await look(world, sitting.meeting) for sitting in sittings if sitting.minutes is not MinutesState.NONE

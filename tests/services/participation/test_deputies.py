@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.jobs import ask_about_standing_deputies, sweep
+from bot.jobs import sweep
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.alternates.nominations import AnswerNomination, answer_nomination
 from bot.services.alternates.standing_deputies import AnswerStanding, answer_standing
@@ -45,6 +45,7 @@ from tests.support.services.world import (
     refused,
     terms_data,
 )
+from tests.support.upgrades import run_upgrade
 
 
 async def adopt_with(world, **ballots):
@@ -340,7 +341,7 @@ async def test_a_standing_deputy_votes_as_before_until_the_member_who_is_asked_o
 
     await world.store.run(store_as_released, Query(act=world.act("U00", "")))
     for _ in range(2):
-        await ask_about_standing_deputies(world.store)
+        await run_upgrade(world.store, "standing-deputies")
     assert await told(world, "standing-question") == [MEMBER]
     assert (await world.events()).count("slack:alternate:change-offered") == 1
     voted, waiting = await world.opened(), await world.opened(if_asked="different")

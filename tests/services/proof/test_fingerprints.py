@@ -6,9 +6,9 @@ import json
 
 import pytest
 
-from bot.jobs import fingerprint_earlier_rows
 from bot.services.bodies.erasure import Erase, erase
 from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.upgrades.runner import upgrade_data
 from storage.queries.coverage import CHECKED_SEPARATELY, WORKING_COLUMNS, WORKING_TABLES
 from storage.queries.fingerprints import Layout
 from storage.tables import METADATA
@@ -16,6 +16,7 @@ from tests.services.decisions.helpers.explaining import problems, tamper
 from tests.storage.released import kept
 from tests.support.services.world import PEOPLE, SECRETARY, TEAM, World
 from tests.support.storage.raw import count, execute
+from tests.support.upgrades import finish_upgrade, mark_pending
 
 pytestmark = pytest.mark.real_codes
 
@@ -62,7 +63,8 @@ async def test_an_added_row_cannot_be_passed_off_as_older_than_an_upgrade(world)
     tamper(world, ADD_OFFICER, MARK_BACKLOG)
     (problem,) = await problems(world)
     assert "secretariat/U99 is not in the log" in problem
-    await fingerprint_earlier_rows(world.store)
+    await mark_pending(world.store, TEAM, "fingerprints", "")
+    await finish_upgrade(world.store)
     (problem,) = await problems(world)
     assert "accepted as older than an upgrade" in problem
 
@@ -86,9 +88,9 @@ async def test_rows_from_an_earlier_release_are_covered_from_the_upgrade(release
         before = await world.ask(verify, VerifyQuery, "")
         assert (before.problems, before.adopted_rows) == ((), 0)
         world.body = await world.look(lambda tx: tx.body_by_key("cluster").id)
-        await appoint(world, "lead", None)  # Quorate may write to an earlier row before the job reaches it.
+        await appoint(world, "lead", None)  # Quorate may write to an earlier row before the step reaches it.
         for _ in range(2):
-            await fingerprint_earlier_rows(world.store)
+            await upgrade_data(world.store, is_server=True)
         after = await world.ask(verify, VerifyQuery, "")
         assert (after.problems, after.unchecked_rows) == ((), 0)
         assert after.adopted_rows == before.unchecked_rows > count(url, "agendaitems")

@@ -29,7 +29,7 @@ def read_string(node):
 
 @cache
 def list_event_types():
-    files = (path for folder in ("bot/services", "storage") for path in (ROOT / folder).rglob("*.py"))
+    files = (path for folder in ("bot/services", "bot/upgrades", "storage") for path in (ROOT / folder).rglob("*.py"))
     nodes = (node for path in files for node in ast.walk(ast.parse(path.read_text("utf-8"))))
     texts = (read_string(node) for node in nodes if isinstance(node, ast.Constant | ast.JoinedStr))
     return {text for text in texts if EVENT_TYPE.fullmatch(text)}

@@ -7,12 +7,12 @@ import asyncio
 import pytest
 from playwright.async_api import expect
 
-from bot.jobs import ask_to_check_members
 from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
 from bot.terms.reading import read_terms_data
 from storage.facts import Act
 from tests.stories.steps import MESSAGES
 from tests.support.stories.window import PICTURES
+from tests.support.upgrades import run_upgrade
 from tests.support.waiting import LONG_TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.browser
@@ -188,7 +188,7 @@ async def test_the_secretary_is_asked_to_check_a_member_with_two_places(demo, vi
         officers={"secretariat": ("U0SECRETARY",)},
     )
     assert isinstance(await store.run(adopt_body, command), Adopted)
-    await ask_to_check_members(store)
+    await run_upgrade(store, "members")
     window = await visit("U0SECRETARY")
     await window.go(MESSAGES)
     await window.tap(await window.sees("Check who is a member of Trading Board"), "members.check")

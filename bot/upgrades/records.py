@@ -7,7 +7,6 @@ from confidential business could stay public. Each may also be what the committe
 from __future__ import annotations
 
 import json
-from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 from zoneinfo import ZoneInfo
 
@@ -21,7 +20,7 @@ from storage.facts import AppointmentState, PlaceKind
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
-    from storage.facts import Act, AgendaItem, Body
+    from storage.facts import AgendaItem, Body
     from storage.transaction import Transaction
 
 KIND = "check-records"
@@ -29,21 +28,11 @@ _SAVED_BY_A_LIST = {"listed", "officers"}
 """Only taking a pasted list saved both of these parts of a draft at once."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class CheckRecords:
-    act: Act
-    body: str
-
-
-def is_unchecked(tx: Transaction, query: CheckRecords) -> bool:
-    return tx.is_unchecked(query.body)
-
-
-def ask_to_check_records(tx: Transaction, command: CheckRecords) -> bool:
-    """Send the Chair and the secretaries what there is to check. Return False if there is nothing."""
-    body = tx.lock_body(command.body)
-    if body is None or not tx.mark_checked(body.id):
-        return False
+def ask_to_check_records(tx: Transaction, body_id: str) -> None:
+    """Send the Chair and the secretaries what there is to check, if anything."""
+    body = tx.lock_body(body_id)
+    if body is None:
+        return
     terms = tx.terms(body.terms)
     doubts = {
         **_describe_voters(tx, body, terms),
@@ -52,11 +41,10 @@ def ask_to_check_records(tx: Transaction, command: CheckRecords) -> bool:
     }
     found = {name: entries for name, entries in doubts.items() if entries}
     if not found:
-        return False
+        return
     tx.log(body.id, "sweep:records:check-asked", {"about": sorted(found)})
     for officer in sorted(frozenset().union(*in_charge(tx, body.id, terms))):
         notify_about_body(tx, KIND, body, officer, body.id, data={"body_name": body.name, "body_id": body.id, **found})
-    return True
 
 
 def _describe_voters(tx: Transaction, body: Body, terms: Terms) -> dict[str, list[str]]:

@@ -5,10 +5,13 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from storage.facts import Act
+from bot.upgrades.pending import complete
 from storage.queries.coverage import FINGERPRINTED
 
 if TYPE_CHECKING:
+    from bot.upgrades.pending import PendingUpgrade
+    from storage.facts import Act
+    from storage.store import Store
     from storage.transaction import Transaction
 
 BATCH_SIZE = 200
@@ -16,12 +19,7 @@ BATCH_SIZE = 200
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Backlog:
-    act: Act
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Batch:
+class _Batch:
     """Some rows of one table, by primary key."""
 
     act: Act
@@ -29,19 +27,21 @@ class Batch:
     keys: tuple[dict[str, Any], ...]
 
 
-def list_batches(tx: Transaction, query: Backlog) -> list[Batch]:
+async def fingerprint_rows(store: Store, pending: PendingUpgrade) -> None:
+    for batch in await store.read(_list_batches, pending):
+        await store.run(_adopt_batch, batch)
+    await complete(lambda tx, _workspace: tx.end_backlog(), store, pending)
+
+
+def _list_batches(tx: Transaction, query: PendingUpgrade) -> list[_Batch]:
     """List the rows that have no fingerprint."""
     return [
-        Batch(act=query.act, table=table, keys=tuple(keys[start : start + BATCH_SIZE]))
+        _Batch(act=query.act, table=table, keys=tuple(keys[start : start + BATCH_SIZE]))
         for table in FINGERPRINTED
         if (keys := tx.rows_without_fingerprint(table))
         for start in range(0, len(keys), BATCH_SIZE)
     ]
 
 
-def adopt_batch(tx: Transaction, command: Batch) -> None:
+def _adopt_batch(tx: Transaction, command: _Batch) -> None:
     tx.adopt_rows(command.table, command.keys)
-
-
-def end_backlog(tx: Transaction, _command: Backlog) -> None:
-    tx.end_backlog()

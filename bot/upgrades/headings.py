@@ -1,15 +1,14 @@
-"""After an upgrade, store the headings of sub-items on the agendas of meetings that are not over."""
+"""Store the headings of sub-items on the agendas of meetings that are not over."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.carried_parts import carry_heading, find_heading
 from bot.services.agenda.items import is_automatic, lies_ahead
 from bot.services.agenda.stranded_letters import list_earlier_headings
 from bot.services.agenda.sub_items import set_heading
-from storage.facts import Act, ItemKind, SittingState
+from storage.facts import ItemKind, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -18,21 +17,8 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class StoreEarlierHeadings:
-    act: Act
-    body: str
-
-
-def has_unstored_headings(tx: Transaction, query: StoreEarlierHeadings) -> bool:
-    meetings = _list_open_meetings(tx, query.body)
-    return any(
-        list_earlier_headings(tx, tx.items(meeting)) or any(_list_carried_parts(tx, meeting)) for meeting in meetings
-    )
-
-
-def store_earlier_headings(tx: Transaction, command: StoreEarlierHeadings) -> bool:
-    meetings = _list_open_meetings(tx, command.body)
+def store_headings(tx: Transaction, body: str) -> None:
+    meetings = _list_open_meetings(tx, body)
     for meeting in meetings:
         tx.lock_meeting(meeting)
     carried = [pair for meeting in meetings for pair in _list_carried_parts(tx, meeting)]
@@ -41,7 +27,6 @@ def store_earlier_headings(tx: Transaction, command: StoreEarlierHeadings) -> bo
         carry_heading(tx, source, copy)
     for item, heading in numbered:
         set_heading(tx, item, heading)
-    return bool(carried or numbered)
 
 
 def _list_open_meetings(tx: Transaction, body: str) -> list[str]:
