@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 import structlog
 
-from bot.upgrades import fingerprints, headings, minutes, notices, records, states
+from bot.upgrades import drafts, fingerprints, headings, minutes, notices, records, states
 from bot.upgrades.pending import PendingUpgrade, complete
 from storage.database.failures import FrozenError, NotStoredError
 from storage.facts import Act
@@ -48,6 +48,7 @@ STEPS = (
     Step("headings", partial(complete, headings.store_headings)),
     Step("states", partial(complete, states.store_states)),
     Step("fingerprints", fingerprints.fingerprint_rows, needs_server=True),
+    Step(drafts.STEP, drafts.convert_draft, needs_server=True),
     _make_notice_step("standing-deputies", notices.ask_about_standing_deputies),
     _make_notice_step("balances", notices.announce_changed_balances),
     _make_notice_step("members", notices.ask_to_check_members),

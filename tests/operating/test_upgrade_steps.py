@@ -62,7 +62,7 @@ def list_pending_steps(url):
 
 def test_each_step_that_the_migration_lists_exists():
     listed = import_module("storage.migrations.versions.r0157_pending_upgrades").BODY_STEPS
-    assert {*listed, "fingerprints"} == {step.name for step in STEPS}
+    assert {*listed, "fingerprints", "drafts"} == {step.name for step in STEPS}
 
 
 async def test_a_new_committee_needs_no_upgrade(world):
@@ -81,6 +81,7 @@ async def test_replicas_that_start_together_run_a_step_once(world, monkeypatch):
     assert await list_done(world) == ["first", "second"]
 
 
+@pytest.mark.provokes("upgrade step failed")
 async def test_a_failed_step_is_logged_and_retried_and_holds_up_no_other(world, monkeypatch):
     faults = [KeyError()]
     await add_steps(world, monkeypatch, make_step("first", faults), make_step("second"))
@@ -122,11 +123,15 @@ async def test_a_command_sends_nothing_and_the_server_finishes_the_upgrade(relea
     await store.start()
     try:
         await upgrade_data(store)
-        assert list_pending_steps(url) - {"fingerprints"} == SERVER_STEPS
+        assert list_pending_steps(url) - {"fingerprints", "drafts"} == SERVER_STEPS
         assert not execute(url, "SELECT 1 FROM outbox WHERE kind = 'check-records'")
-        await finish_upgrade(store)
+        await upgrade_data(store, is_server=True)
     finally:
         await store.stop()
+    old = execute(url, "SELECT id, state FROM drafts WHERE source IN ('document', 'interview', 'questions')")
+    waiting = {draft for draft, state in old if state == "submitted"}
+    assert {subject for (subject,) in execute(url, "SELECT subject FROM pendingupgrades")} == waiting
+    assert "open" not in {state for _, state in old}
     assert await asyncio.to_thread(main, ["verify", "--database", url]) == 0
 
 
@@ -137,5 +142,16 @@ def test_an_old_backup_is_upgraded_again_when_it_is_restored(tmp_path):
     url, backup = upgraded("0147", "sqlite", tmp_path / "live"), opened("0147", "sqlite", tmp_path / "backup")
     execute(url, "DELETE FROM pendingupgrades")
     assert main(["restore", backup.removeprefix("sqlite:///"), "--database", url]) == 0
-    assert list_pending_steps(url) == SERVER_STEPS
+    assert list_pending_steps(url) - {"drafts"} == SERVER_STEPS
     assert count(url, "announcedstates")
+
+
+@pytest.mark.e2e
+@pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
+def test_the_migration_lists_only_live_drafts_that_came_from_questions(kind, tmp_path):
+    url = opened("0147", kind, tmp_path)
+    execute(url, "UPDATE drafts SET source = 'questions' WHERE state = 'submitted'")
+    execute(url, "UPDATE drafts SET state = 'open' WHERE source = 'kept'")
+    assert main(["migrate", "--database", url]) == 0
+    listed = execute(url, "SELECT subject FROM pendingupgrades WHERE step = 'drafts'")
+    assert listed == execute(url, "SELECT id FROM drafts WHERE source = 'questions'") != []

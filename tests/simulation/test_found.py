@@ -14,7 +14,7 @@ from tests.simulation.invariants import broken
 from tests.support.databases import sqlite_url
 from tests.support.services.running.own_terms import stored, verified, where
 from tests.support.services.world import PEOPLE
-from tests.support.stories.interviews import add_old_change
+from tests.support.stories.interviews import add_old_change, upgrade_draft
 from tests.support.stories.workspace import CHANNEL, open_workspace
 
 world = pytest.fixture(verified, params=["sqlite", "postgres"], name="world")
@@ -84,6 +84,6 @@ async def test_a_form_that_comes_three_times_at_once_has_one_answer(world):
 
 
 async def test_a_body_that_was_answering_questions_for_new_terms_is_shown_its_rules(demo):
-    await add_old_change(demo, CHANNEL, user=LEAD)
+    await upgrade_draft(demo, await add_old_change(demo, CHANNEL, user=LEAD))
     await demo.slack.command(LEAD, CHANNEL, "/quorate terms")
     assert demo.slack.view(LEAD)["callback_id"] == "setup.rules"

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from bot.interview.cases import find_broken_cases, list_checks
 from bot.rules.editing.edit import list_unset
 from bot.services.bodies.interviews import list_cases
@@ -15,7 +17,7 @@ from tests.support.services.bodies.interviewed import hall
 from tests.support.stories.body_set_up import GENERAL, workspace
 from tests.support.stories.forms import list_fields, read_page, read_store, submit
 from tests.support.stories.hall import CHAIR, REQUEST, ask_chair, make_runner
-from tests.support.stories.interviews import USER, add_old_change
+from tests.support.stories.interviews import USER, add_old_change, upgrade_draft
 from tests.support.stories.workspace import CHANNEL
 from tests.support.stories.your_rules import get_form, read_draft, read_terms
 from tests.support.views.reading import read
@@ -43,6 +45,7 @@ async def reach_last_form(workspace, interview, channel=CHANNEL):
     """Send a change as an earlier version did, and take the Chair through the examples."""
     draft = await add_old_change(workspace, channel, interview)
     await make_runner(workspace)(submit_draft, SubmitDraft, USER, draft=draft)
+    await upgrade_draft(workspace, draft)
     await workspace.answer(CHAIR, CHANGE, "setup.activate")
     checks = list_checks(interview, EN)
     answers = {f"example-{index}": "yes" if check.outcome else "no" for index, check in enumerate(checks)}
@@ -72,9 +75,25 @@ async def test_roles_keep_their_ids_and_people(workspace):
     assert find_broken_cases(terms, cases) == ((), ())
 
 
+@pytest.mark.parametrize("how", ["withdrawn", "sent back"])
+async def test_a_change_that_was_sent_before_the_upgrade_is_converted_when_it_comes_back(workspace, how):
+    draft = await add_old_change(workspace, CHANNEL, await interview_cluster(workspace))
+    await make_runner(workspace)(submit_draft, SubmitDraft, USER, draft=draft)
+    await upgrade_draft(workspace, draft)
+    assert (await read_draft(workspace)).source == "interview"
+    if how == "withdrawn":
+        await workspace.slack.command(USER, CHANNEL, "/quorate setup")
+        await workspace.slack.press_view(USER, "setup.take-back")
+    else:
+        await workspace.answer(CHAIR, CHANGE, "setup.return")
+        await workspace.slack.submit(CHAIR, {"reason": "The quorum is wrong"})
+    assert (await read_draft(workspace)).source == "kept"
+    assert await workspace.demo.bot.store.pending_upgrades() == []
+
+
 async def test_a_change_with_no_answers_opens_on_the_rules_in_force(workspace):
     before = await read_terms(workspace)
-    await add_old_change(workspace, CHANNEL, begin(), is_finished=False)
+    await upgrade_draft(workspace, await add_old_change(workspace, CHANNEL, begin(), is_finished=False))
     await workspace.slack.command(USER, CHANNEL, "/quorate terms")
     assert get_form(workspace) == "setup.rules"
     draft = await read_draft(workspace)
@@ -86,7 +105,7 @@ async def test_an_open_change_keeps_its_answers_and_the_committees_roles_and_cou
     before = await read_terms(workspace, "C0PMG")
     members = "\n".join(seat.title for seat in before.seats)
     started = secretary.submit(begin(), "members", members=members)
-    await add_old_change(workspace, "C0PMG", started, is_finished=False)
+    await upgrade_draft(workspace, await add_old_change(workspace, "C0PMG", started, is_finished=False))
     await workspace.slack.command(USER, "C0PMG", "/quorate terms")
     terms = (await read_draft(workspace)).terms
     assert [seat["id"] for seat in terms["seats"]] == [seat.id for seat in before.seats]

@@ -29,6 +29,7 @@ from bot.services.setup.checks import terms_of
 from bot.services.setup.first_attempts import RecordAttempt, record_attempt
 from bot.text import Words, own
 from bot.text import words as words_in
+from bot.upgrades.drafts import convert_returned_draft
 from bot.views.bodies import approval
 from bot.views.bodies.approval import Progress, read_progress
 from bot.views.bodies.rules import Entry, state_rules
@@ -198,6 +199,7 @@ async def send_back(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(answer_draft, command)
     if isinstance(result, Refusal):
         return _show_refusal(result.finding, words)
+    await convert_returned_draft(desk.store, tap.act.team, tap.value)
     key = "approval-returned-reason" if reason.strip() else "approval-returned"
     return await desk.confirm(tap, note([words.say(key, count=len(command.differences))]))
 

@@ -20,10 +20,10 @@ from bot.handlers.bodies.founding_steps import (
     under,
     view_of,
 )
-from bot.handlers.bodies.old_drafts import convert_if_old
 from bot.handlers.bodies.written_terms import read
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.out_of_date import answer_out_of_date
 from bot.handlers.core.slack_people import fetch_people_if_unknown
 from bot.handlers.core.uploaded_files import (
     WAIT_SECONDS,
@@ -46,7 +46,6 @@ from bot.services.setup.drafts import (
     DOCUMENT,
     INTERVIEW,
     KEPT,
-    NOTHING,
     OWN,
     VOTES,
     ChooseTerms,
@@ -64,6 +63,7 @@ from bot.services.setup.people import NameOfficers, SeatPeople, SetFirstDays, na
 from bot.terms.reading import MODELS, read_terms_data, terms_of
 from bot.terms.strict_yaml import ReadingError, read_yaml
 from bot.text import plainly
+from bot.upgrades.drafts import convert_returned_draft
 from bot.views.bodies import setup
 from bot.views.bodies.paging import Page, read_page
 from bot.views.bodies.review import confirm_sent, is_looking
@@ -138,8 +138,7 @@ async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
     """Save the first set-up step: the terms, name, key and channel, or the date on which a change takes effect."""
     source = tap.entered("source")
     if source in {DOCUMENT, INTERVIEW, ASKED}:  # Only a form that an earlier release opened offers these.
-        brief = await convert_if_old(desk, tap, DraftQuery(act=tap.act, draft=tap.value))
-        source = KEPT if brief and brief.draft.body else NOTHING
+        return await answer_out_of_date(desk, tap)
     channel = await look_at(desk, tap.entered("channel"))
     command = ChooseTerms(
         act=tap.act,
@@ -363,6 +362,7 @@ async def take_back(desk: HandlerContext, tap: Interaction) -> Answer:
     if isinstance(result, Refusal):
         await put(desk, tap, pages.refusal(result.finding, None, await desk.words(tap)))
         return None
+    await convert_returned_draft(desk.store, tap.act.team, tap.value)
     await show(desk, tap, tap.value, "terms")
     return None
 
@@ -371,6 +371,7 @@ async def answer(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record the second person's answer to a draft: activate it, or return it to its author."""
     command = AnswerDraft(act=tap.act, draft=tap.value, activate=tap.name == "setup.activate")
     await desk.run(answer_draft, command)
+    await convert_returned_draft(desk.store, tap.act.team, tap.value)
     return None
 
 

@@ -10,7 +10,6 @@ from typing import Any
 import aiohttp
 from slack_sdk.errors import SlackApiError, SlackClientError
 
-from bot.handlers.bodies.old_drafts import convert_if_old
 from bot.handlers.core.context import Answer, HandlerContext, find_origin, get_error_code
 from bot.handlers.core.interactions import Interaction
 from bot.rules.editing.history import list_form
@@ -24,7 +23,6 @@ from bot.services.read_models.drafts import DraftBrief, DraftQuery, draft_brief,
 from bot.services.setup.blanks import has_given_details, list_details
 from bot.services.setup.drafts import KEPT
 from bot.services.setup.listed import ListQuery, listed
-from bot.services.setup.old_drafts import is_old
 from bot.services.setup.rule_changes import open_history
 from bot.terms.reading import MODELS, SHIPPED, load_terms
 from bot.text import Words
@@ -59,8 +57,6 @@ async def view_of(desk: HandlerContext, tap: Interaction, draft: str, step: str,
     channel = "" if origin.startswith("D") else origin
     query = DraftQuery(act=tap.act, draft=draft, channel=channel)
     brief = await desk.read(draft_brief, query)
-    if brief is not None and is_old(brief.draft) and step.startswith(("resume", "terms", "blanks", "rule")):
-        brief, step = await convert_if_old(desk, tap, query), "rules" if step == "resume" else step
     words = await desk.words(tap)
     if brief is None:
         return pages.refusal(refuse_unknown("no-such-draft").finding, None, words)

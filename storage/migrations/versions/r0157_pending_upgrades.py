@@ -23,6 +23,10 @@ def upgrade() -> None:
     for step in BODY_STEPS:
         _add_pending(f"SELECT team, '{step}', id FROM bodies")  # noqa: S608 - a constant
     _add_pending("SELECT DISTINCT team, 'fingerprints', '' FROM fingerprints WHERE source = ''")
+    _add_pending(
+        "SELECT team, 'drafts', id FROM drafts"
+        " WHERE state IN ('open', 'submitted') AND source IN ('document', 'interview', 'questions')"
+    )
 
 
 def _add_pending(select: str) -> None:

@@ -8,9 +8,8 @@ from bot.services.common.fields import FieldErrors
 from bot.services.read_models.drafts import DraftQuery, draft_brief
 from bot.services.setup.activation import DraftSubmitted, SubmitDraft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, DraftSaved, DropDraft, choose_terms, digest_of, drop_draft
-from bot.services.setup.old_drafts import ConvertDraft, convert_draft
 from tests.support.services.bodies.founding import NEW, ready
-from tests.support.services.world import SECRETARY, STRANGER, Query, terms_data
+from tests.support.services.world import SECRETARY, Query, terms_data
 
 FIRST, SECOND = {"answers": {"quorum_number": "4"}}, {"answers": {"quorum_number": "5"}}
 
@@ -61,18 +60,6 @@ async def test_a_reopened_step_stops_the_draft(world, finished):
 async def test_terms_that_were_not_built_from_the_answers_stop_the_draft(world, finished):
     await switch(world, finished, "document", {**terms_data(), "source": "Another document"})
     assert await submit(world, finished) == "interview-unfinished"
-
-
-async def test_only_its_author_converts_a_draft_and_only_once(world, finished):
-    def convert(person, source):
-        return world.do(convert_draft, ConvertDraft, person, draft=finished, terms={**terms_data(), "source": source})
-
-    assert (await convert(STRANGER, "Theirs")).finding.code == "not-your-draft"
-    assert (await stored(world, finished)).interview == FIRST
-    await convert(SECRETARY, "First")
-    await convert(SECRETARY, "Second")
-    assert (await stored(world, finished)).terms["source"] == "First"
-    assert await submit(world, finished) == "rules-unset"
 
 
 async def test_switching_away_drops_the_interview_and_its_terms(world, finished):

@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
+from bot.upgrades.runner import upgrade_data
 from tests.support.services.bodies.interviewed import store_interview
 from tests.support.stories.body_set_up import GENERAL
 from tests.support.stories.forms import read_store, submit
 from tests.support.stories.hall import make_runner
 from tests.support.stories.your_rules import get_form
+from tests.support.upgrades import mark_pending
 from tests.support.waiting import LoopLimit
 
 USER = "U0SECRETARY"
 
 
 async def add_old_draft(workspace, interview=None, *, is_finished=True, source="interview", terms=None):
-    """Add a draft of a new committee, and return its ID."""
+    """Add a draft of a new committee, upgrade it, and return its ID."""
     world, do = workspace.slack.stage.world, make_runner(workspace)
     world.join(world.channels[GENERAL], world.app.bot_user)
     draft = (await do(start_draft, StartDraft, USER)).draft
@@ -22,6 +24,7 @@ async def add_old_draft(workspace, interview=None, *, is_finished=True, source="
     await do(choose_terms, ChooseTerms, USER, draft=draft, source=source, terms=terms or {}, **about)
     if interview is not None:
         await store_interview(do, USER, draft, interview, is_finished=is_finished)
+    await upgrade_draft(workspace, draft)
     return draft
 
 
@@ -35,6 +38,13 @@ async def add_old_change(workspace, channel, interview=None, *, user=USER, is_fi
     if interview is not None:
         await store_interview(do, user, draft, interview, is_finished=is_finished)
     return draft
+
+
+async def upgrade_draft(workspace, draft):
+    """Upgrade Quorate with this draft in its database."""
+    store = workspace.demo.bot.store
+    await mark_pending(store, workspace.slack.world.team_id, "drafts", draft)
+    await upgrade_data(store, is_server=True)
 
 
 async def resume(workspace):
