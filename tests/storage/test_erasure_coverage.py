@@ -42,7 +42,8 @@ SHORT_EXCUSED = {
     "It holds an ID, a code or a number.": """
         appointments.place checkpoints.words codes.change dutiesdone.name handovers.place installations.organisation
         instance.location issued.form mandates.why passes.why proposals.amount proxies.unconfirmed_from proxyinstructions.answer
-        meetingentries.deputy_seats meetingentries.nominee proxyinstructions.received sendings.stand_in toldlines.name
+        meetingentries.deputy_seats meetingentries.nominee
+        pendingupgrades.step proxyinstructions.received sendings.stand_in toldlines.name
         appointments.outgoing appointments.moved_to appointments.member_since appointments.member_until
         handovers.outgoing mandates.moved_seat mandates.moved_holder
         coverchoices.deputy mandates.called_for mandates.exceptions
