@@ -15,7 +15,7 @@ from bot.upgrades.pending import complete
 from bot.upgrades.runner import STEPS, Step, upgrade_data
 from storage.database.failures import NotStoredError
 from storage.store import open_store
-from tests.storage.released.kept import EACH, opened, upgraded
+from tests.storage.released.kept import opened, upgraded
 from tests.support.databases import postgres_url, sqlite_url
 from tests.support.services.world import TEAM, Query, World
 from tests.support.storage.raw import count, execute
@@ -115,7 +115,8 @@ async def test_steps_that_log_or_send_messages_wait_for_the_hold_to_end(world, m
 
 
 @pytest.mark.e2e
-@pytest.mark.parametrize(("release", "kind"), EACH)
+@pytest.mark.parametrize("kind", ["sqlite", "postgresql"])
+@pytest.mark.parametrize("release", ["0062", "0147"])
 async def test_a_command_sends_nothing_and_the_server_finishes_the_upgrade(release, kind, tmp_path):
     url = upgraded(release, kind, tmp_path)
     assert count(url, "pendingupgrades") >= 7 * count(url, "bodies")

@@ -6,6 +6,7 @@ import pytest
 
 from bot.rules.editing.edit import list_unset
 from bot.services.setup.drafts import ASKED
+from bot.views.components import form
 from tests.support.imports.ticks import tick
 from tests.support.interview import secretary
 from tests.support.interview.secretary import DOCUMENT, PLAIN
@@ -52,6 +53,17 @@ async def test_an_unfinished_interview_keeps_its_answers_and_the_rest_are_still_
     assert set(list_unset((await read_draft(workspace)).terms)) == unset
     await open_rule(workspace, "majority")
     assert "initial_option" not in list_fields(workspace, USER)["majority.tie"]["element"]
+
+
+async def test_a_first_step_that_still_offers_an_interview_is_out_of_date(workspace):
+    draft = await add_old_draft(workspace, begin(), is_finished=False)
+    before = await read_draft(workspace)
+    await resume(workspace)
+    modals, source = workspace.slack.stage.modals, form.typed(form.Field(name="source", label="Source"))
+    modals.update(modals.top(USER), form.modal("setup.terms", "Set up", [source], close="No", submit="Go", about=draft))
+    answer = await workspace.slack.submit(USER, {"source": "interview"})
+    assert "out of date" in f"{answer.errors} {read_page(workspace, USER)}"
+    assert await read_draft(workspace) == before
 
 
 async def test_the_ten_questions_keep_their_answers_but_not_what_they_assumed(workspace):
