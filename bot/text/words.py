@@ -195,6 +195,7 @@ class Words(Tongue):
             "once": facts.get("once") == "yes" and not self.cites_every_clause,
             "anywhere": "standing_in" in facts and not self.cites_every_clause,  # The released Welsh says "chaired".
             "sum": "sum" in facts,
+            "untitled": "title" not in facts,
         }
         key = f"finding-{finding.code}"
         candidates = (*(f"{key}-{ending}" for ending, applies in variants.items() if applies), key)

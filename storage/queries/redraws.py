@@ -37,7 +37,7 @@ LINKED_TO_CARD = frozenset(
 WITH_STORED_WORDS = frozenset(
     {
         *("item-ruled", "earlier-ruling", "abstention-asked", "matter-question", "matter-marked", "task-reminder"),
-        *("proposal-made", "proposal-sent", "proposal-answered", "petition", "petition-due"),
+        *("proposal-made", "proposal-sent", "proposal-answered", "petition", "petition-due", "words-returned"),
     }
 )
 """The kinds that quote business from their own data. They follow only a change in what is confidential."""

@@ -21,6 +21,7 @@ from bot.views.messages import render
 from storage.facts import Act
 from storage.migrations.versions.r0155_confidential_messages import REDRAW
 from tests.clauses.room import Room
+from tests.stories.deciding.talks import GENERAL, talks
 from tests.support.handlers.look_ups import find_look_ups, press_in_message
 from tests.support.storage.raw import execute
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
@@ -236,6 +237,27 @@ async def test_marking_an_item_later_reaches_messages_that_stored_its_words(room
     await room.settle()
     assert [message for message in room.list_kept() if find_words(message)] == []
     assert await room.read_windows(BARRED) == set()
+
+
+async def test_an_item_can_be_marked_from_the_minutes_once_its_meeting_is_over(room):
+    await call_meeting(room)
+    await write_up(room)
+    await room.types("SECRETARY", "/quorate minutes")
+    await room.taps("SECRETARY", "agenda.confidential")
+    await room.sends("SECRETARY", item=room.choice("SECRETARY", "OkapiItem"), reason=WHY)
+    await room.settle()
+    assert [message for message in room.list_kept() if find_words(message)] == []
+
+
+async def test_a_window_shows_that_its_reader_agreed(tmp_path):
+    async with open_prepared_workspace(tmp_path) as workspace:
+        await talks(workspace)
+        room = Room(workspace, GENERAL, workspace.demo.clock.now())
+        await room.types("LEAD", "/quorate open")
+        await room.taps("LEAD", "open.more")
+        await room.console("LEAD").submit(title="ZebraRota", text="That the rota is agreed.", confidential=WHY)
+        await workspace.answer_in_confidence("U0GP", "ZebraRota", "consensus.agree")
+        await workspace.until(lambda: "You agreed." in room.window("GP"), "the response")
 
 
 async def test_the_upgrade_takes_the_words_out_of_earlier_messages_and_sends_nothing_new(room, monkeypatch):

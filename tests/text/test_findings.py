@@ -23,7 +23,7 @@ from tests.support.text.written import parsed
 
 CASES = sorted((Path(__file__).parent.parent / "rules" / "cases").glob("*.yaml"))
 DERIVED = {"sets", "alternate", "chair", "may_change", "has_proxies", "met", "sum", *DEFAULT_WHO_COUNTS}
-ENDINGS = ("-anywhere", "-together", "-sum", "-seated", "-yours", "-presided", "-once")
+ENDINGS = ("-anywhere", "-together", "-sum", "-seated", "-yours", "-presided", "-once", "-untitled")
 NAMES = [name for name, _ in catalogue("en").beginning("finding-")]
 FIXES = "Add Change Check Choose Complete Copy Correct Describe End Enter Fill Give List Make Name Remove Replace Row Say Shorten Split Type Use Write"
 STARTS_WITH_THE_FIX = re.compile(rf"= (\{{ \$\w+ ->\s+\[\w+\] )?({FIXES.replace(' ', '|')})\b")

@@ -96,5 +96,5 @@ def test_every_message_is_drawn_with_whatever_people_write():
 
 def test_a_message_that_reads_its_words_again_is_redrawn_when_they_become_confidential():
     messages = (OutboxMessage(team="", id="", key="", kind=kind, body="", to="U0GP") for kind in DRAWN)
-    never_marked_later = {"words-returned", "meeting-draft-sent"}
+    never_marked_later = {"meeting-draft-sent"}
     assert {message.kind for message in messages if has_stored_words(message)} == WITH_STORED_WORDS | never_marked_later

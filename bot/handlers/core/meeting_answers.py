@@ -146,7 +146,7 @@ async def confirm_meeting_form(
     warning = await read_warning(desk, tap, motion) if motion else ""
     if await refresh_parent_modal(desk, tap, f"{text} {warning}".strip(), meeting, position):
         return None
-    return await confirm_with_warning(desk, tap, text, warning)
+    return await confirm_with_warning(desk, tap, motion, text, warning)
 
 
 async def explain_partial_save(desk: HandlerContext, tap: Interaction, refusal: Refusal, key: str) -> str:

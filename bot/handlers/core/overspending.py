@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.handlers.core.unsaved_notes import confirm_about
 from bot.services.record.overspending import OverspendingQuery, read_overspending
 from bot.views.components.blocks import Message, note
 from bot.views.decisions.funding import describe_balance
@@ -23,9 +24,13 @@ async def confirm_spending(
     desk: HandlerContext, tap: Interaction, decision: str, outcome: str, *, is_moved: bool = False
 ) -> Answer:
     """Close a form with its outcome and any warning."""
-    return await confirm_with_warning(desk, tap, outcome, await read_warning(desk, tap, decision, is_moved=is_moved))
+    warning = await read_warning(desk, tap, decision, is_moved=is_moved)
+    return await confirm_with_warning(desk, tap, decision, outcome, warning)
 
 
-async def confirm_with_warning(desk: HandlerContext, tap: Interaction, outcome: str, warning: str) -> Answer:
+async def confirm_with_warning(
+    desk: HandlerContext, tap: Interaction, decision: str, outcome: str, warning: str
+) -> Answer:
     """The notification leaves out the warning, which may count confidential spending."""
-    return await desk.confirm(tap, Message(note([outcome]).text, note([f"{outcome} {warning}".strip()]).blocks))
+    answer = Message(note([outcome]).text, note([f"{outcome} {warning}".strip()]).blocks)
+    return await confirm_about(desk, tap, answer, [decision] if warning else [], answer.text)

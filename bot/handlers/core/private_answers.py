@@ -29,6 +29,8 @@ class PrivateAnswer:
     tap: Interaction
     text: str
     blocks: Sequence[Block] | None = None
+    send_direct: Callable[[], Awaitable[object]] | None = None
+    """Takes the place of the direct message, for an answer that must be hidden or erased with its business."""
 
     async def send(self, channel: str, *, replace: bool = False, or_direct: bool = False) -> None:
         """Show the answer in `channel`, by the first route that Slack accepts. If none does, log that.
@@ -45,7 +47,7 @@ class PrivateAnswer:
         if channel and tap.response_url:  # This works without a token, and in conversations that Quorate is not in.
             routes.append(lambda: self._respond(replace=False))
         if or_direct:
-            routes.append(self._post_direct)
+            routes.append(self.send_direct or self._post_direct)
         for route in routes:
             try:
                 await route()

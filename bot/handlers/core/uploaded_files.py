@@ -17,7 +17,7 @@ from bot.oauth.accounts import AbsentError
 from bot.services.agenda.uploads import CheckedFile
 from bot.services.common.fields import TITLE_LIMIT, clean_text
 from bot.tenant import TEAM
-from bot.views.components.closed_window import add_typed_text, list_typed_text, render_missed_page, render_unfinished
+from bot.views.components.closed_window import add_typed_text, render_missed_page, render_unfinished
 from bot.views.components.form import amend
 from bot.writers.uploads import ENDINGS, MAX_BYTES, MAX_MEGABYTES, UnfitPaperError, check_paper
 
@@ -144,8 +144,7 @@ async def _send_outcome(
     else:
         outcome = render_missed_page(tap.view, view, words)
         messages = [outcome] if is_saved else add_typed_text(outcome, tap.view, words)
-    is_finished = is_saved and not (errors or view.get("submit"))
-    await send_back(desk, tap, messages, [] if is_finished else [*errors.values(), *list_typed_text(tap.view)])
+    await send_back(desk, tap, messages)
 
 
 async def download_file(client: AsyncWebClient, token: str | None, file: Mapping[str, Any], most: int) -> bytes:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from bot.handlers.core.console_answers import read_entered, redraw_console, render_current
-from bot.handlers.core.context import find_origin, get_meeting_below
+from bot.handlers.core.context import get_meeting_below
 from bot.handlers.core.meeting_answers import (
     ask_which_meeting,
     has_joined_notes,
@@ -16,7 +16,7 @@ from bot.handlers.core.meeting_answers import (
     respond_to_meeting_form,
 )
 from bot.handlers.core.naming import build_ephemeral
-from bot.handlers.core.unsaved_notes import find_body_if_confidential, return_notes
+from bot.handlers.core.unsaved_notes import confirm_about, list_form_subjects, return_notes
 from bot.handlers.meetings.action_log import save_inline_ticks
 from bot.handlers.meetings.console_steps import submit_step
 from bot.handlers.meetings.console_write_up import ask_to_close
@@ -227,10 +227,8 @@ async def _warn_if_joined(desk: HandlerContext, tap: Interaction, saved: object)
 
 
 async def _say_notes_were_joined(desk: HandlerContext, tap: Interaction, screen: Mapping[str, Any]) -> None:
-    """Outside a conversation this message lasts, so it does not name an item that may be confidential."""
-    if not find_origin(tap) and await find_body_if_confidential(desk, tap) is not None:
-        screen = {"blocks": []}
-    await desk.confirm(tap, forms.render_joined_notes(screen, await desk.words(tap)))
+    outcome = forms.render_joined_notes(screen, await desk.words(tap))
+    await confirm_about(desk, tap, outcome, list_form_subjects(tap), outcome.text)
 
 
 async def _describe_notes_error(desk: HandlerContext, tap: Interaction, result: FieldErrors) -> dict[str, str]:

@@ -13,6 +13,7 @@ from bot.services.web.own_messages import OwnMessageQuery, find_own_message
 from bot.views.components import pages
 from bot.views.components.blocks import divider
 from bot.views.confidential_messages import render_window
+from bot.views.decisions.readers import find_own_statement
 from bot.views.decisions.translation import read_in
 from bot.views.decisions.wording import running
 from bot.views.messages import render
@@ -59,7 +60,10 @@ async def render_own_message(desk: HandlerContext, tap: Interaction, ident: str)
         return pages.not_found(words)
     if tap.name in _VOTES and isinstance(about, DecisionBrief) and _has_voted(about):
         return render_window(ident, render_own_vote(read_in(about, words), words).blocks, words)
-    shown = render(message.kind, about, message.data, (words,), again=True)
+    kind, data = message.kind, message.data
+    if tap.name == "consensus.agree" and isinstance(about, DecisionBrief) and (response := find_own_statement(about)):
+        kind, data = "consensus-receipt", {"statement": response.id}
+    shown = render(kind, about, data, (words,), again=True)
     return render_window(ident, shown.blocks if shown else [], words)
 
 

@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.handlers.core.answers import render_refusal_page, respond_to_form
+from bot.handlers.core.unsaved_notes import confirm_about
 from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.rules.terms.interests import NOTHING
 from bot.services.common.fields import REASON_LIMIT, FieldErrors
@@ -32,7 +33,7 @@ from bot.services.interests.open_votes import OpenVote, OpenVotesQuery, list_ope
 from bot.services.read_models.register import BriefQuery, brief
 from bot.text import own, person, stress
 from bot.views.components import fields, pages
-from bot.views.components.blocks import section
+from bot.views.components.blocks import section, top_text
 from bot.views.decisions.open_votes import FIELD, NO_VOTE, DeclaredIn, render_confirmation, render_problems
 from bot.views.people import interests
 from bot.views.people.declaration_form import MEETING, REGISTER, VOTE, render_form
@@ -168,6 +169,7 @@ async def confirm(
     """Close the form and show its outcome, with the open votes that still have no declaration from this person."""
     votes = await read_open_votes(desk, tap) if offer_votes else ()
     uncovered, declared = [vote for vote in votes if not vote.declared], []
+    quoted = [vote.id for vote in uncovered if not vote.confidential]
     for result in results:
         if isinstance(result, ConflictDeclared | ItemConflictDeclared):
             is_vote = isinstance(result, ConflictDeclared)
@@ -176,8 +178,10 @@ async def confirm(
             )
             title = await desk.read(find_title, query)
             declared.append(DeclaredIn(result.conflict, title, is_vote=is_vote))
-    receipt = render_confirmation(list(dict.fromkeys(lines)), uncovered, await desk.words(tap), declared)
-    return await desk.confirm(tap, receipt)
+            quoted.append(query.id)
+    lines = list(dict.fromkeys(lines))
+    receipt = render_confirmation(lines, uncovered, await desk.words(tap), declared)
+    return await confirm_about(desk, tap, receipt, quoted, top_text(lines))
 
 
 async def read_open_votes(desk: HandlerContext, tap: Interaction) -> tuple[OpenVote, ...]:

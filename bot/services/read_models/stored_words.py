@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
-from bot.services.agenda.returned_words import RETURNED
+from bot.services.agenda.returned_words import RETURNED, is_any_hidden
 from bot.services.common.visibility import WITHHELD
 from bot.services.decisions.proposals import openers
 from bot.services.matters.interests import find_entry
@@ -160,8 +160,12 @@ def _read_cover(tx: Transaction, message: OutboxMessage, _person: str) -> Data:
     return {**message.data, "item_title": ""} if is_confidential else message.data
 
 
-def _read_returned(_tx: Transaction, message: OutboxMessage, person: str) -> Data:
-    return message.data if person else {**message.data, "texts": []}
+def _read_returned(tx: Transaction, message: OutboxMessage, person: str) -> Data:
+    data, subjects = message.data, message.data.get("subjects")
+    if not isinstance(subjects, list) or (person and data.get("is_typed")):
+        return data
+    is_hidden = data.get("is_marked") or is_any_hidden(tx, subjects, person)
+    return {**data, "text": data["lead"], "blocks": []} if is_hidden else data
 
 
 _READERS: Mapping[str, _Reader] = {

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from bot.text import own, own_lines
-from bot.views.components.blocks import Block, Message, message, paragraph, quote, rich, top_text
+from bot.views.components.blocks import PARAGRAPH, Block, Message, markup, message, paragraph, quote, rich
 from bot.views.components.form import list_filled_blocks
 from bot.views.components.message_data import Data, text_of
 from bot.views.components.shortened import split_text
@@ -54,17 +54,7 @@ def add_typed_text(notice: Message, form: Mapping[str, Any], words: Words) -> li
     return [Message(notice.text, pages[0]), *(message([words.say("window-typed")], page) for page in pages[1:])]
 
 
-def list_typed_text(form: Mapping[str, Any]) -> list[str]:
-    """Return what was typed in each field, below its label."""
-    fields = ((field, field.get("element", {}).get("initial_value")) for field in list_filled_blocks(form))
-    return [f"{field['label']['text']}\n{typed}" for field, typed in fields if typed]
-
-
 def render_returned(_brief: object, data: Data, _words: Words) -> Message | None:
-    """Give back confidential words that could not be saved."""
-    lead, texts = own_lines(text_of(data, "lead"), MAX_QUOTED), data.get("texts")
-    if not isinstance(texts, list):
-        return None
-    parts = (part for text in texts for part in split_text(str(text), MAX_QUOTED))
-    quotes = [rich(quote(own_lines(part, MAX_QUOTED))) for part in parts]
-    return Message(top_text([lead]), [rich(paragraph(lead)), *quotes])
+    """Show the answer to a form, which was rendered when the form was sent."""
+    text, blocks = text_of(data, "text"), data.get("blocks")
+    return Message(text, blocks or [markup(text[:PARAGRAPH])]) if isinstance(blocks, list) else None

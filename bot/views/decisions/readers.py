@@ -14,7 +14,7 @@ from bot.views.decisions.wording import clause_of, instruction, running
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
     from bot.services.read_models.readers import DeputyVote, ReaderBrief
-    from storage.facts import LodgedProxy
+    from storage.facts import LodgedProxy, Statement
 
 ANSWERS = ("agree", "concern", "block")
 
@@ -129,13 +129,19 @@ def describe_deputy_vote(brief: DecisionBrief, vote: DeputyVote, words: Words) -
     return words.say("deputy-voted", who=who, choice=vote.choice) if vote.choice else words.say("you-voted-by", who=who)
 
 
-def find_own_response(brief: DecisionBrief) -> str:
-    """Return the reader's response at the consensus stage, or "" if they have given none."""
+def find_own_statement(brief: DecisionBrief) -> Statement | None:
+    """Return the statement that is the reader's response at the consensus stage."""
     person_id = brief.reader.person.id if brief.reader else ""
     responses = (
         statement for statement in brief.statements if statement.person == person_id and statement.kind in ANSWERS
     )
-    return next((response.kind.value for response in responses), "")
+    return next(responses, None)
+
+
+def find_own_response(brief: DecisionBrief) -> str:
+    """Return the reader's response at the consensus stage, or "" if they have given none."""
+    response = find_own_statement(brief)
+    return response.kind.value if response else ""
 
 
 def can_vote(brief: DecisionBrief) -> bool:

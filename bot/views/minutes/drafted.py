@@ -27,6 +27,7 @@ from bot.views.components.pages import not_found, page
 from bot.views.components.shortened import fit_in_modal
 from bot.views.decisions.entries import describe_cost_answer
 from bot.views.meetings.buttons import minutes_button
+from bot.views.meetings.confidences import mark
 from bot.views.meetings.meeting import heading, render_message
 from bot.views.minutes.copies import copy_button, copying_blocks, copying_lines
 from bot.views.minutes.notes import untranslated
@@ -82,6 +83,7 @@ def minutes(brief: MeetingBrief, words: Words, said: str = "") -> Block:
         day = words.past(brief.sitting.released_at, brief.meeting.zone)
         blocks.append(rich(paragraph(words.say("minutes-released-on", day=day))))
     blocks += copying_blocks(brief, words)
+    row += mark(brief, words) if closed else []
     if row:
         blocks.append(actions("minutes", *row))
     text = [*([context(said)] if said else []), *render_file_status(brief, words), *minutes_blocks(brief, words)]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import datetime
 from typing import TYPE_CHECKING
 
@@ -34,6 +35,7 @@ from bot.views.votes.refused import decision_of, instead, knowing, name_act
 from bot.views.votes.requests import render_request, spent
 
 if TYPE_CHECKING:
+    from bot.rules.facts.findings import Finding
     from bot.services.people.seated import Seated
     from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Nomination
@@ -42,7 +44,7 @@ if TYPE_CHECKING:
 def refusal(place: DecisionBrief | Seated | None, data: Data, words: Words) -> Message:
     """Tell a user that their action was refused, citing the clause and offering what they can do instead."""
     stored = data.get("finding")
-    finding = spoken(stored if isinstance(stored, Mapping) else {})
+    finding = _omit_title(spoken(stored if isinstance(stored, Mapping) else {}))
     brief = decision_of(place)
     act = name_act(text_of(data, "act"), finding, brief)
     lines = [knowing(words, place).reason(finding, place.terms if place else None, marked=True, act=act)]
@@ -54,6 +56,11 @@ def refusal(place: DecisionBrief | Seated | None, data: Data, words: Words) -> M
         *signing(brief, words),
     ]
     return note(lines, *instead(finding, brief, words))
+
+
+def _omit_title(finding: Finding) -> Finding:
+    """A refusal is never edited to follow an agenda item, which is or may become confidential."""
+    return replace(finding, facts={name: fact for name, fact in finding.facts.items() if name != "title"})
 
 
 def _name_discreetly(brief: DecisionBrief, words: Words) -> str:

@@ -18,6 +18,7 @@ from bot.services.record.withdrawn_actions import Withdrawal
 from bot.text import words
 from bot.views.components import pages as pages_views
 from bot.views.components.form import MORE
+from bot.views.console.forms import render_unsaved_notes
 from bot.views.decisions import log_search, opening_form
 from bot.views.decisions.plain import explanation_lines
 from bot.views.decisions.register import register
@@ -85,6 +86,7 @@ def decisions(own: str):
 
 def data(own: str) -> dict[str, dict[str, object]]:
     """Return sample data for each kind of outbox message, as the services write it."""
+    returned = render_unsaved_notes(own, words("en"))
     yearly = {"body": own, "body_id": "B0", "due_on": "2027-11-24", "clause": "3"}
     item = {"conflict": "X1", "title": own, "held_at": "2026-12-10T14:00:00+00:00", "zone": "Europe/London", "person": "U0AHP",
             "seat": own, "kind": "personal", "nature": own, "clause": "3.2.7"}  # fmt: skip
@@ -121,7 +123,7 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "restore-redo": {"body_name": own, "redo": ["erasure", "membership"]},
         "message-lost": {"what": "vote", "ref": "cluster-2026-3", "title": own},
         "terms-coming": {"body_name": own, "holds_from": "2027-01-04T00:00:00+00:00", "agreed": own},
-        "words-returned": {"lead": "Your notes were not saved.", "texts": [own]},
+        "words-returned": {"text": returned.text, "blocks": list(returned.blocks)},
         "files-barred": {"body_name": own, "why": "missing_scope"},
         "report-came": {
             "from": own,

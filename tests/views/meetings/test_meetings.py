@@ -129,7 +129,7 @@ def test_minutes_are_sent_and_corrected_until_they_are_approved_which_is_done_at
         "draft": ["correct.open", "minutes.own", "minutes.correct", "file.ask"],
         "approved": ["file.ask", "minutes.release"],
     }
-    assert shown == wanted[state]
+    assert shown == [*wanted[state], "agenda.confidential"]
 
 
 @pytest.mark.parametrize(
