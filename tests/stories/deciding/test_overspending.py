@@ -69,3 +69,14 @@ async def test_each_way_of_entering_a_cost_warns(workspace):
     await room.taps("SECRETARY", "budget.move", on="Equipment")
     await room.sends("SECRETARY", budget=room.choice("SECRETARY", "Equipment"), reason="It is equipment.")
     await expect_warning(room, "SECRETARY", "Equipment: £600")
+
+
+async def test_a_warning_that_lasts_does_not_give_away_a_confidential_cost(workspace):
+    room = Room(workspace, CHANNEL, workspace.now)
+    await add_budget(room, "Clinics", "1000")
+    await room.slack.command("U0LEAD", "C0GENERAL", "/quorate open")  # Quorate can't reply there.
+    await room.taps("LEAD", "open.more")
+    await room.console("LEAD").submit(title="Van", text="That we hire a van.", amount="1100", confidential="A tender")
+    confirmation = await workspace.told("U0LEAD", "Vote started")
+    assert "£100" not in str(confirmation)
+    assert "Clinics: £100 over budget" in await workspace.open_message("U0LEAD", confirmation)
