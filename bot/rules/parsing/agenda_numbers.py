@@ -25,7 +25,7 @@ NUMBER = re.compile(
       | \(?(?P<letters>[a-z]|[ivx]{{2,5}}|[A-Z]|[IVX]{{2,5}})[.)]
       | (?P<stem>\d{{1,4}}|[a-zA-Z]|[IVX]{{2,5}})[A-Z]\.
     )(?:(?:(?:\ ?[-–—:|])?\ |[,;|](?!\ ?\d)\ ?)(?P<title>.+)
-      | (?<=[.)])(?P<joined>(?:[A-Z][a-z]|(?<=\d[.)])(?![ivx]+\b)[a-zA-Z]{{2}}).*))?""",
+      | (?<=[.)])(?P<joined>(?:[A-Z][a-z]|(?<=\))[A-Z]|(?<=\d[.)])(?![ivx]+\b)[a-zA-Z]{{2}}).*))?""",
     re.VERBOSE | re.ASCII,
 )
 _NOT_A_NUMBER = re.compile(r"[\d.]+(?:st|nd|rd|th|af|il|[ap]m)|\d\d?/\d\d?/\d{4}")
@@ -47,8 +47,8 @@ class _Figure:
     part: str
     """What follows the main item's number, such as ".1" or "a"."""
     is_marked: bool
-    is_enclosed: bool
-    """It has a bracket on both sides."""
+    label: str
+    """As it was typed, with its punctuation."""
     is_in_sentence: bool
     indent: int
 
@@ -112,7 +112,7 @@ def _read_figure(at: int, match: re.Match[str], indent: int, serials: Collection
         value=tuple(map(int, re.findall(r"\d+", main))),
         part=text.removeprefix(main).removesuffix(".0"),
         is_marked=is_marked,
-        is_enclosed=match["label"].startswith("("),
+        label=match["label"],
         is_in_sentence=is_in_sentence,
         indent=indent,
     )
@@ -121,8 +121,8 @@ def _read_figure(at: int, match: re.Match[str], indent: int, serials: Collection
 def _select_series(figures: Sequence[_Figure], restart: int | None) -> list[_Figure]:
     """Return the figures of one style that are numbers, if that is the agenda's style."""
     candidates = [figure for figure in figures if not figure.part]
-    if candidates and not candidates[0].is_enclosed:  # A figure such as (2) has another shape, so it starts no item.
-        candidates = [figure for figure in candidates if not figure.is_enclosed]
+    if candidates and candidates[0].label[0] != "(":  # A figure such as (2) has another shape, so it starts no item.
+        candidates = [figure for figure in candidates if figure.label[0] != "("]
     mains: list[_Figure] = []
     inner = None
     for figure in candidates:
@@ -163,11 +163,11 @@ def _is_inner(
 
 
 def _continues(figure: _Figure, last: _Figure | None, figures: Sequence[_Figure]) -> bool:
-    """Return whether a bare figure follows the last number, or leads to the next. It can't end marked numbers."""
+    """Return whether a figure follows the last number, or leads to the next. Digits alone can't end marked numbers."""
     later = [other for other in figures if other.at > figure.at]
     mains = [other for other in later if not other.part]
     is_last = not any(other.follows(figure) or (other.is_marked and other.value > figure.value) for other in mains)
-    if last and figure.follows(last) and not (last.is_marked and is_last and figure.style == _PLAIN):
+    if last and figure.follows(last) and not (last.is_marked and is_last and figure.label.isdigit()):
         return not any(other.is_marked and other.value == figure.value for other in mains[:1])
     if any(other.is_first_part and other.value == figure.value for other in later[:1]):
         return True

@@ -146,7 +146,7 @@ def list_readings(line: AgendaLine) -> set[str]:
     """Return each title that a line's item may be stored under. An earlier release took more figures as numbers."""
     match = NUMBER.fullmatch(line.title)
     rest = match and (match["title"] or match["joined"])
-    return {line.title, str(line), rest or line.title}
+    return {line.title, str(line), line.label + line.title, rest or line.title}
 
 
 def _number_headings(lines: list[AgendaLine]) -> list[AgendaLine]:

@@ -58,6 +58,11 @@ def test_other_figures_under_an_item_are_text(text):
         "[1] Roof|[2] Hall|[3] Park",
         "[5.] Roof|[6.] Next meeting|7 May 2031, 10am|12 June 2031",
         "[2.] Roof|[3.] Planning|4 Church Row",
+        "[2.0] Roof|[3.0] Planning|4 Church Row",
+        "[2.0] Roof|[3.0] Hall|[4:] Park",
+        "[2.] Roof|[3.] Hall|[4:] Park",
+        "[2.] Roof|[3.] Budget|2031: a forecast",
+        "[2.] Roof|[3.] Staff|4: Night cover|[4.] Park",
         "[2.] Roof|[3] Hall|[3.1] Door",
         "[2.] Roof|[3] Hall|[5.] Park",
         "[2.] Roof|[3.] Visit|[3.1] route|[3.2] boots|3.45 pm at the gate|[4.] Park",
@@ -121,6 +126,15 @@ def test_a_long_note_continues_in_another_part(note, lengths):
     assert " ".join(piece.title for piece in pieces) == note
     assert [len(piece.title) for piece in pieces] == lengths
     assert all(piece.label == SUB_ITEM for piece in pieces[1:])
+
+
+@pytest.mark.parametrize(
+    ("text", "label"), [("(b)NEW GATE", "(b)"), ("b)A gate", "b)"), ("(ii)CCTV", "(ii)"), ("(s)he may speak", "")]
+)
+def test_a_capital_may_follow_a_bracket_with_no_space(text, label):
+    line = read_agenda(f"1. Park\n(a) Pond\n{text}")[-1]
+    assert (line.label, line.title) == (label, text.removeprefix(label))
+    assert text in list_readings(line)
 
 
 def test_a_line_may_be_stored_without_a_figure_that_was_once_its_number():

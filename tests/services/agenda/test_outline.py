@@ -173,6 +173,11 @@ async def test_nothing_is_added_until_she_says_what_is_confidential(world, title
     assert "Hall" in await read_items(world, meeting)
 
 
+async def test_a_marker_with_no_space_after_it_continues_its_series(world):
+    check = await show(world, await called(world, matters=""), "3.0 PARK", "(a) POND", "(b)GATE", "4: HALL")
+    assert check.outline == ["3.0 PARK", "- (a) POND", "- (b) GATE", "4: HALL"]
+
+
 async def test_a_long_note_is_kept_whole_and_is_withheld_with_its_item(world):
     note = "Members should read the appeal papers. " * 14 + "Bring them."
     meeting = await called(world, matters=f"3. Staff\n{note}\n4. Hall")
