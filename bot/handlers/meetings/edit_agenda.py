@@ -221,6 +221,15 @@ def _read_changes(tap: Interaction) -> dict[str, str]:
     return {name: value for name, value in entered.items() if value != initial.get(name)}
 
 
+async def show_extent(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Redraw "Move to Part II" with the lines that it would now cover."""
+    meeting_item = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
+    if meeting_item and not await refuse_if_forbidden(desk, tap, meeting_item[0], editing.EDIT):
+        view = views.move_to_part_two(*meeting_item, await desk.words(tap), tap.entered("down_to"))
+        await desk.update_modal(tap, view)
+    return None
+
+
 async def change_part(desk: HandlerContext, tap: Interaction) -> Answer:
     reason, to_part_two = tap.entered("reason"), tap.name == "agenda.part-two"
     # Without a reason the service would move the item to Part I.
@@ -258,6 +267,7 @@ ACTIONS = {
     "agenda.later-items": turn_page,
     "agenda.edit-item": _make_form_opener(views.edit_item),
     "agenda.part-two": _make_form_opener(views.move_to_part_two),
+    "agenda.down-to": show_extent,
     "agenda.part-one": _make_form_opener(views.move_to_part_one),
     "agenda.remove": ask_to_remove,
     "agenda.move-up": move,

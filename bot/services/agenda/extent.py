@@ -29,22 +29,24 @@ class Extent:
     """The lines that are covered besides the item itself."""
     stops_before: AgendaItem | None
     further: tuple[AgendaItem, ...]
-    """The lines that could be covered too, from `stops_before` on."""
+    """The lines that could be covered too, from the first after the item's own parts."""
     numbers: Mapping[str, str]
     """What goes before each item's title, by its ID."""
 
 
-def find_extent(items: Sequence[AgendaItem], item_id: str) -> Extent:
-    """Return an item's extent. `items` are all of its meeting's, in order."""
+def find_extent(items: Sequence[AgendaItem], item_id: str, down_to: str = "") -> Extent:
+    """Return an item's extent if it reaches the line `down_to`. `items` are all of its meeting's, in order."""
     item = next(item for item in items if item.id == item_id)
     last = list_with_parts(items, item)[-1]
     parts = list_parts(items, item_id)
     later = list_part(items[items.index(last) + 1 :], item) if is_listed(item) else []
     following = [other for other in later if other not in parts]
+    further = list(takewhile(_is_untaken_business, following))
+    added = {other.id for line in _cut_after(further, down_to) for other in (line, *list_parts(items, line.id))}
     return Extent(
-        parts=tuple(parts),
-        stops_before=next(iter(following), None),
-        further=tuple(takewhile(_is_untaken_business, following)),
+        parts=(*parts, *(other for other in following if other.id in added)),
+        stops_before=next((other for other in following if other.id not in added), None),
+        further=tuple(further),
         numbers={ident: label.alone for ident, label in label_items(items).items()},
     )
 
@@ -70,7 +72,10 @@ def list_coverable(tx: Transaction, item: AgendaItem) -> list[AgendaItem]:
 
 def list_down_to(tx: Transaction, item: AgendaItem, last: str) -> list[AgendaItem]:
     """Return the lines after an item down to the one with the ID `last`. It is empty if they can't all be covered."""
-    lines = list_coverable(tx, item)
+    return _cut_after(list_coverable(tx, item), last)
+
+
+def _cut_after(lines: list[AgendaItem], last: str) -> list[AgendaItem]:
     return lines[: next((at for at, line in enumerate(lines, 1) if line.id == last), 0)]
 
 

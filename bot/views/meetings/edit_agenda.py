@@ -95,14 +95,15 @@ def _warn_of_parts(brief: MeetingBrief, entry: ItemBrief, key: str, words: Words
     return words.say(key) if label and label.is_heading else ""
 
 
-def move_to_part_two(brief: MeetingBrief, entry: ItemBrief, words: Words) -> Block:
+def move_to_part_two(brief: MeetingBrief, entry: ItemBrief, words: Words, down_to: str = "") -> Block:
     """Render the form that asks why an item should move to the confidential Part II."""
     parts = _warn_of_parts(brief, entry, "sub-items-to-part-two", words)
     reason = form.typed(question("reason", "agenda-reason", words), most=REASON_LIMIT)
-    extent = find_extent([other.item for other in brief.items], entry.item.id)
+    extent = find_extent([other.item for other in brief.items], entry.item.id, down_to)
     blocks = [section(strong(listed_title(entry, brief, words)), parts), *render_extent(extent, words)]
     if further := list_further_lines(extent, words):
-        blocks.append(form.chosen(question("down_to", "extent-further", words, optional=True), further))
+        field = question("down_to", "extent-further", words, optional=True, action="agenda.down-to")
+        blocks.append(form.chosen(field, further, entered=down_to, at_once=True))
     blocks.append(reason)
     return form.sheet("agenda.part-two", "part-two", blocks, words, about=entry.item.id)
 

@@ -154,7 +154,13 @@ async def test_moving_an_item_to_part_two_shows_where_that_stops_and_can_cover_m
     await workspace.slack.press_view(SECRETARY, row["accessory"]["action_id"], move, block_id=row["block_id"])
     assert screen.text.index("To object") < screen.text.index("Stops before: 4 Church Row")
     assert screen.options("down_to") == ["4 Church Row", "The owner’s letter", "5 Hall"]
-    await screen.submit(down_to="Church Row", reason="Personal")
+    await screen.choose("reason", "Personal")
+    await screen.choose("down_to", "5 Hall")
+    assert "Stops before: 4" not in screen.text
+    assert "Stops before: 5" not in screen.text
+    await screen.choose("down_to", "Church Row")
+    assert screen.text.index("letter") < screen.text.index("Stops before: 5 Hall")
+    await screen.submit()
     assert_part_two(screen, "Planning", "To object", "Church Row", "letter")
     assert "Hall" in screen.text.partition("Part II (confidential)")[0]
 

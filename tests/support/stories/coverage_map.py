@@ -176,6 +176,7 @@ _STORIES = {
         meeting.consent meeting.withdraw-consent
     """,
     "test_an_agenda_starts_from_the_last_one_on_the_page": "agenda.use-last call.use-last",
+    "test_a_move_to_part_two_shows_where_it_now_stops": "agenda.down-to",
     "test_the_secretary_is_asked_to_check_a_member_with_two_places": "members.check members.check+",
     "test_the_lead_says_whether_two_matters_are_the_same": "matter.same matter.different",
     "test_a_decision_that_was_marked_confidential_by_mistake_is_opened_up": """
