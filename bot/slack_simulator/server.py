@@ -26,7 +26,6 @@ from bot.slack_simulator.frontend.player import Player
 from bot.slack_simulator.frontend.routes import FrontendRoutes
 from bot.slack_simulator.frontend.timeline import TimelineRoutes
 from bot.slack_simulator.payloads import Payloads
-from bot.slack_simulator.signed import encode, sign
 from bot.slack_simulator.sockets import Sockets
 from bot.slack_simulator.stage import Stage
 from bot.slack_simulator.workspace.ledger import Ledger
@@ -195,36 +194,9 @@ class SlackSimulator(Hands):
     async def _respond(self, request: web.Request) -> web.StreamResponse:
         return await respond.serve(self.stage, request)
 
-    async def verify_url(self) -> bool:
-        """Send Slack's `url_verification` request, and return whether the app echoes the challenge."""
-        challenge = f"challenge-{self.world.fresh()}"
-        answer = await self.deliver("events_api", {"type": "url_verification", "challenge": challenge, "token": "x"})
-        return answer.good and (answer.as_json().get("challenge") == challenge or answer.body == challenge)
-
     async def deliver(self, kind: str, payload: Json) -> Answer:
         """Deliver a payload, with any injected faults. `kind` is events_api, interactive or slash_commands."""
         return await self.deliveries.send(kind, payload)
-
-    async def deliver_raw(
-        self,
-        kind: str,
-        payload: Json | bytes,
-        *,
-        headers: Mapping[str, str] | None = None,
-        skew: float = 0.0,
-        wrong: bool = False,
-    ) -> Answer:
-        """Send a payload once over HTTP, without fault injection, and return the app's response.
-
-        Bytes are sent unchanged, labelled as JSON for events and as a form otherwise. `headers` override the signed
-        headers.
-        """
-        prepared, content_type = encode(kind, {} if isinstance(payload, bytes) else payload)
-        sent = payload if isinstance(payload, bytes) else prepared
-        signed = sign(self.deliveries.signing_secret, sent, content_type, skew=skew, wrong=wrong)
-        if self.events_url is None:
-            raise ValueError("deliver_raw needs an events_url")
-        return await self.deliveries.request(self.events_url, sent, {**signed, **(headers or {})})
 
     async def settled(self) -> None:
         """Wait until every pending event has been acknowledged or has run out of retries."""

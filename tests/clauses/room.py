@@ -11,6 +11,7 @@ import aiohttp
 from bot.services.common.write_ups import find_held_batch
 from bot.slack_simulator.errors import DeskError
 from bot.views.components.message_window import WINDOW
+from tests.support.simulated import list_dms
 from tests.support.stories.agenda_check import submit_and_accept
 from tests.support.stories.console import Console
 from tests.support.stories.forms import read_store, submit_pages
@@ -155,7 +156,7 @@ class Room:
 
     def heard(self, who: str) -> str:
         """Return the text of all direct messages sent to the user."""
-        return "\n".join(shown(message) for message in self.slack.dms(f"U0{who}"))
+        return "\n".join(shown(message) for message in list_dms(self.slack, f"U0{who}"))
 
     async def said(self, words: str) -> str:
         """Wait for a channel message that contains `words`, and return the text of the newest."""

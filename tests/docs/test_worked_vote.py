@@ -6,6 +6,7 @@ import pytest
 
 from tests.support.databases import sqlite_url
 from tests.support.docs.pages import ROOT, text_of
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import open_workspace
 
 STEPS = text_of(ROOT / "docs/guides/demo.md").split("## A worked vote")[1].split("\n## ")[0]
@@ -43,7 +44,7 @@ async def _asked(workspace, person, action):
     """Tap the button in the message that asks somebody for it."""
 
     def found():
-        return next((one for one in workspace.slack.dms(person) if action in workspace.slack.actions(one)), None)
+        return next((one for one in list_dms(workspace.slack, person) if action in workspace.slack.actions(one)), None)
 
     message = await workspace.until(found, f"{action} for {person}")
     await workspace.slack.press(person, workspace.slack.dm_channel(person), message["ts"], action)

@@ -18,12 +18,13 @@ from tests.bench import SECRET
 from tests.support.cluster import open_cluster
 from tests.support.faults.bot_process import BotProcess
 from tests.support.faults.slack_requests import pending, rows
+from tests.support.simulated import list_posted
 from tests.support.waiting import until
 
 
 def posts(slack, since=0.0):
     """Count how often Slack accepted each outbox message as new. More than once is a duplicate."""
-    return Counter(e.metadata["event_payload"]["parcel"] for e in slack.ledger.posts(since=since) if e.metadata)
+    return Counter(e.metadata["event_payload"]["parcel"] for e in list_posted(slack.ledger, since=since) if e.metadata)
 
 
 class Crashing:

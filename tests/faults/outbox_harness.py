@@ -24,6 +24,7 @@ from tests.support.clock import get_offset
 from tests.support.cluster import open_cluster
 from tests.support.faults.slack_requests import pending, rows
 from tests.support.services.world import Query
+from tests.support.simulated import list_posted
 
 CHANNEL = "C0CLUSTER"
 PEOPLE = [
@@ -98,7 +99,7 @@ class OutboxHarness:
 
     def came(self, since: float = 0.0) -> Counter[str]:
         """Count how often Slack accepted each outbox message as a new post."""
-        posted = self.slack.ledger.posts(since=since)
+        posted = list_posted(self.slack.ledger, since=since)
         return Counter(entry.metadata["event_payload"]["parcel"] for entry in posted if entry.metadata)
 
     def times(self, channel: str, since: float = 0.0) -> list[float]:

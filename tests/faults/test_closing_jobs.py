@@ -20,6 +20,7 @@ from storage.facts import Act
 from tests.support.cluster import open_cluster
 from tests.support.databases import new_database
 from tests.support.services.world import Query
+from tests.support.simulated import revoke_tokens, uninstall_app
 from tests.support.storage.looking import list_open_decisions
 from tests.support.waiting import TIMEOUT_SECONDS, until
 
@@ -133,15 +134,15 @@ async def test_a_revoked_token_shows_in_the_metrics_and_the_doctor_but_not_the_h
     async with serve(tmp_path) as (slack, app):
         await until(lambda: slack.ledger.find("users.list"), "the app to be idle")
         assert count_refused_tokens(app) == 0
-        slack.uninstall()
+        uninstall_app(slack)
         await until(lambda: count_refused_tokens(app) == 1, "the bot token to be refused")
         assert await get_health(app) == [200, 200]
-        slack.revoke()
+        revoke_tokens(slack)
         assert [remark.said for remark in await look_at_slack(app.settings, []) if remark.mend] == [
             "Slack refuses SLACK_BOT_TOKEN: token_revoked.",
             "Slack refused a Socket Mode connection for SLACK_APP_TOKEN: token_revoked.",
         ]
-        slack.revoke(None)
+        revoke_tokens(slack, None)
         await app.client.apps_connections_open(app_token=slack.world.app.app_token)
         assert count_refused_tokens(app) == 1, "one token says nothing about another"
         await app.client.auth_test()

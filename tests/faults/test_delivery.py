@@ -15,6 +15,7 @@ from storage.facts import Act
 from tests.faults.helpers.delivery import hurried, storm
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
 from tests.support.databases import postgres_url, sqlite_url
+from tests.support.simulated import list_posted, remove_message
 
 __all__ = ["hurried"]
 
@@ -37,8 +38,8 @@ async def test_a_message_is_found_again_though_many_others_have_come_behind_it(d
         office.slack.weather.add(method="chat.postMessage", kind="latency", seconds=0.05)
         await office.post(*[(f"k{n}", PEOPLE[0]) for n in range(80)])
         await office.idle()
-        lost = next(e for e in office.slack.ledger.posts(since=since) if not e.answered)
-        behind = [e for e in office.slack.ledger.posts(since=since) if e.number > lost.number]
+        lost = next(e for e in list_posted(office.slack.ledger, since=since) if not e.answered)
+        behind = [e for e in list_posted(office.slack.ledger, since=since) if e.number > lost.number]
         assert len(behind) > sending.PAGES * 12, "it was found on the newest pages: nothing is proved"
         assert len(office.came(since)) == 80
         assert set(office.came(since).values()) == {1}
@@ -69,7 +70,7 @@ async def test_who_reads_what_goes_with_a_message_learns_its_number_alone(databa
         since = office.slack.world.clock()
         await office.post(("k", PEOPLE[0]))
         await office.idle()
-        (entry,) = office.slack.ledger.posts(since=since)
+        (entry,) = list_posted(office.slack.ledger, since=since)
         assert set(entry.metadata["event_payload"]) == {"parcel"}
 
 
@@ -93,7 +94,7 @@ async def test_who_may_not_be_sent_to_for_some_seconds_is_not_and_others_are_mea
         refused = await office.until(lambda: [r for r in office.slack.ledger.refusals if "rate" in r.code], "a 429")
         await office.post(("second", PEOPLE[0]), ("other", PEOPLE[1]))
         await office.idle()
-        at = {e.user: e.at for e in reversed(office.slack.ledger.posts(since=refused[0].at))}
+        at = {e.user: e.at for e in reversed(list_posted(office.slack.ledger, since=refused[0].at))}
         assert at[PEOPLE[0]] >= refused[0].at + 2
         assert at[PEOPLE[1]] < at[PEOPLE[0]]
         assert office.errors["ratelimited"] == 1, "it was tried again before its time"
@@ -108,7 +109,7 @@ async def test_when_slack_asks_for_patience_for_two_at_once_nothing_is_sent_to_a
         last = office.slack.ledger.refusals[-1].at
         await office.post(*[(f"c{n}", person) for n, person in enumerate(PEOPLE[2:])])
         await office.idle()
-        assert min(entry.at for entry in office.slack.ledger.posts(since=since)) >= last + 1.9
+        assert min(entry.at for entry in list_posted(office.slack.ledger, since=since)) >= last + 1.9
         assert office.errors["ratelimited"] == 2
         assert set(office.came(since).values()) == {1}
 
@@ -118,7 +119,7 @@ async def test_a_card_whose_answer_was_lost_is_one_card_and_says_what_holds_now(
     async with post_office(database_url) as office:
         (card,) = await office.owed("key", "sent_ts", "sent_channel", kind="card")
         if lost == "again":
-            office.slack.remove_message(card["sent_channel"], card["sent_ts"])
+            remove_message(office.slack, card["sent_channel"], card["sent_ts"])
             monkeypatch.setattr(delivery, "hash_message", lambda message: message.text)  # So the card has changed.
         since = office.slack.world.clock()
         office.slack.weather.add(method="chat.postMessage", kind="answer_lost", count=1)

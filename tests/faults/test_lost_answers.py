@@ -13,6 +13,7 @@ from bot.delivery import retries
 from storage import tables as t
 from tests.faults.crashing import Crashing, posts
 from tests.support.faults.slack_requests import rows
+from tests.support.simulated import list_dms
 from tests.support.storage.looking import list_open_decisions
 from tests.support.stories.workspace import CHANNEL, delete_messages, open_workspace
 from tests.support.waiting import until
@@ -38,7 +39,7 @@ async def test_the_result_and_the_signature_request_come_once_though_every_answe
         await workspace.move(moment=close)
         await workspace.said("Carried, not yet final")
         signatory = next(iter(await rows(workspace.demo.bot.store, t.Outbox, "to", kind="signature-request")))["to"]
-        await workspace.until(lambda: workspace.slack.dms(signatory), "a signature request")
+        await workspace.until(lambda: list_dms(workspace.slack, signatory), "a signature request")
         await _idle(workspace.demo.bot.store)
         accepted = posts(workspace.slack, since)
         assert rule.happened >= 2, "nothing was lost: nothing is proved"
@@ -158,10 +159,14 @@ async def test_a_reminder_on_its_way_is_dropped_when_its_reader_votes_first(data
         await workspace.card_says("5 of 12 have voted")
         before = next(one for one in await workspace.moments() if one.endswith("1d"))
         await _idle(workspace.demo.bot.store)
-        earlier = {m["ts"] for user in ("U0PHARMACY", "U0DENTAL") for m in workspace.slack.dms(user)}
+        earlier = {m["ts"] for user in ("U0PHARMACY", "U0DENTAL") for m in list_dms(workspace.slack, user)}
 
         def list_reminders(user):
-            return [m for m in workspace.slack.dms(user) if m["ts"] not in earlier and "Vote recorded" not in m["text"]]
+            return [
+                m
+                for m in list_dms(workspace.slack, user)
+                if m["ts"] not in earlier and "Vote recorded" not in m["text"]
+            ]
 
         workspace.slack.weather.add(method="chat.postMessage", kind="rate_limited", seconds=2, count=12)
         await workspace.move(moment=before)

@@ -22,6 +22,7 @@ from tests.support.databases import postgres_url
 from tests.support.faults.bot_process import BotProcess
 from tests.support.faults.slack_requests import open_another, pending, rows
 from tests.support.services.world import DEADLINE, PEOPLE, SEATS, World
+from tests.support.simulated import list_posted
 from tests.support.storage.looking import list_open_decisions
 from tests.support.waiting import patient
 
@@ -145,7 +146,7 @@ class Street:
         return not await pending(self.store)
 
     def came(self):
-        posted = self.slack.ledger.posts()
+        posted = list_posted(self.slack.ledger)
         return Counter(entry.metadata["event_payload"]["parcel"] for entry in posted if entry.metadata)
 
 

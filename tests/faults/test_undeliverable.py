@@ -12,6 +12,7 @@ from bot.delivery import retries
 from storage import tables as t
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
 from tests.support.faults.slack_requests import rows
+from tests.support.simulated import list_dms
 
 
 @pytest.mark.provokes("undeliverable")
@@ -59,7 +60,7 @@ async def test_a_message_that_we_cannot_draw_is_set_aside_and_the_officer_and_th
         (alert,) = await office.owed("to", "data", kind="message-alert")
         number = alert["data"]["number"]
         assert re.fullmatch("[0-9a-f]{8}", number)
-        assert number in office.slack.dms(alert["to"])[-1]["text"]
+        assert number in list_dms(office.slack, alert["to"])[-1]["text"]
         assert f"incident={number}" in "".join(capfd.readouterr())
         (event,) = await rows(office.store, t.Events, "bytes", type="slack:message:undelivered")
         assert json.loads(event["bytes"])["data"]["number"] == number

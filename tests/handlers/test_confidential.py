@@ -13,6 +13,7 @@ from tests.clauses.room import Room
 from tests.support.databases import sqlite_url
 from tests.support.handlers.look_ups import find_look_ups, press_in_message, press_on_home
 from tests.support.handlers.private_answers import RECORDS
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import open_workspace
 
 pytestmark = pytest.mark.e2e
@@ -39,7 +40,11 @@ async def room(tmp_path):
 
 def _said(room, who):
     """The channel as they see it, every message to them, and the window that they have open."""
-    seen = (room.slack.messages(room.channel, f"U0{who}"), room.slack.dms(f"U0{who}"), room.slack.view(f"U0{who}"))
+    seen = (
+        room.slack.messages(room.channel, f"U0{who}"),
+        list_dms(room.slack, f"U0{who}"),
+        room.slack.view(f"U0{who}"),
+    )
     return json.dumps(seen, ensure_ascii=False, default=str)
 
 
@@ -85,7 +90,7 @@ async def list_revealing_previews(room):
         async for _ in _browse(room, who):
             await room.leaves(who)
     for who in (*HERE, "SECRETARY", "SIGNATORY"):
-        for message in (*room.slack.messages(room.channel, f"U0{who}"), *room.slack.dms(f"U0{who}")):
+        for message in (*room.slack.messages(room.channel, f"U0{who}"), *list_dms(room.slack, f"U0{who}")):
             previews |= {message["text"], str((message.get("blocks") or [""])[0])}
     return sorted(preview for preview in previews if ZEBRA in preview or "77,000" in preview)
 

@@ -25,6 +25,7 @@ from tests.support.cluster import open_cluster
 from tests.support.commands import ROOT
 from tests.support.faults.slack_requests import rows
 from tests.support.postgres import PostgresServer
+from tests.support.simulated import list_dms
 from tests.support.stories.one_status import download_log_row
 from tests.support.stories.workspace import CHANNEL, Workspace, shown
 from tests.support.tiers import LATEST_RELEASE, in_long_tier
@@ -231,7 +232,7 @@ async def upgrade_during_vote(machine, slack, setup="sqlite", *, has_backup=True
 
 async def press(slack, person, action, channel=None):
     def find_message():
-        messages = slack.messages(channel, person) if channel else slack.dms(person)
+        messages = slack.messages(channel, person) if channel else list_dms(slack, person)
         return next((message for message in messages if action in slack.actions(message)), None)
 
     message = await until(find_message, f"{action} for {person}")

@@ -16,6 +16,7 @@ from tests.simulation.random_users import NONSENSE, WORDS
 from tests.simulation.screens import strip_ids
 from tests.support.imports.workbooks import save
 from tests.support.interview.documents.files import page, paragraph, pdf, word
+from tests.support.simulated import hand_in
 from tests.support.writers.letterheads import letterhead
 
 OUTSIDERS = ("U0ALTERNATE1", "U0ALTERNATE2", "U0GUEST", "U0WORKFORCE", "U0TEAMLEADER", "U0DIRECTOROFQUALITY")
@@ -102,7 +103,7 @@ class FormFiller:
             case "timepicker":
                 return f"{dice.randrange(9, 19):02}:00"
             case "file_input":
-                return [self._slack.hand_in(*_make_file(form, tuple(element["filetypes"])))]
+                return [hand_in(self._slack, *_make_file(form, tuple(element["filetypes"])))]
             case _:
                 return self._choose_text(field, block, error)[: element.get("max_length")]
 

@@ -20,6 +20,7 @@ from storage.facts import Act, DecisionState
 from storage.transaction import Transaction
 from tests.support.faults.slack_requests import rows
 from tests.support.money_checks import CAN_START, check_books, check_spending, find_bar_to_spending, list_closed
+from tests.support.simulated import list_posted
 from tests.support.stories.workspace import Workspace
 
 TIMEOUT_SECONDS = 60
@@ -90,7 +91,7 @@ async def _check_each_body(workspace: Workspace, check: Callable[[Transaction, B
 
 def _check_posts(workspace: Workspace) -> list[str]:
     """Report any posted message that notifies a whole channel or contains a secret."""
-    posts = workspace.slack.ledger.posts()
+    posts = list_posted(workspace.slack.ledger)
     return [f"must not be said: {post.text}" for post in posts if post.pages or SECRET.search(post.text or "")]
 
 
@@ -126,7 +127,7 @@ async def _check_delivery(workspace: Workspace) -> list[str]:
             break
         await asyncio.sleep(0.25)
     problems = [f"{late} messages wait, the oldest since {since}"] if late else []
-    posts = [entry for entry in workspace.slack.ledger.posts() if entry.metadata]
+    posts = [entry for entry in list_posted(workspace.slack.ledger) if entry.metadata]
     sent = Counter(entry.metadata["event_payload"]["parcel"] for entry in posts)
     twice = {parcel for parcel, number in sent.items() if number > 1}
     return problems + [

@@ -14,6 +14,7 @@ from tests.simulation.invariants import broken
 from tests.support.databases import sqlite_url
 from tests.support.services.running.own_terms import stored, verified, where
 from tests.support.services.world import PEOPLE
+from tests.support.simulated import list_dms
 from tests.support.stories.interviews import add_old_change, upgrade_draft
 from tests.support.stories.workspace import CHANNEL, open_workspace
 
@@ -32,7 +33,7 @@ async def test_a_register_comes_as_a_workbook_though_the_form_still_offered_word
     (what,) = (one for one in demo.slack.view(LEAD)["blocks"] if one["block_id"] == "what")
     register = next(one["value"] for one in options_of(what["element"]) if one["value"].startswith("decisions"))
     await demo.slack.submit(LEAD, {"what": {"file.what": register}})
-    await demo.until(lambda: ".xlsx" in str(demo.slack.dms(LEAD)), "the workbook")
+    await demo.until(lambda: ".xlsx" in str(list_dms(demo.slack, LEAD)), "the workbook")
 
 
 async def test_the_notice_of_no_decision_is_refused_in_whole_sentences(demo, caplog):

@@ -8,6 +8,7 @@ from playwright.async_api import expect
 
 from tests.simulator_page.conftest import NARROW
 from tests.support.browsers import TIMEOUT_SECONDS
+from tests.support.simulated import remove_message
 
 WHY = {"kind": "signature-request", "because": "somebody-owes-it", "clause": "3.2.5", "reference": "XYZ"}
 
@@ -91,7 +92,7 @@ async def test_a_message_that_was_taken_away_says_so(sent, read, room, slack):
     page = await read()
     await page.get_by_role("link", name="Open this message to #cluster").hover()
     message = next(iter(room.world.channels["C0CLUSTER"].messages.values()))
-    room.remove_message("C0CLUSTER", message.ts)
+    remove_message(room, "C0CLUSTER", message.ts)
     await page.get_by_role("link", name="Open this message to #cluster").click()
     await expect(page.locator("#toasts")).to_contain_text("That message has been deleted.")
     await page.go_back()

@@ -6,6 +6,7 @@ from slack_sdk.signature import SignatureVerifier
 
 from bot.slack_simulator.errors import DeskError
 from tests.slack_simulator.conftest import button, section
+from tests.support.simulated import deliver_raw, verify_url
 
 
 def home_listener(heard):
@@ -162,9 +163,9 @@ async def test_without_any_listener_the_person_is_told(r, slack):
 
 async def test_the_address_is_verified_by_a_challenge(r, listen):
     await listen(r)
-    assert await r.verify_url()
+    assert await verify_url(r)
     r.events_url = r.events_url + "/nowhere"
-    assert not await r.verify_url()
+    assert not await verify_url(r)
 
 
 @pytest.mark.parametrize("text", ["a b+c&d=e;f%20", "é ✓ 😀", '<!channel> "quoted" #?/:@~', "a\nb\tc"])
@@ -186,17 +187,17 @@ async def test_raw_deliveries_give_the_apps_status(r, listen):
     heard = []
     listener = await listen(r, home_listener(heard))
     payload = r.deliveries.payloads.event({"type": "app_home_opened", "user": "U0ANN", "event_ts": "1.1"})
-    assert (await r.deliver_raw("events_api", payload)).status == 200
-    assert (await r.deliver_raw("events_api", payload)).status == 200
+    assert (await deliver_raw(r, "events_api", payload)).status == 200
+    assert (await deliver_raw(r, "events_api", payload)).status == 200
     assert len(heard) == 2
-    assert (await r.deliver_raw("events_api", payload, wrong=True)).status == 401
-    assert (await r.deliver_raw("events_api", payload, skew=-600)).status == 401
+    assert (await deliver_raw(r, "events_api", payload, wrong=True)).status == 401
+    assert (await deliver_raw(r, "events_api", payload, skew=-600)).status == 401
     bad = {"X-Slack-Signature": "v0=nothing"}
-    assert (await r.deliver_raw("events_api", b"{not json", headers=bad)).status == 500  # Bolt parses before it checks
+    assert (await deliver_raw(r, "events_api", b"{not json", headers=bad)).status == 500  # Bolt parses before it checks
     assert listener.requests[-1][1] == "{not json"
     assert len(heard) == 2
 
 
 async def test_raw_deliveries_need_an_address(r):
     with pytest.raises(ValueError, match="events_url"):
-        await r.deliver_raw("events_api", {})
+        await deliver_raw(r, "events_api", {})

@@ -3,6 +3,7 @@ import json
 import pytest
 
 from tests.slack_simulator.conftest import client_of, refused
+from tests.support.simulated import change_account, uninstall_app
 
 SCOPES = (
     "commands", "channels:read", "groups:read", "users:read", "channels:history", "groups:history", "im:history",
@@ -44,7 +45,7 @@ CHANGES = {
     "channel_unarchive": lambda w: w.archive(w.channels["C0SHUT"], "U0ANN", archived=False),
     "channel_shared": lambda w: w.share(w.channels["C0OPEN"]),
     "channel_id_changed": lambda w: w.share(w.channels["C0PRIV"]),
-    "user_change": lambda w: w.change_person("U0BEN", kind="guest", real_name="Benjamin"),
+    "user_change": lambda w: change_account(w, "U0BEN", kind="guest", real_name="Benjamin"),
 }
 
 
@@ -71,7 +72,7 @@ async def test_a_change_is_not_announced_to_an_app_without_a_scope_for_it(events
 
 async def test_a_changed_person_is_sent_whole(events):
     r, heard = await events("user_change")
-    r.world.change_person("U0BEN", kind="single-channel-guest", real_name="Benjamin")
+    change_account(r.world, "U0BEN", kind="single-channel-guest", real_name="Benjamin")
     [event] = await heard()
     assert (event["user"]["is_ultra_restricted"], event["user"]["profile"]["real_name"]) == (True, "Benjamin")
 
@@ -124,7 +125,7 @@ async def test_an_event_names_its_installation_and_whether_strangers_are_there(m
 
 async def test_an_uninstalled_app_hears_of_it_and_can_do_nothing_more(events):
     r, heard = await events("app_uninstalled", "tokens_revoked")
-    r.uninstall()
+    uninstall_app(r)
     assert {event["type"] for event in await heard()} == {"app_uninstalled", "tokens_revoked"}
     assert (await refused(client_of(r).auth_test()))[0] == "account_inactive"
 

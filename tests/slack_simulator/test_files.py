@@ -4,6 +4,7 @@ import aiohttp
 import pytest
 
 from tests.slack_simulator.conftest import refused
+from tests.support.simulated import list_dms
 
 DATA = b"%PDF-1.7 minutes"
 
@@ -25,7 +26,7 @@ async def test_several_files_make_one_message_and_each_can_be_opened_in_it(r, sl
     channel = (await slack.conversations_open(users="U0ANN"))["channel"]["id"]
     files = [{"id": idents[0], "title": "Minutes"}, {"id": idents[1], "title": "Cofnodion"}]
     await slack.files_completeUploadExternal(files=files, channel_id=channel, initial_comment="Here they are.")
-    (message,) = r.dms("U0ANN")
+    (message,) = list_dms(r, "U0ANN")
     assert (message["text"], [one["title"] for one in message["files"]]) == ("Here they are.", ["Minutes", "Cofnodion"])
     async with aiohttp.ClientSession() as session, session.get(message["files"][0]["permalink"]) as opened:
         assert (await opened.read(), opened.content_type) == (DATA, "application/pdf")

@@ -1,4 +1,5 @@
 from tests.slack_simulator.conftest import section
+from tests.support.simulated import list_posted
 
 
 async def test_accepted_calls_are_entered_with_what_they_did(r, slack, slack_time):
@@ -29,7 +30,7 @@ async def test_entries_are_found_by_method_channel_time_and_condition(r, slack, 
     ledger = r.ledger
     assert ledger.count() == 3
     assert ledger.count("chat.*") == ledger.count(writes=True) == 2
-    assert [e.text for e in ledger.posts("C0PRIV")] == ["b"]
+    assert [e.text for e in list_posted(ledger, "C0PRIV")] == ["b"]
     assert [e.text for e in ledger.find("chat.postMessage", since=slack_time() - 1)] == ["b"]
     assert [e.text for e in ledger.find(where=lambda e: e.text == "a")] == ["a"]
     assert ledger.find("views.open") == []
@@ -43,4 +44,4 @@ async def test_words_that_would_page_people_are_noted(r, slack):
     quiet = {"type": "header", "text": {"type": "plain_text", "text": "<!channel>"}}
     await slack.chat_postMessage(channel="C0OPEN", text="x", blocks=[quiet])
     await slack.chat_postMessage(channel="C0OPEN", text="<!channel>")
-    assert [e.pages for e in r.ledger.posts()] == [(), ("here", "subteam^S0A"), ("everyone",), (), ("channel",)]
+    assert [e.pages for e in list_posted(r.ledger)] == [(), ("here", "subteam^S0A"), ("everyone",), (), ("channel",)]

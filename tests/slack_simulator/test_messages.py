@@ -1,6 +1,7 @@
 import pytest
 
 from tests.slack_simulator.conftest import button, refused, section
+from tests.support.simulated import list_dms, remove_message
 
 CARD = {"event_type": "card", "event_payload": {"id": "7"}}
 
@@ -105,7 +106,7 @@ async def test_a_deleted_message_is_gone_for_all(r, slack):
 
 async def test_what_an_admin_removed_cannot_be_updated(r, slack):
     ts = (await slack.chat_postMessage(channel="C0OPEN", text="x"))["ts"]
-    r.remove_message("C0OPEN", ts)
+    remove_message(r, "C0OPEN", ts)
     assert (await refused(slack.chat_update(channel="C0OPEN", ts=ts, text="y")))[0] == "message_not_found"
 
 
@@ -124,7 +125,7 @@ async def test_a_message_to_a_person_arrives_in_their_direct_message(r, slack):
     opened = await slack.conversations_open(users=["U0BEN"], return_im=True)
     assert answer["channel"] == opened["channel"]["id"] == r.dm_channel("U0BEN")
     assert (opened["already_open"], opened["channel"]["user"]) == (True, "U0BEN")
-    assert [m["text"] for m in r.dms("U0BEN")] == ["x"]
+    assert [m["text"] for m in list_dms(r, "U0BEN")] == ["x"]
 
 
 async def test_blocks_and_actions_without_ids_are_given_some(slack):

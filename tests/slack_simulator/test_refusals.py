@@ -2,6 +2,7 @@ import aiohttp
 import pytest
 
 from tests.slack_simulator.conftest import client_of, modal, refused
+from tests.support.simulated import change_account, revoke_tokens
 
 
 async def call(r, method, *, token="xoxb-t", json=None, data=None, headers=None):  # noqa: S107  # opens nothing
@@ -32,9 +33,9 @@ async def test_a_token_in_the_form_is_taken_as_well(r):
 
 
 async def test_a_revoked_token_is_refused_until_it_works_again(r, slack):
-    r.revoke("token_revoked")
+    revoke_tokens(r, "token_revoked")
     assert (await refused(slack.auth_test()))[0] == "token_revoked"
-    r.revoke(None)
+    revoke_tokens(r, None)
     assert (await slack.auth_test())["ok"]
 
 
@@ -176,7 +177,7 @@ async def test_a_direct_message_is_opened_with_one_living_person(slack, users, c
 
 async def test_a_direct_message_to_somebody_who_left_is_refused(r, slack):
     channel = (await slack.conversations_open(users="U0BEN"))["channel"]["id"]
-    r.world.change_person("U0BEN", kind="deactivated")
+    change_account(r.world, "U0BEN", kind="deactivated")
     assert (await refused(slack.chat_postMessage(channel=channel, text="x")))[0] == "user_disabled"
 
 

@@ -1,6 +1,7 @@
 """The SDK and Bolt, unchanged, do a whole small piece of work in the rehearsal workspace."""
 
 from tests.slack_simulator.conftest import button, field_block, modal, section
+from tests.support.simulated import list_dms, list_posted
 
 
 async def test_a_button_opens_a_modal_whose_answer_updates_the_message(make, listen):
@@ -58,6 +59,6 @@ async def test_a_button_opens_a_modal_whose_answer_updates_the_message(make, lis
     assert done.result == "closed"
     assert r.view("U0ANN") is None
     assert r.messages("C0OPEN", "U0BEN")[-1]["text"] == "yes"
-    assert [m["text"] for m in r.dms("U0ANN")] == ["receipt"]
+    assert [m["text"] for m in list_dms(r, "U0ANN")] == ["receipt"]
     assert r.ledger.count("chat.postMessage") == 2
-    assert r.ledger.posts("C0OPEN")[0].metadata == {"event_type": "card", "event_payload": {"id": "d1"}}
+    assert list_posted(r.ledger, "C0OPEN")[0].metadata == {"event_type": "card", "event_payload": {"id": "d1"}}

@@ -10,6 +10,7 @@ from slack_sdk.http_retry.builtin_async_handlers import AsyncConnectionErrorRetr
 from bot.slack_simulator import fault_injection
 from bot.slack_simulator.fault_injection import PRESETS, FaultInjector
 from tests.slack_simulator.conftest import client_of, refused, until
+from tests.support.simulated import list_posted
 
 
 def texts(r):
@@ -75,7 +76,7 @@ async def test_an_answer_is_lost_after_the_effect_and_the_ledger_says_so(r, slac
         await slack.chat_postMessage(channel="C0OPEN", text="x")
     await slack.chat_postMessage(channel="C0OPEN", text="y")
     assert texts(r) == ["hello", "x", "y"]
-    assert [(e.text, e.answered) for e in r.ledger.posts("C0OPEN")] == [("x", False), ("y", True)]
+    assert [(e.text, e.answered) for e in list_posted(r.ledger, "C0OPEN")] == [("x", False), ("y", True)]
 
 
 async def test_the_sdks_own_retry_doubles_a_post_whose_answer_was_lost(r):

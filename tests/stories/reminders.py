@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from storage.facts import Act, ActionPoint
 from tests.support.services.world import Query
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL, shown
 from tests.support.stories.years import START
 
@@ -40,10 +41,15 @@ async def open_vote_from_digest(workspace, user):
 
 async def send_reminder(workspace, user):
     """Move to the reminder before the close, and return it. It reads the same as the first request."""
-    earlier = {(await workspace.told(user, REQUEST))["ts"], *(message["ts"] for message in workspace.slack.dms(user))}
+    earlier = {
+        (await workspace.told(user, REQUEST))["ts"],
+        *(message["ts"] for message in list_dms(workspace.slack, user)),
+    }
     await workspace.move(moment=next(moment for moment in await workspace.moments() if moment.endswith(":1d")))
 
     def find():
-        return next((m for m in workspace.slack.dms(user) if m["ts"] not in earlier and REQUEST in shown(m)), None)
+        return next(
+            (m for m in list_dms(workspace.slack, user) if m["ts"] not in earlier and REQUEST in shown(m)), None
+        )
 
     return await workspace.until(find, f"a reminder to {user}")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.support.simulated import list_dms
 from tests.support.stories.acting import card_of, opens_another
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.support.stories.workspace import shown as as_shown
@@ -90,7 +91,7 @@ async def test_after_the_close_old_receipts_and_offers_have_no_buttons(workspace
     await shown_in_channel(workspace, "Not carried: ")
 
     def bare():
-        sent = [*slack.dms("U0DENTAL"), *slack.dms("U0ALTERNATE1")]
+        sent = [*list_dms(slack, "U0DENTAL"), *list_dms(slack, "U0ALTERNATE1")]
         return not any(action.startswith(("vote.", "alternate.")) for m in sent for action in slack.actions(m))
 
     await workspace.until(bare, "messages without their buttons")

@@ -12,6 +12,7 @@ from bot.services.meetings.absences import LaterStepRefusedError, ReportAbsence,
 from storage.facts import Act
 from tests.stories.helpers.away import CHAIR, DEPUTY, HOLDER, MEMBER, TASKS, away
 from tests.stories.reminders import send_digest, send_reminder
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL, shown
 from tests.support.views.reading import buttons, read
 
@@ -93,7 +94,7 @@ async def test_a_deputy_for_a_period_gets_the_open_vote_on_accepting(away):
     await away.workspace.answer(DEPUTY, "Can you deputise for Siân Maddocks?", "mandate.accept")
     await away.workspace.told(DEPUTY, "You’re deputising for Siân Maddocks.")
     request = await away.workspace.until(
-        lambda: next((m for m in away.slack.dms(DEPUTY) if "vote.for" in away.slack.actions(m)), None), "the vote"
+        lambda: next((m for m in list_dms(away.slack, DEPUTY) if "vote.for" in away.slack.actions(m)), None), "the vote"
     )
     await away.slack.press(DEPUTY, away.slack.dm_channel(DEPUTY), request["ts"], "vote.for")
     assert (await away.query(lambda tx: tx.live_ballot(away.decision.id, "optometry"))).cast_by == DEPUTY
@@ -125,11 +126,11 @@ async def test_a_request_can_be_cancelled(away):
     for kind, cover in (("vote", "deputy"), ("vote", "proxy"), ("meeting", "deputy")):
         await away.enter(MEMBER, "/away")
         await away.choose(MEMBER, miss=away.targets[kind], cover=cover)
-        earlier = {message["ts"] for message in away.slack.dms(MEMBER)}
+        earlier = {message["ts"] for message in list_dms(away.slack, MEMBER)}
         await away.send(MEMBER, **TASKS[kind, cover][0] | ({"instruction": "free"} if cover == "proxy" else {}))
 
         def find(earlier=earlier):
-            messages = (m for m in away.slack.dms(MEMBER) if m["ts"] not in earlier)
+            messages = (m for m in list_dms(away.slack, MEMBER) if m["ts"] not in earlier)
             return next((m for m in messages if "away.cancel" in away.slack.actions(m)), None)
 
         request = await away.workspace.until(find, "Cancel")

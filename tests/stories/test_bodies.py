@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from tests.support.imports.ticks import tick
+from tests.support.simulated import change_account
 from tests.support.stories.body_set_up import GENERAL, OWN, ROSTER, send_for_activation, set_up, shown, workspace
 from tests.support.stories.forms import submit_pages
 from tests.support.stories.workspace import CHANNEL
@@ -192,7 +193,7 @@ async def test_somebody_is_appointed_and_somebody_leaves(workspace):
 
 
 async def test_a_deactivated_member_is_told_to_the_secretariat(workspace):
-    workspace.slack.stage.world.change_person("U0DENTAL", kind="deactivated")
+    change_account(workspace.slack.stage.world, "U0DENTAL", kind="deactivated")
     told = await workspace.told("U0SECRETARY", "can’t be reached")
     assert "Dental Collaborative Lead" in told["text"]
 

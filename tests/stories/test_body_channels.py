@@ -8,6 +8,7 @@ from storage.store import Store
 from storage.tables import Outbox
 from tests.support.faults.slack_requests import rows
 from tests.support.holding import hold, hold_calls, hold_deliveries
+from tests.support.simulated import list_dms, remove_message
 from tests.support.stories.body_set_up import GENERAL, workspace
 from tests.support.stories.workspace import CHANNEL, shown
 from tests.support.stories.years import YEAR
@@ -24,11 +25,11 @@ async def test_when_the_channel_is_archived_the_vote_goes_on_by_direct_message(w
     await workspace.told("U0DENTAL", "Vote recorded")
     world.archive(world.channels[CHANNEL], "U0SECRETARY", archived=False)
     await workspace.told("U0SECRETARY", "was restored without Quorate")
-    assert not [m for m in workspace.slack.dms("U0SECRETARY") if "Quorate can post in" in m["text"]]
+    assert not [m for m in list_dms(workspace.slack, "U0SECRETARY") if "Quorate can post in" in m["text"]]
     world.join(world.channels[CHANNEL], world.app.bot_user)
     await workspace.told("U0SECRETARY", "Quorate can post in")
     await workspace.card_says("6 of 12 have voted")
-    assert not [m for m in workspace.slack.dms("U0SECRETARY") if "was removed from the channel" in m["text"]]
+    assert not [m for m in list_dms(workspace.slack, "U0SECRETARY") if "was removed from the channel" in m["text"]]
 
 
 @pytest.mark.provokes("undeliverable")
@@ -45,7 +46,7 @@ async def test_a_channel_that_is_archived_twice_in_a_day_is_told_twice(workspace
 
 
 def _told(workspace, words):
-    return [one for one in workspace.slack.dms("U0SECRETARY") if words in one["text"]]
+    return [one for one in list_dms(workspace.slack, "U0SECRETARY") if words in one["text"]]
 
 
 SHARED = "is now shared with another workspace"
@@ -158,7 +159,7 @@ async def test_a_card_deleted_just_after_its_redraw_comes_back(workspace):
     with hold(Store, "mark_sent", lambda _store, message, *_: message.kind == "card") as held:
         await workspace.tap("U0DENTAL", "vote.for")
         await workspace.until(lambda: held, "the redraw")
-        workspace.slack.remove_message(CHANNEL, workspace.card()["ts"])
+        remove_message(workspace.slack, CHANNEL, workspace.card()["ts"])
         await workspace.slack.settled()
     await workspace.move(seconds=1, settle=True)
     assert ["6 of 12 have voted" in shown(card) for card in workspace.cards()] == [True]
@@ -166,7 +167,7 @@ async def test_a_card_deleted_just_after_its_redraw_comes_back(workspace):
 
 async def test_a_deleted_card_comes_back(workspace):
     card = await workspace.card_says("5 of 12 have voted")
-    workspace.slack.remove_message(CHANNEL, card["ts"])
+    remove_message(workspace.slack, CHANNEL, card["ts"])
     again = await workspace.until(lambda: next(iter(workspace.cards()), None), "the card again")
     assert again["ts"] != card["ts"]
     await workspace.slack.press("U0DENTAL", CHANNEL, again["ts"], "vote.for")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from tests.support.simulated import list_dms
 from tests.support.stories.meetings.running import GP, LEAD, SECRETARY, begun, console, workspace
 from tests.support.stories.workspace import CHANNEL
 
@@ -64,4 +65,4 @@ async def test_a_motion_is_charged_to_next_year_whose_log_can_be_downloaded(work
     assert (secretary.options("year"), read_preset(secretary, "year")) == (["2027–28", "2026–27"], "2026–27")
     assert secretary.field("since") is None
     await secretary.submit(year="2027–28")
-    await workspace.until(lambda: "2027-28" in str(workspace.slack.dms(SECRETARY)), "next year's log")
+    await workspace.until(lambda: "2027-28" in str(list_dms(workspace.slack, SECRETARY)), "next year's log")

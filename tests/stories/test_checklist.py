@@ -10,6 +10,7 @@ from bot.doctor.live.checklist import list_manual_checks
 from bot.handlers.decisions import vote_papers
 from bot.settings import Settings
 from tests.support.databases import sqlite_url
+from tests.support.simulated import hand_in, list_dms
 from tests.support.stories.body_set_up import GENERAL, send_for_activation, start_setup
 from tests.support.stories.console import Console
 from tests.support.stories.workspace import is_card, open_workspace, shown
@@ -70,7 +71,7 @@ class Person(Console):
     async def tap_in_confidence(self, label):
         """Open the newest confidential message that has this control, and tap it."""
         await self.workspace.move(seconds=1, settle=True)
-        for message in reversed(self.slack.dms(self.user)):
+        for message in reversed(list_dms(self.slack, self.user)):
             if find_control(message, quoted("Read in confidence")):
                 await self.workspace.open_message(self.user, message)
                 if control := find_control(self.view, label):
@@ -117,7 +118,7 @@ async def start_vote(lead):
     await lead.type("/quorate new")
     await lead.press_row("Vote between meetings")
     await lead.choose("text", quoted("That we spend £100 on paint."))
-    await lead.choose("file", [lead.slack.hand_in("Quote.pdf", make_pdf("Paint"))])
+    await lead.choose("file", [hand_in(lead.slack, "Quote.pdf", make_pdf("Paint"))])
     await lead.tap("More options")
     await lead.send("Start vote", title="Paint", confidential="A test")
     assert "£100" in lead.text
@@ -184,12 +185,12 @@ async def erase_a_word(workspace, lead):
     await lead.press_row("Vote between meetings")
     await lead.send("Start vote", title="Door", text=quoted("That the door be turquoise."))
     await workspace.move(seconds=1, settle=True)
-    assert "turquoise" in str(lead.slack.dms(SECRETARY))
+    assert "turquoise" in str(list_dms(lead.slack, SECRETARY))
     await lead.type("/quorate erase")
     await lead.submit(words="turquoise", reason="A test")
     await lead.submit()
     await workspace.move(seconds=1, settle=True)
-    assert "turquoise" not in f"{lead.slack.dms(SECRETARY)} {lead.slack.messages(GENERAL, SECRETARY)}"
+    assert "turquoise" not in f"{list_dms(lead.slack, SECRETARY)} {lead.slack.messages(GENERAL, SECRETARY)}"
 
 
 async def test_the_checklist_leads_from_an_empty_workspace_to_a_ratified_decision(tmp_path, monkeypatch):

@@ -21,6 +21,7 @@ from tests.stories.helpers.one_status import (
 )
 from tests.support.databases import sqlite_url
 from tests.support.outside.phone import Phone
+from tests.support.simulated import list_dms
 from tests.support.stories.console import Console
 from tests.support.stories.one_status import LEAD, SIGNATORY, Story, with_story
 from tests.support.stories.workspace import CHANNEL, is_card, open_workspace, shown
@@ -124,7 +125,7 @@ async def test_requests_and_the_result_link_to_the_card(story):
     await add_budget(story)
     await open_vote(story)
     await story.wait(hours=20)
-    request = next(message for message in story.slack.dms(GP) if SECOND in shown(message))
+    request = next(message for message in list_dms(story.slack, GP) if SECOND in shown(message))
     assert list_links(request) == [build_link(story, SECOND)]
     assert "archives" not in request["text"]
 
@@ -140,7 +141,7 @@ async def ask_signatory(story: Story, *, is_private: bool, is_in_channel: bool) 
     if is_in_channel:
         channel.members[SIGNATORY] = channel.members[LEAD]
     await carry(story, CLINIC, YET_TO_VOTE)
-    (request,) = (entry for entry in story.slack.dms(SIGNATORY) if "signature.sign" in story.slack.actions(entry))
+    (request,) = (entry for entry in list_dms(story.slack, SIGNATORY) if "signature.sign" in story.slack.actions(entry))
     return list_links(request)
 
 
@@ -166,7 +167,7 @@ async def test_requests_follow_a_card_that_is_posted_again(story):
     before, world = build_link(story, SECOND), story.slack.world
     world.delete(world.channels[CHANNEL], world.channels[CHANNEL].messages[find_card(story, SECOND)["ts"]])
     await story.press(NURSE, "vote.for", SECOND)
-    request = next(message for message in story.slack.dms(GP) if SECOND in shown(message))
+    request = next(message for message in list_dms(story.slack, GP) if SECOND in shown(message))
     assert list_links(request) == [build_link(story, SECOND)] != [before]
 
 
@@ -209,7 +210,9 @@ async def test_links_cost_no_call_for_each_request(story):
     before = len(story.slack.ledger.entries)
     await open_vote(story)
     calls = list(story.slack.ledger.entries)[before:]
-    requests = [message for person in (GP, NURSE) for message in story.slack.dms(person) if SECOND in shown(message)]
+    requests = [
+        message for person in (GP, NURSE) for message in list_dms(story.slack, person) if SECOND in shown(message)
+    ]
     assert [list_links(request) for request in requests] == [[build_link(story, SECOND)]] * 2
     assert {call.method for call in calls if not call.method.startswith("views.")} <= {
         "chat.postMessage",

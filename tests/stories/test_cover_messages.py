@@ -10,6 +10,7 @@ from bot.handlers.votes import own_vote
 from bot.views.votes.receipts import render_own_vote
 from tests.stories.deciding.talks import opens
 from tests.stories.helpers.away import CHAIR, DEPUTY, HOLDER, MEMBER, TASKS, away
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL, shown
 from tests.support.views.reading import read
 
@@ -31,7 +32,7 @@ CLAIMS += (
 
 def inbox(away, user):
     """Return all that a person can read in their direct messages, and the buttons there."""
-    messages = away.slack.dms(user)
+    messages = list_dms(away.slack, user)
     text = "\n".join(map(shown, messages)).replace("no longer holds your proxy", "")
     return text, {action for message in messages for action in away.slack.actions(message)}
 
@@ -48,7 +49,7 @@ async def tap(away, user, actions):
     """Press the newest of these buttons in a person's direct messages, once there is one."""
 
     def find():
-        messages = reversed(away.slack.dms(user))
+        messages = reversed(list_dms(away.slack, user))
         return next(
             ((m["ts"], action) for m in messages for action in away.slack.actions(m) if action in actions), None
         )
@@ -87,14 +88,14 @@ async def test_nothing_stale_is_left_when_a_request_is_cancelled_declined_or_end
     await wait_until_gone(away, both, CLAIMS, ANSWERS | ENDS)
     await away.workspace.told(ASKED[cover], "Siân Maddocks’s request has ended.")
     await away.workspace.move(seconds=1, settle=True)
-    assert [sum("has ended." in shown(message) for message in away.slack.dms(user)) for user in both] == [1, 1]
+    assert [sum("has ended." in shown(message) for message in list_dms(away.slack, user)) for user in both] == [1, 1]
     assert "Request cancelled" not in str(away.slack.messages(away.slack.dm_channel(MEMBER), MEMBER))
 
     await ask(away, kind, cover)
     await answer(away, ASKED[cover], "decline")
     await wait_until_gone(away, both, CLAIMS, ANSWERS | ENDS)
     never_covered = ("no longer deputising", "no longer hold", "no longer counts", "already cast")
-    assert not [claim for claim in never_covered for user in both if claim in str(away.slack.dms(user))]
+    assert not [claim for claim in never_covered for user in both if claim in str(list_dms(away.slack, user))]
 
     await ask(away, kind, cover)
     await answer(away, ASKED[cover])
@@ -132,7 +133,7 @@ async def test_a_deputys_vote_settles_their_request_and_the_member_is_shown_it(a
     await away.workspace.advance(timedelta(days=6))
 
     def is_receipt_closed():
-        texts = map(shown, away.slack.dms(DEPUTY))
+        texts = map(shown, list_dms(away.slack, DEPUTY))
         return any("You voted For on behalf of" in text and "Voting has closed." in text for text in texts)
 
     await away.workspace.until(is_receipt_closed, "the receipt after the close")
@@ -299,7 +300,7 @@ async def test_no_private_copy_of_a_confidential_vote_keeps_its_buttons_after_th
     await slack.dismiss("U0GP")
 
     def get_copy(user):
-        return next(message for message in slack.dms(user) if message["ts"] == copies[user]["ts"])
+        return next(message for message in list_dms(slack, user) if message["ts"] == copies[user]["ts"])
 
     await workspace.answer_in_confidence(MEMBER, "That we open a second clinic.", "conflict.declare")
     fields = away.fields(MEMBER)
@@ -330,7 +331,7 @@ async def test_home_opens_the_request_for_a_meeting_and_shows_the_members_apolog
 @pytest.mark.parametrize(("kind", "cover"), REQUESTS)
 async def test_the_last_reminder_warns_a_member_whose_request_is_unanswered(away, kind, cover):
     def list_warnings():
-        texts = map(shown, away.slack.dms(MEMBER))
+        texts = map(shown, list_dms(away.slack, MEMBER))
         return [text for text in texts if "You’re not covered until" in text and "Request sent" not in text]
 
     await ask(away, kind, cover)
@@ -412,7 +413,7 @@ async def test_an_older_receipt_casts_the_proxy_and_shows_both_votes_until_the_m
     assert "Against" not in find_receipt()["text"]
 
     def count_lasting():
-        return sum(both in shown(dm) and "You voted For" in shown(dm) for dm in away.slack.dms(HOLDER))
+        return sum(both in shown(dm) and "You voted For" in shown(dm) for dm in list_dms(away.slack, HOLDER))
 
     await away.workspace.until(count_lasting, "both votes in Messages")
     await away.workspace.tap(MEMBER, "vote.for")

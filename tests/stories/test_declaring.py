@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from tests.stories.reminders import open_vote_from_digest, send_digest, send_reminder
+from tests.support.simulated import list_dms
 from tests.support.storage.looking import list_open_decisions
 from tests.support.stories.forms import (
     choose,
@@ -250,7 +251,7 @@ async def test_a_deputy_is_asked_about_the_vote_in_which_they_deputise(workspace
     deputy = "U0ALTERNATE1"
     await workspace.slack.command(MEMBER, CHANNEL, "/quorate away on leave")
     await submit(workspace, MEMBER, person=deputy, last=day(workspace, 20))
-    await workspace.until(lambda: workspace.slack.dms(deputy), "the request")
+    await workspace.until(lambda: list_dms(workspace.slack, deputy), "the request")
     await workspace.answer(deputy, "", "mandate.accept")
     await workspace.slack.command(deputy, workspace.slack.dm_channel(deputy), "/quorate declare")
     await workspace.fill_in(deputy, **INTEREST)

@@ -11,6 +11,7 @@ from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflic
 from storage.facts import Act
 from tests.stories.over_time.helpers.year import played
 from tests.support.databases import new_database
+from tests.support.simulated import change_account
 from tests.support.stories.forms import read_page, read_store, submit, wait_for_confirmation
 from tests.support.stories.sent_forms import each_sent_twice
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, open_workspace
@@ -112,7 +113,7 @@ async def test_erased_words_and_people_are_nowhere_and_do_not_return(kind, days,
         assert find_in_slack(workspace, *gone) == []
         assert set(list_messages(workspace)) == before, "messages are edited, not sent again"
 
-        slack.world.change_person(LEAVER, tz="Europe/Paris")
+        change_account(slack.world, LEAVER, tz="Europe/Paris")
         await slack.settled()
         await played(workspace, 3)
         assert (await read_store(workspace, lambda tx: tx.person(LEAVER))).zone == "Europe/Paris"

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from tests.support.simulated import list_dms
 from tests.support.stories.one_status import LEAD, with_story
 from tests.support.stories.workspace import CHANNEL, shown
 
@@ -16,12 +17,12 @@ async def test_a_result_goes_to_those_who_chose_it_or_would_miss_something(story
     del story.slack.world.channels[CHANNEL].members[ABSENT]
     for action in ("vote.for", "vote.against"):
         await story.press(PROMPT, action, channel=CHANNEL)
-    (receipt,) = story.slack.dms(PROMPT)
+    (receipt,) = list_dms(story.slack, PROMPT)
     assert "You voted Against" in shown(receipt)
 
     await story.wait(days=6)
 
     def has_result(person):
-        return any("4 for, 2 against" in message["text"] for message in story.slack.dms(person))
+        return any("4 for, 2 against" in message["text"] for message in list_dms(story.slack, person))
 
     assert [has_result(person) for person in (PROMPT, ABSENT, KEEN, LEAD)] == [False, True, True, True]

@@ -8,6 +8,7 @@ import pytest
 from playwright.async_api import expect
 
 from tests.stories.acts import MESSAGES
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL, delete_messages
 from tests.support.stories.years import YEAR
 
@@ -17,7 +18,7 @@ NOTICE = "#toasts .toast"
 
 
 def receipts(demo, person):
-    return [m for m in demo.slack.dms(person) if "Vote recorded" in m["text"]]
+    return [m for m in list_dms(demo.slack, person) if "Vote recorded" in m["text"]]
 
 
 async def test_a_tap_is_confirmed_at_once_beside_the_card(demo, visit):

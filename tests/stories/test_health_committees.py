@@ -15,6 +15,7 @@ from bot.slack_simulator.workspace.state import Person
 from tests.stories.health_committees import CHAIR, COMMITTEES, OUTSIDER
 from tests.support.databases import sqlite_url
 from tests.support.imports.ticks import answer_list, tick
+from tests.support.simulated import add_account
 from tests.support.stories.body_set_up import GENERAL, send_for_activation
 from tests.support.stories.console import Console
 from tests.support.stories.forms import list_fields, read_page, submit
@@ -34,7 +35,7 @@ def add_accounts(workspace, committee):
     world = workspace.slack.stage.world
     world.join(world.channels[GENERAL], world.app.bot_user)
     for name in sorted({name for _, name in committee.people} - {OUTSIDER, "Vacant"}):
-        world.add_person(Person(id=make_id(name), name=name.lower().replace(" ", "."), real_name=name))
+        add_account(world, Person(id=make_id(name), name=name.lower().replace(" ", "."), real_name=name))
         world.join(world.channels[GENERAL], make_id(name))
 
 

@@ -10,6 +10,7 @@ from bot.services.duties.home import JUST_VOTED
 from tests.clauses.cluster.held import NINE
 from tests.stories.deciding.talks import opens
 from tests.stories.helpers.home import press_row
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
 from tests.support.views.reading import buttons, read
 
@@ -121,7 +122,7 @@ async def test_the_secretary_reminds_the_signatory_once_and_they_sign_from_the_r
         assert window(workspace, SECRETARY).startswith("Reminder sent to Alun Griffiths.")
         await slack.close(SECRETARY)
     await workspace.move(seconds=1, settle=True)
-    assert sum("sent this reminder" in shown(message) for message in slack.dms(SIGNATORY)) == 1
+    assert sum("sent this reminder" in shown(message) for message in list_dms(slack, SIGNATORY)) == 1
     await workspace.answer(SIGNATORY, "sent this reminder", "task.open")
     await slack.press_view(SIGNATORY, "signature.sign")
     await workspace.until(lambda: "signature.sign" not in str(slack.view(SIGNATORY)), "the signed request")
@@ -133,7 +134,7 @@ async def test_after_downtime_a_held_request_and_its_reminder_are_one_message(wo
         world = workspace.slack.world
         world.offset = at.timestamp() - world.clock()
         await workspace.move(to=at.isoformat(), settle=True)
-        return sum("Flu posters" in message["text"] for message in workspace.slack.dms(MEMBER))
+        return sum("Flu posters" in message["text"] for message in list_dms(workspace.slack, MEMBER))
 
     await workspace.move(to="2026-12-01T22:00:00+00:00", settle=True)
     await workspace.slack.command(LEAD, "C0CLUSTER", "/quorate open")

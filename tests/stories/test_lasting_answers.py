@@ -8,6 +8,7 @@ from bot.services.agenda.agenda import LeaveOut, leave_out
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.bodies.erasure import Erase, WordsErased, erase
 from storage.facts import Act
+from tests.support.simulated import list_dms
 from tests.support.stories.forms import read_store
 from tests.support.stories.meetings.console import MOTION, chair, read_item, secretary
 from tests.support.stories.meetings.running import GP, LEAD, SECRETARY, console, workspace
@@ -31,7 +32,7 @@ async def mark(workspace):
 
 
 def list_kept(workspace, person, words):
-    return [shown(kept) for kept in workspace.slack.dms(person) if not kept["ephemeral"] and words in shown(kept)]
+    return [shown(kept) for kept in list_dms(workspace.slack, person) if not kept["ephemeral"] and words in shown(kept)]
 
 
 @pytest.fixture

@@ -7,6 +7,7 @@ from bot.services.people.attendance import load_attendance_list
 from tests.stories.helpers.away import CHAIR, DEPUTY, HOLDER, MEMBER, away
 from tests.support.databases import sqlite_url
 from tests.support.outside.phone import Phone
+from tests.support.simulated import list_dms
 from tests.support.stories.console import Console
 from tests.support.stories.workspace import CHANNEL, open_workspace, shown
 
@@ -33,7 +34,7 @@ async def test_a_member_names_a_deputy_goes_away_and_comes_back(away):
     await away.send(MEMBER)
     await workspace.answer(DEPUTY, "Your vote is needed", "vote.for")
     await workspace.answer(MEMBER, "Dr Ffion Morris voted For on your behalf", "vote.change")
-    await workspace.until(lambda: "vote.against" in str(away.slack.dms(MEMBER)[-1]), "the vote buttons")
+    await workspace.until(lambda: "vote.against" in str(list_dms(away.slack, MEMBER)[-1]), "the vote buttons")
     await workspace.answer(MEMBER, "voted For on your behalf", "vote.against")
     await workspace.told(MEMBER, "You voted Against")
     await workspace.told(DEPUTY, "own vote has replaced it")

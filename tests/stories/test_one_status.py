@@ -21,6 +21,7 @@ from tests.stories.helpers.one_status import (
     read_messages,
     start_meeting,
 )
+from tests.support.simulated import list_dms
 from tests.support.stories.console import Console
 from tests.support.stories.one_status import LEAD, SECRETARY, SIGNATORY, Story, download_log_row, with_story
 from tests.support.stories.workspace import CHANNEL, shown
@@ -155,7 +156,7 @@ async def test_spending_can_start_again_when_a_correction_is_refused(story):
     await story.press(LEAD, "correct.drop")
     assert "Carried and final" in await story.read_result(SECOND)
     assert "Do not spend" not in read_messages(story, SIGNATORY)
-    assert "Spending can start." in shown(story.slack.dms(SIGNATORY)[-1])
+    assert "Spending can start." in shown(list_dms(story.slack, SIGNATORY)[-1])
 
 
 @with_story
@@ -166,10 +167,10 @@ async def test_a_corrected_cost_leaves_one_request_to_sign(story):
     await secretary.submit(amount="4000")
     await story.do(secretary.submit(reason="The quote was lower."))
     await story.press(LEAD, "correct.confirm")
-    assert sum("signature.sign" in story.slack.actions(message) for message in story.slack.dms(SIGNATORY)) == 1
+    assert sum("signature.sign" in story.slack.actions(message) for message in list_dms(story.slack, SIGNATORY)) == 1
     assert "The cost was recorded as £6,000 before." in read_messages(story, SIGNATORY)
     await story.press(SIGNATORY, "signature.sign")
-    assert sum("You signed" in shown(message) for message in story.slack.dms(SIGNATORY)) == 1
+    assert sum("You signed" in shown(message) for message in list_dms(story.slack, SIGNATORY)) == 1
 
 
 @with_story
@@ -179,7 +180,7 @@ async def test_the_committees_page_counts_a_disputed_result(story):
     await story.press(NURSE, "vote.object")
     await story.do(Console(story.slack, NURSE, CHANNEL).submit(claim="abstain"))
     assert "Result disputed · £6,000\nDo not spend." in await story.read_result(SECOND)
-    receipt, stop = (shown(message) for message in story.slack.dms(NURSE) if SECOND in shown(message))
+    receipt, stop = (shown(message) for message in list_dms(story.slack, NURSE) if SECOND in shown(message))
     assert "Stop: result disputed" in stop
     assert f"£6,000 · Result disputed · {SECOND}\nYour vote: For\nYou said the vote recorded for you is" in receipt
 
@@ -199,16 +200,16 @@ async def test_a_disputed_defeat_names_the_vote_that_puts_it_again(story):
 @with_story
 async def test_a_replaced_decision_is_called_replaced_and_needs_no_signature(story):
     await write_up(story, ["gp", "dental", "pharmacy"], "6000")
-    (request,) = (message for message in story.slack.dms(SIGNATORY) if "Signature needed" in message["text"])
+    (request,) = (message for message in list_dms(story.slack, SIGNATORY) if "Signature needed" in message["text"])
     vote = await story.type(LEAD, f"/quorate again {SECOND}")
     await story.do(vote.submit(amount="7000", date=story.get_day(5), time="17:00"))
     await carry(story, THIRD, NINE)
     await story.press(SIGNATORY, "signature.sign", "£7,000")
     assert "Replaced by a later vote" in await story.read_result(SECOND)
-    (request,) = (message for message in story.slack.dms(SIGNATORY) if message["ts"] == request["ts"])
+    (request,) = (message for message in list_dms(story.slack, SIGNATORY) if message["ts"] == request["ts"])
     assert "Signature needed" not in shown(request)
     assert "signature.sign" not in story.slack.actions(request)
-    assert f"This replaces {SECOND}, and gives the whole cost" in shown(story.slack.dms(SIGNATORY)[-1])
+    assert f"This replaces {SECOND}, and gives the whole cost" in shown(list_dms(story.slack, SIGNATORY)[-1])
 
 
 @with_story
@@ -217,7 +218,7 @@ async def test_a_new_title_reaches_the_request_to_sign_and_the_receipts(story):
     form = await story.type(LEAD, f"/quorate explain {CLINIC}")
     await story.do(form.fill_in("decision.title", title="Leg ulcer clinic"))
     for person in (SIGNATORY, *NINE):
-        about_it = [shown(message) for message in story.slack.dms(person) if CLINIC in shown(message)]
+        about_it = [shown(message) for message in list_dms(story.slack, person) if CLINIC in shown(message)]
         assert any("Leg ulcer clinic" in text for text in about_it), person
         assert not [text for text in about_it if "Wound-care clinic at" in text], person
 

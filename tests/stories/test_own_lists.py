@@ -11,6 +11,7 @@ from bot.slack_simulator.workspace.state import Person
 from tests.support.databases import sqlite_url
 from tests.support.imports import member_lists as lists
 from tests.support.imports.ticks import answer_list, tick
+from tests.support.simulated import add_account
 from tests.support.stories.body_set_up import GENERAL, send_for_activation, start_setup, workspace
 from tests.support.stories.console import Console
 from tests.support.stories.forms import list_fields, read_page, read_store, submit, submit_pages
@@ -51,7 +52,7 @@ async def test_a_group_is_set_up_from_its_own_list_and_minuted_in_its_own_words(
         world = workspace.slack.stage.world
         world.join(world.channels[GENERAL], world.app.bot_user)
         for name in lists.NAMES:
-            world.add_person(Person(id=make_id(name), name=name.lower().replace(" ", "."), real_name=name))
+            add_account(world, Person(id=make_id(name), name=name.lower().replace(" ", "."), real_name=name))
             world.join(world.channels[GENERAL], make_id(name))
         await workspace.slack.command(USER, GENERAL, "/quorate setup")
         for _ in range(MAX_FORMS):

@@ -23,6 +23,7 @@ from storage.migrations.versions.r0155_confidential_messages import REDRAW
 from tests.clauses.room import Room
 from tests.stories.deciding.talks import GENERAL, talks
 from tests.support.handlers.look_ups import find_look_ups, press_in_message
+from tests.support.simulated import list_dms
 from tests.support.storage.raw import execute
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.support.stories.years import YEAR
@@ -50,7 +51,7 @@ class Watched(Room):
 
     def list_kept(self) -> list:
         people = [f"U0{who}" for who in (*VOTERS, BARRED, "SECRETARY", "SIGNATORY", "FINANCE", "DEVELOPMENTMANAGER")]
-        messages = (self.slack.messages(CHANNEL, "U0LEAD"), *map(self.slack.dms, people))
+        messages = (self.slack.messages(CHANNEL, "U0LEAD"), *(list_dms(self.slack, user) for user in people))
         return [message for conversation in messages for message in conversation if not message["ephemeral"]]
 
     async def assert_nothing_lasts(self) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from tests.support.simulated import list_dms
 from tests.support.stories.console import Console
 from tests.support.stories.one_status import SECRETARY, SIGNATORY, Story, with_story
 from tests.support.stories.workspace import CHANNEL, shown
@@ -24,7 +25,7 @@ def find_field(form: Console, label: str) -> str:
 
 
 def read_last(story: Story, person: str, words: str) -> dict:
-    return next(message for message in reversed(story.slack.dms(person)) if words in shown(message))
+    return next(message for message in reversed(list_dms(story.slack, person)) if words in shown(message))
 
 
 async def reach_item(story: Story, title: str, *, days_late: int = 0) -> Console:
@@ -62,7 +63,7 @@ async def test_a_member_votes_on_two_items_and_accepts_that_one_motion_asks_some
     assert "Anita Desai" in screen.text
     assert "confirm" in (await story.read_result(MOTION)).lower()
     await story.wait(hours=2)  # The meeting is still open, so its messages come after two hours.
-    assert not [message for message in story.slack.dms(SIGNATORY) if MOTION in shown(message)]
+    assert not [message for message in list_dms(story.slack, SIGNATORY) if MOTION in shown(message)]
 
     request = shown(read_last(story, PHARMACIST, "Confirm this result"))
     assert all(part in request for part in ("That we fund a podiatrist", "£6,000", "Your proxy vote (Against) was not"))
@@ -74,17 +75,17 @@ async def test_a_member_votes_on_two_items_and_accepts_that_one_motion_asks_some
 @with_story
 async def test_one_message_confirms_apologies_and_proxy_votes_and_can_undo_each(story: Story):
     await add_items(story)
-    before = len(story.slack.dms(PHARMACIST))
+    before = len(list_dms(story.slack, PHARMACIST))
     form = await story.type(PHARMACIST, "/quorate agenda")
     await story.do(form.press("away.open"))
     await story.do(form.choose("cover", "A proxy"))
     await story.do(form.submit(holder="U0GP", **{find_field(form, "Physio"): "Against"}))
-    (receipt,) = story.slack.dms(PHARMACIST)[before:]
+    (receipt,) = list_dms(story.slack, PHARMACIST)[before:]
     for part in ("You’ve sent apologies", "Physio: Against", "proxyvotes.change", "meeting.come"):
         assert part in str(receipt["blocks"])
     await story.press(PHARMACIST, "meeting.come")
     assert "mandate.end" in story.slack.actions(read_last(story, PHARMACIST, "withdrawn your apologies"))
-    receipt = story.slack.dms(PHARMACIST)[before]
+    receipt = list_dms(story.slack, PHARMACIST)[before]
     assert "sent apologies" not in shown(receipt)
     assert "Physio: Against" in shown(receipt)
 

@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.views.components.blocks import button
+from tests.support.simulated import list_dms
 from tests.support.storage.looking import list_open_decisions
 from tests.support.stories.forms import list_fields, read_page, read_store, submit, wait_for_confirmation
 from tests.support.stories.meetings.running import console
@@ -44,7 +45,9 @@ async def test_a_meeting_that_did_not_go_ahead_is_cancelled_and_the_decision_sti
     await workspace.said("The hall was flooded.")
     settled = await workspace.told(LEAD, "Ratification has moved to a later meeting.")
     await workspace.until(
-        lambda: any(sent["ts"] == prompt["ts"] and QUESTION not in shown(sent) for sent in workspace.slack.dms(LEAD)),
+        lambda: any(
+            sent["ts"] == prompt["ts"] and QUESTION not in shown(sent) for sent in list_dms(workspace.slack, LEAD)
+        ),
         "the prompt to be edited",
     )
     assert workspace.slack.actions(settled) == []

@@ -8,6 +8,7 @@ import pytest
 
 from bot.handlers.core.context import HandlerContext
 from bot.views.components.blocks import button
+from tests.support.simulated import list_dms
 from tests.support.stories.forms import read_store
 from tests.support.stories.meetings.running import LEAD, begun, console, words
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
@@ -40,7 +41,7 @@ async def test_the_page_says_why_and_no_message_says_it_again(workspace):
     )
     await workspace.slack.press(LEAD, CHANNEL, card["ts"], "vote.for")
     await workspace.told(LEAD, "Vote recorded")
-    assert not [one for one in workspace.slack.dms(LEAD) if WHY in one["text"]]
+    assert not [one for one in list_dms(workspace.slack, LEAD) if WHY in one["text"]]
 
 
 async def test_a_message_says_why_where_the_page_was_closed_meanwhile(workspace, monkeypatch):

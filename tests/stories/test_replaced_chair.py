@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from tests.support.simulated import list_dms
 from tests.support.stories.meetings.running import GP, GUEST, LEAD, SECRETARY, console, workspace
 from tests.support.stories.workspace import CHANNEL, shown
 
@@ -23,7 +24,7 @@ async def test_their_copy_is_hidden_at_once_and_their_deputy_is_told_whose_cover
     await slack.command(SECRETARY, CHANNEL, "/quorate appoint")
     await workspace.fill_in(SECRETARY, place="seat:lead", person="U0GUEST", outgoing="leaves", agreed="Elected")
     await workspace.answer(GP, "asks you to agree", "handover.agree")
-    await workspace.until(lambda: "message.open" not in str(slack.dms(LEAD)), "its removal")
-    assert "Okapi" not in str(slack.dms(LEAD))
+    await workspace.until(lambda: "message.open" not in str(list_dms(slack, LEAD)), "its removal")
+    assert "Okapi" not in str(list_dms(slack, LEAD))
     ended = await workspace.told(GUEST, "The member has left")
     assert "no longer deputising for Carys Llewellyn" in shown(ended)

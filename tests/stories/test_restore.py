@@ -12,6 +12,7 @@ from bot.app import Quorate
 from tests.support.clock import read_now
 from tests.support.databases import new_database
 from tests.support.operating.restoring import Database, erase_text, start_vote
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL, open_workspace, shown
 
 LOST = "lost when Quorate was restored from a backup"
@@ -97,10 +98,10 @@ async def test_lost_votes_cards_and_results_are_corrected_and_erased_words_stay_
     own = shown(await workspace.told("U0DENTAL", "Check your votes"))
     assert f"Your vote on {workspace.demo.opened} is not on record" in own
     assert f"{van} is not on record, and nor is your vote" in own
-    received = [shown(message) for message in slack.dms("U0DENTAL")]
+    received = [shown(message) for message in list_dms(slack, "U0DENTAL")]
     assert sum("This vote is not on record" in text for text in received) == 2
     assert not [text for text in received if "Vote recorded" in text]
-    assert not [message for message in slack.dms("U0GP") if "Check your votes" in shown(message)]
+    assert not [message for message in list_dms(slack, "U0GP") if "Check your votes" in shown(message)]
 
     await story.accept()
     await slack.press("U0DENTAL", CHANNEL, surgery, "vote.for")
@@ -128,7 +129,7 @@ async def test_a_newer_backup_withdraws_the_old_notices_and_brings_no_erased_wor
 
     assert "Roof repairs at [Erased" in story.read(card)
     assert "1 of 12" in story.read(card)
-    for seen in (story.read_channel(), "\n".join(map(shown, story.slack.dms("U0DENTAL")))):
+    for seen in (story.read_channel(), "\n".join(map(shown, list_dms(story.slack, "U0DENTAL")))):
         assert "Pant Glas" not in seen
         assert "This notice no longer applies" in seen
         assert f"{roof} and its votes are not on record" not in seen

@@ -6,6 +6,7 @@ days' notice. A quorum is half of the twelve members, including the Lead or a no
 
 from __future__ import annotations
 
+from tests.support.simulated import list_dms
 from tests.support.stories.console import Console
 from tests.support.stories.one_status import LEAD, LONDON, SECRETARY, SIGNATORY, Story, download_log_row, with_story
 from tests.support.stories.workspace import CHANNEL, shown
@@ -190,8 +191,8 @@ async def test_a_confidential_draft_stays_confidential_when_one_tap_starts_it(st
     assert "Confidential: It names a member of staff" in await story.workspace.open_message(LEAD, request)
     await story.do(story.slack.press_view(LEAD, "proposal.take"))
     assert not find_messages(story, GP, "fridge", CHANNEL)
-    assert FRIDGE["text"] in await story.workspace.open_message(GP, story.slack.dms(GP)[-1])
-    assert not [person for person in (LEAD, SECRETARY, GP) if "fridge" in str(story.slack.dms(person))]
+    assert FRIDGE["text"] in await story.workspace.open_message(GP, list_dms(story.slack, GP)[-1])
+    assert not [person for person in (LEAD, SECRETARY, GP) if "fridge" in str(list_dms(story.slack, person))]
 
 
 @with_story

@@ -10,6 +10,7 @@ from bot.slack_simulator.errors import DeskError
 from bot.slack_simulator.workspace.manifest import read_manifest
 from bot.slack_simulator.workspace.state import Person
 from tests.stories.helpers.setup_pages import DATES, USER
+from tests.support.simulated import add_account
 from tests.support.stories.body_set_up import shown, start_setup, workspace
 from tests.support.stories.forms import read_store
 
@@ -23,7 +24,7 @@ def add_silently(workspace, user, **details):
 
 
 async def test_a_newcomer_is_known_as_soon_as_they_join(workspace):
-    workspace.slack.world.add_person(Person(id="U0NEW", name="nia", real_name="Nia Puw", kind="guest"))
+    add_account(workspace.slack.world, Person(id="U0NEW", name="nia", real_name="Nia Puw", kind="guest"))
     await workspace.slack.settled()
     person = await read_store(workspace, lambda tx: tx.person("U0NEW"))
     assert (person.name, person.kind) == ("Nia Puw", "guest")

@@ -11,6 +11,7 @@ import pytest
 
 from tests.support.databases import sqlite_url
 from tests.support.holding import hold_deliveries
+from tests.support.simulated import list_dms, list_posted, remove_message
 from tests.support.stories.workspace import CHANNEL, delete_messages, open_workspace
 
 pytestmark = pytest.mark.paced
@@ -29,14 +30,14 @@ async def workspace(tmp_path, request):
 
 
 def receipts(workspace, person):
-    return [m for m in workspace.slack.dms(person) if "Vote recorded" in m["text"]]
+    return [m for m in list_dms(workspace.slack, person) if "Vote recorded" in m["text"]]
 
 
 def parcels(workspace, since):
     """How often each of our own references was accepted as a new message: more than once is a double."""
     return Counter(
         entry.metadata["event_payload"]["parcel"]
-        for entry in workspace.slack.ledger.posts(since=since)
+        for entry in list_posted(workspace.slack.ledger, since=since)
         if entry.metadata
     )
 
@@ -103,9 +104,9 @@ async def test_a_post_whose_answer_is_lost_or_refused_is_one_message_in_the_ledg
 
 
 async def test_a_card_that_somebody_deleted_comes_back(workspace):
-    workspace.slack.remove_message(CHANNEL, workspace.card()["ts"])
+    remove_message(workspace.slack, CHANNEL, workspace.card()["ts"])
     assert not [m for m in workspace.slack.messages(CHANNEL, "U0LEAD") if "have voted" in m["text"]]
-    card = next(m for m in workspace.slack.dms("U0GP") if "Vote recorded" in m["text"])
+    card = next(m for m in list_dms(workspace.slack, "U0GP") if "Vote recorded" in m["text"])
     for action in ("vote.change", "vote.abstain"):
         await workspace.slack.press("U0GP", workspace.slack.dm_channel("U0GP"), card["ts"], action)
     await workspace.said("5 of 12 have voted")

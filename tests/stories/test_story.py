@@ -10,6 +10,7 @@ import pytest
 from bot.cli import records
 from tests.stories.reminders import REQUEST
 from tests.support.databases import postgres_url, sqlite_url
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL, open_workspace, shown
 from tests.support.stories.years import YEAR
 
@@ -48,8 +49,10 @@ async def _vote_and_change(workspace):
     assert "You voted Against" in shown(receipt)
     await workspace.card_says("6 of 12 have voted")
     await workspace.tap("U0THIRDSECTOR", "vote.for")
-    await workspace.until(lambda: "You voted For" in shown(workspace.slack.dms("U0THIRDSECTOR")[-1]), "the new vote")
-    assert len(workspace.slack.dms("U0THIRDSECTOR")) == 1, "a receipt replaces the one before it"
+    await workspace.until(
+        lambda: "You voted For" in shown(list_dms(workspace.slack, "U0THIRDSECTOR")[-1]), "the new vote"
+    )
+    assert len(list_dms(workspace.slack, "U0THIRDSECTOR")) == 1, "a receipt replaces the one before it"
     assert "6 of 12" in workspace.card()["text"]
 
 
@@ -73,14 +76,15 @@ async def _alternate(workspace):
     await workspace.fill_in("U0OPTOMETRY", person="U0ALTERNATE1")
     message = await workspace.until(
         lambda: next(
-            (m for m in workspace.slack.dms("U0ALTERNATE1") if "alternate.accept" in workspace.slack.actions(m)), None
+            (m for m in list_dms(workspace.slack, "U0ALTERNATE1") if "alternate.accept" in workspace.slack.actions(m)),
+            None,
         ),
         "an offer",
     )
     await workspace.slack.press(
         "U0ALTERNATE1", workspace.slack.dm_channel("U0ALTERNATE1"), message["ts"], "alternate.accept"
     )
-    await workspace.until(lambda: workspace.slack.dms("U0OPTOMETRY"), "the member hears of it")
+    await workspace.until(lambda: list_dms(workspace.slack, "U0OPTOMETRY"), "the member hears of it")
     await workspace.tap("U0ALTERNATE1", "vote.for")
     await workspace.told("U0ALTERNATE1", "Vote recorded")
 
@@ -89,7 +93,7 @@ async def _proxy(workspace):
     await workspace.tap("U0PHARMACY", "away.open")
     await workspace.ask_proxy("U0PHARMACY", holder="U0DEVELOPMENTMANAGER", instruction="for")
     await workspace.told("U0DEVELOPMENTMANAGER", "it is cast automatically")
-    await workspace.until(lambda: workspace.slack.dms("U0PHARMACY"), "the grantor hears of it")
+    await workspace.until(lambda: list_dms(workspace.slack, "U0PHARMACY"), "the grantor hears of it")
 
 
 async def _outsiders(workspace):
@@ -106,11 +110,11 @@ async def _reminder(workspace):
     owing = ("U0AHP", "U0MENTALHEALTH", "U0DEVELOPMENTMANAGER")
     others = ("U0GP", "U0DENTAL", "U0OPTOMETRY", "U0FINANCE", "U0THIRDSECTOR", "U0PHARMACY", "U0ALTERNATE1")
     await workspace.move(seconds=1, settle=True)
-    earlier = {message["ts"] for person in (*owing, *others) for message in workspace.slack.dms(person)}
+    earlier = {message["ts"] for person in (*owing, *others) for message in list_dms(workspace.slack, person)}
 
     def list_reminders(person):
         """The first request reads the same as a reminder, so it is left out."""
-        return [m for m in workspace.slack.dms(person) if m["ts"] not in earlier and REQUEST in shown(m)]
+        return [m for m in list_dms(workspace.slack, person) if m["ts"] not in earlier and REQUEST in shown(m)]
 
     await workspace.move(moment=next(one for one in await workspace.moments() if one.endswith(":1d")), settle=True)
     for person in owing:
@@ -135,7 +139,8 @@ async def _close(workspace):
 async def _sign_and_ratify(workspace):
     message = await workspace.until(
         lambda: next(
-            (m for m in workspace.slack.dms("U0SIGNATORY") if "signature.sign" in workspace.slack.actions(m)), None
+            (m for m in list_dms(workspace.slack, "U0SIGNATORY") if "signature.sign" in workspace.slack.actions(m)),
+            None,
         ),
         "a request to sign",
     )
@@ -145,7 +150,9 @@ async def _sign_and_ratify(workspace):
     await workspace.said("Signed by Alun Griffiths")
     told = await workspace.told("U0LEAD", "Carried, not yet final")
     await workspace.until(
-        lambda: all("to sign by" not in m["text"] for m in workspace.slack.dms("U0LEAD") if m["ts"] == told["ts"]),
+        lambda: all(
+            "to sign by" not in m["text"] for m in list_dms(workspace.slack, "U0LEAD") if m["ts"] == told["ts"]
+        ),
         "the proposer's own message that it is signed",
     )
 
@@ -156,7 +163,8 @@ async def _sign_and_ratify(workspace):
     await workspace.move(seconds=4 * 24 * 3600)
     prompt = await workspace.until(
         lambda: next(
-            (m for m in workspace.slack.dms("U0LEAD") if "ratification.record" in workspace.slack.actions(m)), None
+            (m for m in list_dms(workspace.slack, "U0LEAD") if "ratification.record" in workspace.slack.actions(m)),
+            None,
         ),
         "a ratification prompt",
     )

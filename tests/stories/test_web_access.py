@@ -12,6 +12,7 @@ from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
 from tests.support.databases import sqlite_url
 from tests.support.outside.phone import HUW, Phone
 from tests.support.outside.seating import MEMBER, NIA, NIA_EMAIL, name_deputy
+from tests.support.simulated import add_account, change_account
 from tests.support.stories.workspace import CHANNEL, open_workspace, shown, text_of
 
 NEW, LAST, ACCOUNT = "huw@bevan.example", "huw@retired.example", "U0HUW"
@@ -37,7 +38,7 @@ async def test_rule_12_and_13_a_member_changes_address_joins_slack_and_leaves_it
     await move_to_slack(demo, phone)
     await use_the_page_from_slack(demo, tmp_path)
 
-    demo.slack.world.change_person(ACCOUNT, kind="deactivated")
+    change_account(demo.slack.world, ACCOUNT, kind="deactivated")
     secretary, chair = (demo.slack.world.people[user].real_name for user in (SECRETARY, CHAIR))
     steps = [
         Step(who=secretary, at=MESSAGES, on=("take part by email",), taps="address.change", fills={"email": LAST}),
@@ -88,7 +89,7 @@ async def change_own_address(demo, phone: Phone) -> None:
 
 
 async def move_to_slack(demo, phone: Phone) -> None:
-    demo.slack.world.add_person(Person(id=ACCOUNT, name="huw", real_name="Huw Bevan"))
+    add_account(demo.slack.world, Person(id=ACCOUNT, name="huw", real_name="Huw Bevan"))
     demo.slack.world.join(demo.slack.world.channels[CHANNEL], ACCOUNT)
     await open_sign_in_settings(phone)
     code = LONG_CODE.search((await phone.press("Move to Slack")).text)[0]

@@ -12,6 +12,7 @@ from bot.services.read_models.documents import Document
 from bot.services.record.outcomes import ended
 from bot.terms.reading import read_terms_data
 from tests.support.databases import sqlite_url
+from tests.support.simulated import hand_in
 from tests.support.stories.workspace import open_workspace
 from tests.support.writers.uploaded import make_word
 from tests.write_ups.meetings.committees import ANN, CLUSTER, CLUSTER_FILL, CLUSTER_SEATS, fill_seats
@@ -73,7 +74,7 @@ async def send_own_minutes(screen: Secretary) -> None:
     await screen.press("minutes.own")
     screen.taps += 2  # Choosing the file, and sending it.
     with patch.object(own_minutes, "WAIT_SECONDS", 30):
-        file = screen.slack.hand_in("Minutes.docx", make_word("As the clerk wrote them"))
+        file = hand_in(screen.slack, "Minutes.docx", make_word("As the clerk wrote them"))
         assert (await screen.slack.submit(screen.user, {"file": [file]})).errors == {}
 
 

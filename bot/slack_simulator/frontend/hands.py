@@ -11,7 +11,6 @@ from bot.slack_simulator.frontend import picture
 from bot.slack_simulator.frontend.acts import Acts
 from bot.slack_simulator.frontend.forms import Forms, Outcome
 from bot.slack_simulator.stage import Stage
-from bot.slack_simulator.workspace.files import handed_in
 from bot.slack_simulator.workspace.inputs import KEPT, Raw
 from bot.slack_simulator.workspace.modals import View, as_desk
 
@@ -62,10 +61,6 @@ class Hands:
             raise DeskError("view_not_found", "No window is open.")
         return await self.acts.press(user, view, None, _build_action(view.blocks, action_id, block_id, value))
 
-    def hand_in(self, name: str, data: bytes) -> dict[str, Any]:
-        """Upload a file as a user, and return the file object to use as the value of a file input."""
-        return handed_in(self.stage.files, self.stage.world.fresh(), name, data).as_json(self.stage.url)
-
     async def submit(self, user: str, values: dict[str, Any] | None = None) -> Outcome:
         """Submit the user's top modal. `values` maps each block ID to a raw value or {action_id: raw value}."""
         view = self.stage.modals.top(user)
@@ -97,10 +92,6 @@ class Hands:
         """Return the messages that the user sees in a conversation, oldest first, as in `GET /desk/messages`."""
         return picture.messages(self.stage, as_user, self.acts.channel(as_user, channel))
 
-    def dms(self, user: str) -> list[Json]:
-        """Return the user's direct messages with the app."""
-        return self.messages(self.stage.world.direct_message(user).id, user)
-
     def dm_channel(self, user: str) -> str:
         return self.stage.world.direct_message(user).id
 
@@ -109,25 +100,9 @@ class Hands:
         return as_desk(self.stage.modals.top(user), len(self.stage.modals.stacks.get(user, ())) or 1)
 
     def actions(self, message: Json) -> list[str]:
-        """Return the action IDs and menu commands in a message or view from `messages`, `dms` or `view`."""
+        """Return the action IDs and menu commands in a message or view from `messages` or `view`."""
         elements = [element for block in message["blocks"] for _, element in elements_of(block)]
         return [name for element in elements for name in _list_commands(element) or [element["action_id"]]]
-
-    def remove_message(self, channel: str, ts: str) -> None:
-        """Delete a message as a workspace admin can, regardless of its author."""
-        place = self.stage.world.channels[channel]
-        self.stage.world.delete(place, place.messages[ts])
-
-    def uninstall(self) -> None:
-        """Uninstall the app: revoke its tokens, then send it `tokens_revoked` and `app_uninstalled`."""
-        world = self.stage.world
-        self.revoke("account_inactive")
-        world.announce({"type": "tokens_revoked", "tokens": {"bot": [world.app.bot_user]}, "event_ts": world.ts()})
-        world.announce({"type": "app_uninstalled", "event_ts": world.ts()})
-
-    def revoke(self, code: str | None = "token_revoked") -> None:
-        """Reject every token with this error code from now on. Pass None to accept tokens again."""
-        self.stage.world.token_error = code
 
 
 def _list_commands(element: Json) -> dict[str, Json]:

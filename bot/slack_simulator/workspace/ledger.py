@@ -108,7 +108,3 @@ class Ledger:
 
     def count(self, method: str = "*", **chosen: Any) -> int:
         return len(self.find(method, **chosen))
-
-    def posts(self, channel: str | None = None, since: float = 0.0) -> list[Entry]:
-        """Return the accepted `chat.postMessage` calls, optionally for one channel or since a given time."""
-        return self.find("chat.postMessage", channel=channel, since=since)

@@ -177,24 +177,6 @@ class World:
         details = {"connected_team_id": "T0PARTNER", "channel": channel.id}
         self.announce({"type": "channel_shared", **details, "event_ts": self.ts()})
 
-    def add_person(self, person: Person) -> None:
-        """Add a new account to the workspace. Slack announces it with `team_join`, and not with `user_change`."""
-        person.team = self.team_id
-        self.people[person.id] = person
-        self.tell({"type": "conversation"}, None)
-        self.announce({"type": "team_join", "user": person.as_user(locale=True), "event_ts": self.ts()})
-
-    def change_person(self, user: str, **changes: Any) -> Person:
-        """Change a user's attributes, for example to rename or deactivate them, and send `user_change`."""
-        person = self.people[user]
-        for name, value in changes.items():
-            setattr(person, name, value)
-        person.updated = int(self.clock())
-        self.tell({"type": "conversation"}, None)
-        event = {"type": "user_change", "user": person.as_user(locale=True), "cache_ts": person.updated}
-        self.announce({**event, "event_ts": self.ts()})
-        return person
-
     def message_event(self, channel: Channel, message: Json) -> Json:
         kind = "im" if channel.is_im else ("group" if channel.private else "channel")
         return {"type": "message", "channel": channel.id, "channel_type": kind, "event_ts": self.ts(), **message}

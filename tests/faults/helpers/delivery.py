@@ -7,6 +7,7 @@ import pytest
 from bot.delivery import outbox as delivery
 from bot.delivery import rate_limit
 from tests.faults.outbox_harness import PEOPLE
+from tests.support.simulated import list_posted
 
 STORM = (
     {"kind": "answer_lost", "probability": 0.1},
@@ -41,7 +42,7 @@ async def storm(office, sends, seed=20261122):
     came = office.came()
     notices = {came[ident] for key, ident in stormed.items() if key[0] == "n"}
     doubled = {ident for ident, times in came.items() if times > 1}
-    posted = [e for e in office.slack.ledger.posts() if e.metadata["event_payload"]["parcel"] in doubled]
+    posted = [e for e in list_posted(office.slack.ledger) if e.metadata["event_payload"]["parcel"] in doubled]
     history = [(e.number, round(e.at, 2), e.metadata["event_payload"]["parcel"], e.user, e.answered) for e in posted]
     reminders = [came[ident] for key, ident in stormed.items() if key[0] == "r"]
     assert len(stormed) == sends

@@ -26,6 +26,7 @@ from tests.support.databases import postgres_url, sqlite_url
 from tests.support.faults.bot_process import BotProcess, set_wrong
 from tests.support.faults.slack_requests import pending
 from tests.support.services.world import Query
+from tests.support.simulated import list_posted
 from tests.support.waiting import until
 
 MESSAGES, SOON_SECONDS = 24, 50.0
@@ -77,7 +78,7 @@ async def test_no_message_comes_twice_or_late_where_hosts_differ_by_two_minutes(
         await store.run(owe, Query(act=Act(team=slack.world.team_id, person="", request="")))
         await until(_nothing_owed(store), "the messages")
         took = time.monotonic() - began
-        came = Counter(e.metadata["event_payload"]["parcel"] for e in slack.ledger.posts() if e.metadata)
+        came = Counter(e.metadata["event_payload"]["parcel"] for e in list_posted(slack.ledger) if e.metadata)
         assert set(came.values()) == {1}
         assert took < SOON_SECONDS
 

@@ -16,6 +16,7 @@ from tests.faults.hosts.helpers.readiness import _running
 from tests.faults.outgoing.helpers.files import READER, _asked, _called, _query
 from tests.support.cluster import open_cluster
 from tests.support.databases import sqlite_url
+from tests.support.simulated import list_dms
 from tests.support.waiting import until
 
 HOST = "slack.test"
@@ -69,7 +70,9 @@ async def exchange_a_file(slack, folder):
         await open_cluster(bot.store, slack.world.team_id)
         await bot.store.run(_called, _query(slack))
         await bot.store.run(_asked, _query(slack))
-        (file,) = await until(lambda: [file for message in slack.dms(READER) for file in message["files"]], "the file")
+        (file,) = await until(
+            lambda: [file for message in list_dms(slack, READER) for file in message["files"]], "the file"
+        )
         downloaded = await read_file(HandlerContext(bot.store, bot.client, bot.metrics.answered), file, 10**7)
         assert downloaded == slack.stage.files[file["id"]].data
 

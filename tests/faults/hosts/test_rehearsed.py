@@ -9,6 +9,7 @@ from bot.slack_simulator.errors import DeskError
 from bot.web.demo_faults import WORDS
 from storage.database.faults import FAULTS
 from tests.support.databases import new_database
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import open_workspace
 
 VOTERS = ("U0PHARMACY", "U0DENTAL", "U0OPTOMETRY", "U0AHP", "U0THIRDSECTOR")
@@ -25,7 +26,7 @@ async def _desk(workspace, **order):
 
 
 def _receipts(workspace, person):
-    return [m for m in workspace.slack.dms(person) if "Vote recorded" in m["text"]]
+    return [m for m in list_dms(workspace.slack, person) if "Vote recorded" in m["text"]]
 
 
 @pytest.mark.provokes("incident", "sweep")

@@ -23,6 +23,7 @@ from tests.faults.outgoing.helpers.files import (
     soon,
 )
 from tests.support.faults.slack_requests import rows
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import shown
 from tests.support.waiting import until
 
@@ -79,7 +80,7 @@ async def test_where_slack_says_yes_and_shows_nothing_the_file_is_sent_anew_and_
         await office.idle()
         assert len(swallowed) == times
         assert len(files_of(office)) == (times == 1)
-        assert ("to copy" in office.slack.dms(READER)[-1]["text"]) is (times == 2)
+        assert ("to copy" in list_dms(office.slack, READER)[-1]["text"]) is (times == 2)
 
 
 async def test_where_history_may_not_be_read_a_lost_answer_shares_the_same_file_and_no_other(database_url, soon):
@@ -114,7 +115,7 @@ async def test_where_slack_takes_no_files_it_is_asked_once_and_everybody_gets_a_
         await office.idle()
         await ask(office, number="2")
         await office.idle()
-        first, second = office.slack.dms(READER)[-2:]
+        first, second = list_dms(office.slack, READER)[-2:]
         for one in (first, second):
             assert ("private link" if site else "quorate file agenda --body cluster") in shown(one)
         assert refused.happened == 1, "it was tried again, and cannot work"
@@ -150,4 +151,4 @@ async def test_where_the_upload_host_is_blocked_the_private_link_comes_instead(d
         office.slack.weather.add(method="upload", kind="server_error", status=403)
         await ask(office)
         await office.idle()
-        assert "private link" in shown(office.slack.dms(READER)[-1])
+        assert "private link" in shown(list_dms(office.slack, READER)[-1])

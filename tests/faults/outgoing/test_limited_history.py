@@ -10,6 +10,7 @@ from bot.delivery import outbox, sending
 from tests.faults.outbox_harness import PEOPLE
 from tests.faults.outgoing.helpers.files import ask, files_of, office_with_a_meeting, soon
 from tests.support.databases import sqlite_url
+from tests.support.simulated import list_posted
 
 __all__ = ["soon"]
 NEVER_AGAIN = 3600.0
@@ -120,4 +121,4 @@ async def test_the_fallback_after_a_failed_share_needs_one_search_and_comes_once
     office.slack.weather.add(method="chat.postMessage", kind="answer_lost", count=2)
     await ask(office)
     await office.idle()
-    assert len([post for post in office.slack.ledger.posts(since=since) if post.user == PEOPLE[0]]) == 1
+    assert len([post for post in list_posted(office.slack.ledger, since=since) if post.user == PEOPLE[0]]) == 1

@@ -21,6 +21,7 @@ from tests.support.clock import read_now
 from tests.support.holding import hold, hold_calls
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import Query
+from tests.support.simulated import list_dms, list_posted
 
 
 async def _vote(office, who, choice, request):
@@ -39,7 +40,7 @@ async def test_of_two_votes_in_a_second_one_receipt_is_in_force(database_url):
         await asyncio.sleep(0.4)
         await _vote(office, PEOPLE[0], Choice.AGAINST, "second")
         await office.idle()
-        receipts = [one for one in office.slack.dms(PEOPLE[0]) if "You voted" in str(one["blocks"])]
+        receipts = [one for one in list_dms(office.slack, PEOPLE[0]) if "You voted" in str(one["blocks"])]
         shown = [str(one["blocks"]) for one in receipts]
         assert [("You have since changed this vote" in one, "vote.change" in one) for one in shown] == [(False, True)]
         assert "You voted Against" in shown[0]
@@ -60,7 +61,7 @@ async def test_a_message_on_its_way_is_drawn_again_by_whatever_it_is_asked(datab
             asked = {"key": {"key": "k"}, "decision": {"decision": office.decision}}
             await _redraw(office, **asked.get(which, {"decision": office.decision, "to": PEOPLE[0]}))
         await office.idle()
-        (posted,) = office.slack.ledger.posts(since=since)
+        (posted,) = list_posted(office.slack.ledger, since=since)
         calls = office.slack.ledger.find("chat.*", channel=posted.channel, since=since)
         drawn = [entry.method for entry in calls if entry.ts == posted.ts]  # The vote's requests may be redrawn too.
         assert drawn == ["chat.postMessage", "chat.update"]
@@ -106,7 +107,7 @@ async def test_a_reminder_that_is_redrawn_while_its_answer_is_lost_is_found_and_
 @pytest.mark.parametrize("spoilt", ["answer_lost", "dropped"])
 async def test_a_reminder_that_stands_is_drawn_anew_as_often_as_it_takes(database_url, spoilt):
     async with post_office(database_url) as office:
-        (request,) = office.slack.dms(PEOPLE[0])
+        (request,) = list_dms(office.slack, PEOPLE[0])
         request_ts = request["ts"]
         office.slack.weather.add(method="chat.update", kind=spoilt, count=2)
         await _vote(office, PEOPLE[0], Choice.FOR, "vote")
@@ -114,7 +115,7 @@ async def test_a_reminder_that_stands_is_drawn_anew_as_often_as_it_takes(databas
         await office.idle()
         (stood,) = await office.owed("state", "sent_ts", kind="receipt")
         assert stood["state"] == "sent"
-        (shown,) = office.slack.dms(PEOPLE[0])  # The receipt has taken the reminder's place.
+        (shown,) = list_dms(office.slack, PEOPLE[0])  # The receipt has taken the reminder's place.
         assert (shown["ts"], shown["text"][:13]) == (stood["sent_ts"], "Vote recorded"), shown
         assert shown["ts"] == request_ts
 

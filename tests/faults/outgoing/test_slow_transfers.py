@@ -26,6 +26,7 @@ from tests.faults.outgoing.helpers.files import (
     office_with_a_meeting,
     soon,
 )
+from tests.support.simulated import list_dms
 from tests.support.waiting import until
 
 __all__ = ["soon"]
@@ -126,9 +127,11 @@ async def test_slow_files_outlast_their_leases_come_once_and_hold_up_no_message(
     async with office_with_a_meeting(database_url) as office:
         await office.store.run(ask_all, _query(office.slack))
         await until(lambda: len(started) == uploading.MAX_OTHER_FILES_AT_ONCE, "the uploads")
-        before = len(office.slack.dms(READER))
+        before = len(list_dms(office.slack, READER))
         await office.post(("news", READER))
-        await until(lambda: len(office.slack.dms(READER)) > before, "a message to someone who is waiting for a file")
+        await until(
+            lambda: len(list_dms(office.slack, READER)) > before, "a message to someone who is waiting for a file"
+        )
         await asyncio.sleep(outbox.LEASE_SECONDS)
         assert {row["taken"] for row in await office.owed("taken", kind="file")} == {1}
         assert len(started) == uploading.MAX_OTHER_FILES_AT_ONCE

@@ -17,6 +17,7 @@ from bot.writers import written
 from tests.released.outputs.commands import HEADING_ROW
 from tests.released.outputs.samples import read_samples
 from tests.support.outside.phone import Phone
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import open_prepared_workspace
 
 MEMBER, CHANNEL = "U0PHARMACY", "C0CLUSTER"
@@ -46,7 +47,9 @@ async def ask_for_log(slack):
 async def test_a_file_in_slack_and_a_private_link_have_the_released_headings(workspace):
     slack = workspace.slack
     await ask_for_log(slack)
-    message = await workspace.until(lambda: next((m for m in slack.dms(MEMBER) if m.get("files")), None), "a file")
+    message = await workspace.until(
+        lambda: next((m for m in list_dms(slack, MEMBER) if m.get("files")), None), "a file"
+    )
     assert read_headings(await fetch(message["files"][0]["url_private"])) == HEADINGS
 
     slack.weather.add(method="files.getUploadURLExternal", kind="error", code="missing_scope")

@@ -6,6 +6,7 @@ import pytest
 from playwright.async_api import expect
 
 from tests.stories.steps import MESSAGES
+from tests.support.simulated import list_dms
 from tests.support.stories.window import PICTURES
 from tests.support.writers.uploaded import make_word
 
@@ -33,7 +34,9 @@ async def test_a_paper_is_uploaded_downloaded_removed_and_erased(demo, visit):
     await window.picture("papers")
     for action in ("papers.get", "papers.pack", "papers.pack-both"):
         await press(action, "on its way")
-    await demo.until(lambda: sum("files" in message for message in demo.slack.dms("U0SECRETARY")) >= 3, "three files")
+    await demo.until(
+        lambda: sum("files" in message for message in list_dms(demo.slack, "U0SECRETARY")) >= 3, "three files"
+    )
     await window.dialog.locator('[data-action-id="papers.remove"]').click()
     await window.page.locator("[data-role=confirm]").click()
     await expect(window.dialog).to_contain_text("Paper removed")

@@ -3,6 +3,7 @@
 from datetime import datetime, timedelta
 
 from tests.stories.deciding.talks import workspace
+from tests.support.simulated import change_account
 from tests.support.stories.workspace import CHANNEL, shown
 
 __all__ = ["workspace"]
@@ -15,7 +16,7 @@ async def test_the_chair_chases_a_member_abroad_who_votes_from_the_warning(works
     assert "GMT" not in shown(workspace.card())
     await workspace.tap(HUW, "decision.needed")
     assert "GMT" not in str(slack.view(HUW))
-    slack.world.change_person(HUW, tz="America/New_York")
+    change_account(slack.world, HUW, tz="America/New_York")
 
     async def details_name_the_zone():
         await workspace.tap(HUW, "decision.needed")

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 
 from tests.stories.deciding.talks import GENERAL, SEATS, answered, general_card, opens, page, talks, workspace
+from tests.support.simulated import list_dms
 from tests.support.stories.forms import read_page, wait_for_confirmation
 from tests.support.stories.workspace import CHANNEL
 from tests.support.stories.workspace import shown as as_shown
@@ -85,7 +86,7 @@ async def test_what_hides_its_money_is_carried_by_seven_no_more_once_a_member_sa
     await workspace.move(to=max(at for name, at in moments.items() if name.endswith(":close")))
     result = await workspace.said("7 for, 0 against (9 needed)")
     assert "Not carried" in result["text"]
-    assert not any("signature.sign" in workspace.slack.actions(m) for m in workspace.slack.dms("U0SIGNATORY"))
+    assert not any("signature.sign" in workspace.slack.actions(m) for m in list_dms(workspace.slack, "U0SIGNATORY"))
 
 
 async def test_whoever_said_that_it_commits_money_takes_that_back_where_it_was_said(workspace):
@@ -221,13 +222,13 @@ async def test_a_conflict_that_nobody_ruled_on_holds_the_result_back_until_the_l
     assert result["text"].startswith("Result awaiting a ruling: ")
 
     def questions():
-        return [m for m in workspace.slack.dms("U0LEAD") if "My practice would rent" in as_shown(m)]
+        return [m for m in list_dms(workspace.slack, "U0LEAD") if "My practice would rent" in as_shown(m)]
 
     await workspace.until(lambda: len(questions()) >= 2, "a question of its own")
     await workspace.until(
         lambda: all("the result depends on your ruling" in m["text"] for m in questions()), "the old one"
     )
-    assert not any("signature.sign" in workspace.slack.actions(m) for m in workspace.slack.dms("U0SIGNATORY"))
+    assert not any("signature.sign" in workspace.slack.actions(m) for m in list_dms(workspace.slack, "U0SIGNATORY"))
     first = questions()[0]
     await workspace.slack.press("U0LEAD", workspace.slack.dm_channel("U0LEAD"), first["ts"], "conflict.rule.take-part")
     await workspace.said("Outcome: Carried")
@@ -247,7 +248,7 @@ async def test_a_conflict_that_changes_nothing_asks_for_no_ruling_once_voting_ha
     await workspace.move(moment=close)
     await workspace.card_says("not quorate")
     await workspace.until(
-        lambda: not any("conflict.rule." in str(m["blocks"]) for m in workspace.slack.dms("U0LEAD")),
+        lambda: not any("conflict.rule." in str(m["blocks"]) for m in list_dms(workspace.slack, "U0LEAD")),
         "no button that is dead",
     )
 

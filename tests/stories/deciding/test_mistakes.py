@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from tests.stories.deciding.talks import opens, page, workspace
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL, shown
 from tests.support.stories.years import YEAR
 
@@ -70,13 +71,13 @@ async def test_papers_stand_on_the_card_and_stay_when_a_mistake_is_put_right_or_
 async def test_a_corrected_question_is_one_new_message_so_that_members_notice_it(workspace):
     card = await newest(workspace)
     asked = await workspace.told("U0GP", "That we open a second clinic.")
-    before = len(workspace.slack.dms("U0GP"))
+    before = len(list_dms(workspace.slack, "U0GP"))
     await starts_correcting(workspace, card)
     await workspace.fill_in("U0LEAD", text="That we open a clinic in May.")
     corrected = await workspace.told("U0GP", "That we open a clinic in May.")
     assert corrected["ts"] != asked["ts"]
     await workspace.said(f"Withdrawn, and corrected as cluster-{YEAR}-3: ")
-    assert len(workspace.slack.dms("U0GP")) == before + 1
+    assert len(list_dms(workspace.slack, "U0GP")) == before + 1
     await workspace.slack.press("U0GP", workspace.slack.dm_channel("U0GP"), corrected["ts"], "vote.for")
     await workspace.told("U0GP", "Vote recorded: A second clinic")
 
@@ -84,7 +85,7 @@ async def test_a_corrected_question_is_one_new_message_so_that_members_notice_it
 async def test_each_member_gets_one_new_card_for_a_corrected_confidential_decision(workspace):
     await opens(workspace, CHANNEL, confidential="It names staff.")
     asked = await workspace.told("U0GP", f"Confidential vote: cluster-{YEAR}-2")
-    before = len(workspace.slack.dms("U0GP"))
+    before = len(list_dms(workspace.slack, "U0GP"))
     await workspace.slack.press("U0LEAD", CHANNEL, (await card_of(workspace, 2))["ts"], "decision.needed")
     await workspace.slack.press_view("U0LEAD", "decision.change")
     await workspace.slack.press_view("U0LEAD", "decision.correct")
@@ -93,4 +94,4 @@ async def test_each_member_gets_one_new_card_for_a_corrected_confidential_decisi
     assert corrected["ts"] != asked["ts"]
     assert "That we open a clinic in May." in await workspace.open_message("U0GP", corrected)
     await card_of(workspace, 3)
-    assert len(workspace.slack.dms("U0GP")) == before + 1
+    assert len(list_dms(workspace.slack, "U0GP")) == before + 1

@@ -8,6 +8,7 @@ from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.duties.lists import DutiesQuery, duties_to_say
 from bot.views.components.blocks import actions, button
 from storage.facts import Act
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL
 from tests.support.views.reading import buttons
 
@@ -34,7 +35,7 @@ async def test_the_chair_who_follows_up_a_declined_signature_is_not_asked_to_sig
     for voter in ("U0PHARMACY", "U0DENTAL", "U0AHP", "U0THIRDSECTOR", "U0OPTOMETRY", "U0DEVELOPMENTMANAGER"):
         await demo.tap(voter, "vote.for")
     await demo.move(seconds=6 * 86_400, settle=True)
-    request = next(post for post in slack.dms("U0SIGNATORY") if "signature.decline" in slack.actions(post))
+    request = next(post for post in list_dms(slack, "U0SIGNATORY") if "signature.decline" in slack.actions(post))
     await slack.press("U0SIGNATORY", slack.dm_channel("U0SIGNATORY"), request["ts"], "signature.decline")
     assert not (await slack.submit("U0SIGNATORY", {"reason": "It is not in the plan."})).errors
     decision = next(iter(buttons(request["blocks"])))["value"]

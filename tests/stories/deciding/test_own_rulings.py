@@ -6,6 +6,7 @@ import pytest
 
 from bot.terms import reading
 from tests.support.databases import sqlite_url
+from tests.support.simulated import list_dms
 from tests.support.stories.forms import wait_for_confirmation
 from tests.support.stories.workspace import open_workspace
 
@@ -32,4 +33,4 @@ async def test_a_member_takes_no_part_and_thinks_better_of_it(workspace):
         await wait_for_confirmation(workspace, "U0DENTAL", said)
     await workspace.tap("U0DENTAL", "vote.for")
     await wait_for_confirmation(workspace, "U0DENTAL", "Vote recorded")
-    assert "My practice would rent" not in str(workspace.slack.dms("U0LEAD"))
+    assert "My practice would rent" not in str(list_dms(workspace.slack, "U0LEAD"))

@@ -9,6 +9,7 @@ import pytest
 from bot.handlers.core import vote_rate
 from bot.handlers.votes import own_vote
 from tests.stories.deciding.talks import workspace
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL, shown
 from tests.support.views.reading import read
 
@@ -55,11 +56,11 @@ async def test_a_member_checks_their_vote_then_casts_and_changes_it_in_details(w
     await slack.press_view(LEAD, "vote.remind")
     assert read(slack.view(LEAD)["blocks"])[1].startswith("Reminder sent to @")
     await workspace.move(seconds=1, settle=True)
-    assert len(slack.dms("U0AHP")) == 2, "the request and the reminder"
+    assert len(list_dms(slack, "U0AHP")) == 2, "the request and the reminder"
     await slack.press_view(LEAD, "vote.remind")
     await workspace.move(seconds=1, settle=True)
     assert read(slack.view(LEAD)["blocks"])[1].startswith("Reminder sent to @")
-    assert len(slack.dms("U0AHP")) == 2, "a double tap reminds no one twice"
+    assert len(list_dms(slack, "U0AHP")) == 2, "a double tap reminds no one twice"
 
 
 @pytest.mark.parametrize("limit", [(own_vote, "MAX_COMMANDS_DURING_DELAY", -1), (vote_rate, "MAX_VOTES", 0)])

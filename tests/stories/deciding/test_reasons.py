@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from tests.stories.deciding.talks import GENERAL, general_card, opens, page, talks, workspace
 from tests.support.services.deciding import casting_terms
+from tests.support.simulated import list_dms
 
 __all__ = ["workspace"]
 
@@ -27,7 +28,9 @@ async def test_a_reason_is_asked_of_whoever_votes_against_and_only_those_with_a_
     await workspace.told("U0GP", "A second clinic")
     await workspace.told("U0DENTAL", "A second clinic")
     asked = {
-        who for who in ("U0GP", "U0DENTAL", "U0NURSING", "U0AHP") if "A second clinic" in str(workspace.slack.dms(who))
+        who
+        for who in ("U0GP", "U0DENTAL", "U0NURSING", "U0AHP")
+        if "A second clinic" in str(list_dms(workspace.slack, who))
     }
     assert asked == {"U0GP", "U0DENTAL"}
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from tests.stories.deciding.talks import answered, opens, page, workspace
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL
 from tests.support.stories.years import YEAR
 
@@ -15,7 +16,7 @@ async def test_agree_typed_in_the_thread_brings_the_real_buttons_and_is_no_vote(
     await workspace.answer("U0DENTAL", "Your message is not a vote", "vote.for")
     await workspace.told("U0DENTAL", "Vote recorded")
     await workspace.card_says("6 of 12 have voted")
-    assert workspace.slack.dms("U0FINANCE") == []
+    assert list_dms(workspace.slack, "U0FINANCE") == []
     await workspace.slack.say("U0MENTALHEALTH", CHANNEL, "I vote against")
     await workspace.answer("U0MENTALHEALTH", "Your message is not a vote", "vote.against")
 
@@ -26,7 +27,7 @@ async def test_a_signed_agreement_brings_the_buttons_and_an_ordinary_sentence_do
     await workspace.slack.say("U0AHP", CHANNEL, "Yes, Tomos")
     for user in ("U0DENTAL", "U0AHP"):
         assert "vote.for" in workspace.slack.actions(await workspace.told(user, "Your message is not a vote"))
-    assert "not a vote" not in str(workspace.slack.dms("U0MENTALHEALTH"))
+    assert "not a vote" not in str(list_dms(workspace.slack, "U0MENTALHEALTH"))
 
 
 async def test_who_types_is_shown_the_card_with_its_buttons_or_that_nothing_is_asked(workspace):

@@ -15,6 +15,7 @@ from tests.stories.helpers.new_decision import find_decision
 from tests.support.outside.phone import HUW, Phone
 from tests.support.outside.reach import act
 from tests.support.services.world import Query
+from tests.support.simulated import change_account, list_dms
 from tests.support.stories.forms import read_store
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
@@ -72,7 +73,7 @@ async def test_a_vote_at_five_past_six_on_a_friday_reaches_the_signatories_by_te
     await workspace.move(to=(friday + timedelta(days=1)).replace(hour=8).isoformat(), settle=True)
     await workspace.told(LEAD, "Your urgent vote was carried, but is not signed yet.")
     await workspace.told(SIGNATORY, "replaced by a later message")
-    (chaser,) = (message for message in slack.dms(SIGNATORY) if TITLE in shown(message))
+    (chaser,) = (message for message in list_dms(slack, SIGNATORY) if TITLE in shown(message))
     assert "Signature needed urgently" in shown(chaser)
     ann = Phone(workspace)
     await ann.sign_in(f"decision/{vote.id}", ANN)
@@ -84,7 +85,7 @@ async def test_a_vote_at_five_past_six_on_a_friday_reaches_the_signatories_by_te
 
 async def test_a_chair_abroad_chooses_a_time_in_the_committees_zone(workspace):
     slack = workspace.slack
-    slack.world.change_person(LEAD, tz="America/Sao_Paulo")
+    change_account(slack.world, LEAD, tz="America/Sao_Paulo")
     await workspace.until(lambda: read_store(workspace, lambda tx: tx.person(LEAD).zone != LONDON.key), "her zone")
     await open_form(workspace)
     await slack.submit(LEAD, {**PROPOSAL, "hours": "chosen"})  # She is quicker than the form's update.

@@ -8,6 +8,7 @@ import pytest
 from bot.rules.facts.record import Choice
 from storage.facts import Act
 from tests.stories.reminders import REQUEST, open_vote_from_digest
+from tests.support.simulated import list_dms
 from tests.support.storage.looking import list_open_decisions
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
 
@@ -96,7 +97,7 @@ class Away:
 
     async def confirmed(self, user, words):
         def find():
-            messages = [*self.slack.messages(CHANNEL, user), *self.slack.dms(user)]
+            messages = [*self.slack.messages(CHANNEL, user), *list_dms(self.slack, user)]
             return next((message for message in reversed(messages) if words in shown(message)), None)
 
         return await self.workspace.until(find, f"{words!r} to {user}")

@@ -1,5 +1,6 @@
 from __future__ import annotations
 
+from tests.support.simulated import list_dms
 from tests.support.stories.console import Console
 from tests.support.stories.one_status import LEAD, SECRETARY, Story
 from tests.support.stories.workspace import CHANNEL, shown
@@ -39,4 +40,4 @@ async def start_meeting(story: Story, committee: str, person: str, channel: str,
 
 
 def read_messages(story: Story, person: str) -> str:
-    return "\n".join(shown(message) for message in story.slack.dms(person))
+    return "\n".join(shown(message) for message in list_dms(story.slack, person))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
+from tests.support.simulated import list_dms
 from tests.support.stories.meetings.running import GP, LEAD, SECRETARY, called, console, day, words, workspace
 from tests.support.stories.workspace import CHANNEL
 
@@ -68,7 +69,7 @@ async def test_a_guest_is_let_in_when_their_item_is_taken_and_out_after_it_thoug
     await console(workspace).next_item()
     await workspace.until(lambda: CHAIR not in members(workspace), "the guest out of the channel")
     await workspace.slack.settled()
-    assert not [said for said in workspace.slack.dms(LEAD) if "Slack’s reason" in said["text"]]
+    assert not [said for said in list_dms(workspace.slack, LEAD) if "Slack’s reason" in said["text"]]
 
 
 async def test_minutes_are_copied_to_those_outside_whom_the_terms_name(workspace):

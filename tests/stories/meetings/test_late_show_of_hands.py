@@ -12,6 +12,7 @@ from tests.stories.meetings.helpers.late_show_of_hands import (
     record_without_closing,
     start_late,
 )
+from tests.support.simulated import list_dms
 from tests.support.stories.meetings.running import GP, LEAD, console, day, workspace
 from tests.support.stories.workspace import shown
 
@@ -83,7 +84,7 @@ async def wait_for_buttons_to_go(workspace, user):
 
 
 def find_objection(workspace, user):
-    return next(message for message in workspace.slack.dms(user) if "That vote no longer" in shown(message))
+    return next(message for message in list_dms(workspace.slack, user) if "That vote no longer" in shown(message))
 
 
 async def test_a_member_whose_hand_was_recorded_wrongly_does_not_lose_their_vote(workspace):

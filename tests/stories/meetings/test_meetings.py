@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.terms.bank_holidays import bank_holidays
+from tests.support.simulated import list_dms
 from tests.support.stories.forms import read_store
 from tests.support.stories.meetings.running import (
     GP,
@@ -126,7 +127,7 @@ async def what_came_of_it(workspace):
     assert workspace.slack.actions(short) == ["file.ask", "minutes.show"]
 
     def brought():
-        return [one["files"] for one in workspace.slack.dms(SECRETARY) if one["files"]]
+        return [one["files"] for one in list_dms(workspace.slack, SECRETARY) if one["files"]]
 
     request = await workspace.told(SECRETARY, "Check and send the draft minutes")
     await workspace.move(seconds=1, settle=True)

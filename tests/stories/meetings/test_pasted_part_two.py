@@ -7,6 +7,7 @@ import pytest
 from bot.services.common.roles import Role
 from tests.stories.meetings.helpers.agenda_check import answer_declarations, find_row, paste
 from tests.stories.meetings.helpers.long_agenda import open_screen
+from tests.support.simulated import list_dms
 from tests.support.stories.agenda_check import is_agenda_check, read_outline
 from tests.support.stories.meetings.running import CHANNEL, GP, LEAD, SECRETARY, called, day, workspace
 
@@ -43,7 +44,7 @@ async def test_the_notice_of_a_called_or_drafted_meeting_leaves_out_part_two(wor
     if user == SECRETARY:
         await workspace.told_in_confidence(SECRETARY, "Grievance", "meeting.withdraw-draft")
         await workspace.answer_in_confidence(LEAD, "Grievance", "meeting.call-draft")
-        assert not any("Grievance" in str(workspace.slack.dms(person)) for person in (LEAD, SECRETARY))
+        assert not any("Grievance" in str(list_dms(workspace.slack, person)) for person in (LEAD, SECRETARY))
     await workspace.said("Roof")
     own_copy = await workspace.told(GP, "Roof")
     assert "Grievance" in (await workspace.open_message(GP, own_copy)).partition("Part II (confidential)")[2]

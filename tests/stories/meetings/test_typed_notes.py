@@ -7,6 +7,7 @@ import asyncio
 import pytest
 
 from tests.support.holding import hold_deliveries
+from tests.support.simulated import list_dms
 from tests.support.stories.forms import read_store
 from tests.support.stories.meetings.console import MOTION, at_start, chair, list_motions, read_item, secretary
 from tests.support.stories.meetings.running import GP, LEAD, SECRETARY, console, workspace
@@ -147,7 +148,7 @@ async def test_confidential_notes_that_are_sent_back_open_in_a_window(workspace,
     await secretary.choose("notes", "Nurse Pangolin was named.")
     await secretary.submit(text=MOTION)
     returned = await workspace.told(SECRETARY, "were not saved")
-    assert "Pangolin" not in str(workspace.slack.dms(SECRETARY))
+    assert "Pangolin" not in str(list_dms(workspace.slack, SECRETARY))
     await workspace.slack.dismiss(SECRETARY)
     assert "Nurse Pangolin was named." in await workspace.open_message(SECRETARY, returned)
 

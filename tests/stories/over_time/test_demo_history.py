@@ -13,6 +13,7 @@ from bot.services.duties.lists import DutiesQuery, duties_of
 from storage.facts import Act
 from tests.support.databases import sqlite_url
 from tests.support.guided_vote import call
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL, open_workspace, shown
 from tests.support.tiers import in_long_tier
 
@@ -42,7 +43,7 @@ async def test_the_history_verifies_and_leaves_nothing_long_overdue(tmp_path, da
         demo, slack = workspace.demo, workspace.slack
         await workspace.move(seconds=0, settle=True)
         assert len(workspace.cards()) == 1
-        assert not any("Spirometry" in shown(message) for message in slack.dms("U0SIGNATORY"))
+        assert not any("Spirometry" in shown(message) for message in list_dms(slack, "U0SIGNATORY"))
 
         await slack.command("U0SECRETARY", CHANNEL, "/quorate decisions")
         log = (await workspace.shown_privately("U0SECRETARY", "Decision log"))["text"]

@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from tests.stories.over_time.not_held import mark_meetings_not_held
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
 from tests.support.views.reading import read
 
@@ -53,7 +54,7 @@ async def test_what_was_missed_all_year_is_said_not_to_be_needed_at_once(workspa
     await workspace.advance(YEAR)
     await slack.command(user, place, "/quorate duties")
     report = "Send the monthly pooled fund report"
-    assert f"{report}\n⚠️ 12 overdue since 30 Nov 2026" in shown(slack.dms(user)[-1])
+    assert f"{report}\n⚠️ 12 overdue since 30 Nov 2026" in shown(list_dms(slack, user)[-1])
     await slack.command(user, place, "/quorate done")
     options = slack.view(user)["blocks"][0]["element"]["options"]
     (every,) = [one["value"] for one in options if one["text"]["text"].startswith(f"All 12: {report}")]
@@ -62,7 +63,7 @@ async def test_what_was_missed_all_year_is_said_not_to_be_needed_at_once(workspa
     outcome = await workspace.fill_in(user, duty=every, became="not-needed", note="The fund never opened")
     assert outcome.errors == {}, outcome
     await slack.command(user, place, "/quorate duties")
-    assert f"{report}\n⚠️" not in shown(slack.dms(user)[-1])
+    assert f"{report}\n⚠️" not in shown(list_dms(slack, user)[-1])
     await workspace.told("U0CHIEFOPERATINGOFFICER", "Marked as no longer needed by")
 
 

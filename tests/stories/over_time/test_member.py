@@ -14,6 +14,7 @@ from bot.delivery import rate_limit
 from tests.clauses.cluster.held import NINE, seats
 from tests.clauses.room import Room
 from tests.stories.over_time.not_held import mark_meetings_not_held
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import open_prepared_workspace, shown
 
 MEMBER = "AHP"
@@ -82,7 +83,7 @@ async def votes(room, day):
 
 def firsts(room, who):
     """What they were sent in their own messages, by its first words."""
-    return Counter(shown(one).partition("\n")[0][:60] for one in room.slack.dms(f"U0{who}"))
+    return Counter(shown(one).partition("\n")[0][:60] for one in list_dms(room.slack, f"U0{who}"))
 
 
 async def read_timeline(room):

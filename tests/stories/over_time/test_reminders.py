@@ -7,6 +7,7 @@ from datetime import date, datetime, timedelta
 import pytest
 
 from tests.support.services.reminded import digests as planned
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import open_prepared_workspace
 
 LEAD, SECRETARY = "U0LEAD", "U0SECRETARY"
@@ -38,7 +39,7 @@ def digests(workspace, user):
     """Somebody's reminders, in the order in which they came."""
     return [
         m
-        for m in workspace.slack.dms(user)
+        for m in list_dms(workspace.slack, user)
         if m["text"].startswith(("Your week", "Overdue from")) or " to do\n" in m["text"][:20]
     ]
 

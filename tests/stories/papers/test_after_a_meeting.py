@@ -15,6 +15,7 @@ from bot.text import words
 from bot.views.papers.documents import drawn
 from storage.facts import Act
 from tests.stories.meetings.helpers.edit_agenda import choose, open_editor
+from tests.support.simulated import list_dms
 from tests.support.stories.meetings.running import GUEST, SECRETARY, called, console, workspace
 from tests.support.stories.workspace import CHANNEL
 from tests.support.views.papers.reading import lines
@@ -81,7 +82,7 @@ async def test_part_two_of_past_minutes_can_be_downloaded_and_the_list_keeps_to_
     await secretary.submit(parts="Parts I and II")
 
     def find_file():
-        files = (file for message in workspace.slack.dms(SECRETARY) for file in message.get("files") or ())
+        files = (file for message in list_dms(workspace.slack, SECRETARY) for file in message.get("files") or ())
         return next((file for file in files if "confidential" in file["name"]), None)
 
     data = workspace.slack.stage.files[(await workspace.until(find_file, "Part II"))["id"]].data

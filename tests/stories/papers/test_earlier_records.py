@@ -7,6 +7,7 @@ import asyncio
 from bot.handlers.bodies import earlier as handlers
 from tests.stories.papers.helpers.earlier_records import HEAD
 from tests.support.imports.workbooks import save
+from tests.support.simulated import hand_in
 from tests.support.stories.body_set_up import workspace
 from tests.support.stories.workspace import CHANNEL
 from tests.support.views.reading import read
@@ -22,7 +23,7 @@ def show(slack):
 
 async def upload(slack, *rows):
     await slack.command(USER, CHANNEL, "/quorate earlier")
-    return await slack.submit(USER, {"file": [slack.hand_in("before.xlsx", save({"Decisions": [HEAD, *rows]}))]})
+    return await slack.submit(USER, {"file": [hand_in(slack, "before.xlsx", save({"Decisions": [HEAD, *rows]}))]})
 
 
 async def answer(slack, value):

@@ -12,6 +12,7 @@ from playwright.async_api import expect
 
 from bot.evidence.verifier.main import verify
 from tests.stories.steps import MESSAGES
+from tests.support.simulated import list_dms
 from tests.support.stories.workspace import shown
 
 LEAD, PHARMACY, NOBODY = "U0LEAD", "U0PHARMACY", "U0ALTERNATE2"
@@ -94,7 +95,9 @@ async def test_the_notice_of_a_decision_is_had_by_its_reference_once_it_is_close
         await demo.slack.close(PHARMACY)
     await demo.slack.command(PHARMACY, "C0CLUSTER", "/quorate file notice")
     await demo.slack.submit(PHARMACY, {})
-    message = await demo.until(lambda: next((m for m in demo.slack.dms(PHARMACY) if m.get("files")), None), "a file")
+    message = await demo.until(
+        lambda: next((m for m in list_dms(demo.slack, PHARMACY) if m.get("files")), None), "a file"
+    )
     assert [one["name"] for one in message["files"]] == [f"{ref}-notice-of-decision.docx"]
 
 
@@ -106,7 +109,7 @@ async def test_an_officer_gets_the_evidence_of_the_record_and_an_auditor_finds_t
     await demo.slack.press(LEAD, "C0CLUSTER", answer["ts"], "file.ask")
     assert "Give it only to an auditor" in str(demo.slack.view(LEAD)["blocks"])
     await demo.slack.submit(LEAD, {})
-    message = await demo.until(lambda: next((m for m in demo.slack.dms(LEAD) if m.get("files")), None), "a file")
+    message = await demo.until(lambda: next((m for m in list_dms(demo.slack, LEAD) if m.get("files")), None), "a file")
     assert "This file shows how named people voted" in message["text"]
     (file,) = message["files"]
     status, data = await _fetched(file["url_private"])

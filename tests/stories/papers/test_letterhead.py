@@ -11,6 +11,7 @@ import pytest
 from bot.delivery.slack_client import can_read_files
 from bot.text import words
 from bot.views.bodies.letterheads import asking
+from tests.support.simulated import hand_in, list_dms
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.support.writers.letterheads import letterhead as made
 
@@ -26,14 +27,14 @@ async def workspace(tmp_path):
 async def test_a_letterhead_is_handed_in_shown_at_once_and_taken_away(workspace):
     slack = workspace.slack
     await slack.command(SECRETARY, CHANNEL, "/quorate letterhead")
-    bad = await slack.submit(SECRETARY, {"file": [slack.hand_in("own.docx", made("Board", "{{papr}}"))]})
+    bad = await slack.submit(SECRETARY, {"file": [hand_in(slack, "own.docx", made("Board", "{{papr}}"))]})
     assert "Did you mean {{paper}}?" in bad.errors["file"]
     assert "Choose a file" in (await slack.submit(SECRETARY, {"file": []})).errors["file"]
-    await slack.submit(SECRETARY, {"file": [slack.hand_in("own.docx", made("Cwm Taf Board", "{{paper}}"))]})
+    await slack.submit(SECRETARY, {"file": [hand_in(slack, "own.docx", made("Cwm Taf Board", "{{paper}}"))]})
     await workspace.whispered(SECRETARY, "now use “own.docx”")
 
     def shown():
-        files = [one for message in slack.dms(SECRETARY) for one in message.get("files") or ()]
+        files = [one for message in list_dms(slack, SECRETARY) for one in message.get("files") or ()]
         return files and slack.stage.files[files[0]["id"]].data
 
     file = await workspace.until(shown, "the latest paper")

@@ -8,6 +8,7 @@ from bot.text import words
 from bot.views.bodies.setup import people
 from tests.stories.papers.helpers.list_in_a_file import workbook
 from tests.support.imports.ticks import tick
+from tests.support.simulated import hand_in
 from tests.support.stories.body_set_up import GENERAL, send_for_activation, set_up, shown, workspace
 
 __all__ = ["workspace"]
@@ -16,12 +17,12 @@ __all__ = ["workspace"]
 async def test_somebody_sets_up_a_body_from_a_workbook(workspace):
     slack, user = workspace.slack, "U0SECRETARY"
     await set_up(workspace)
-    old = await slack.submit(user, {"file": [slack.hand_in("people.xlsx", b"\xd0\xcf\x11\xe0" + bytes(100))]})
+    old = await slack.submit(user, {"file": [hand_in(slack, "people.xlsx", b"\xd0\xcf\x11\xe0" + bytes(100))]})
     assert "Save the workbook as .xlsx without a password" in old.errors["file"]
-    none = await slack.submit(user, {"file": [slack.hand_in("people.csv", bytes(range(4)) * 100)]})
+    none = await slack.submit(user, {"file": [hand_in(slack, "people.csv", bytes(range(4)) * 100)]})
     assert "This file is not UTF-8 text" in none.errors["file"]
 
-    taken = {"roster": "lead, Huw Bevan", "file": [slack.hand_in("people.xlsx", workbook())]}
+    taken = {"roster": "lead, Huw Bevan", "file": [hand_in(slack, "people.xlsx", workbook())]}
     assert (await slack.submit(user, taken)).result == "update"
     await tick(workspace, user, attends=["secretar"])
     name, seen = shown(workspace, user)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bot.handlers.meetings import own_minutes
 from bot.writers.uploads import MAX_BYTES
+from tests.support.simulated import list_dms
 from tests.support.stories.meetings.running import SECRETARY, workspace
 from tests.support.stories.papers.own_minutes import WORD, hold_meeting, start_next_meeting, submit
 from tests.support.writers.uploaded import make_pdf
@@ -25,12 +26,14 @@ async def test_a_bad_file_is_explained_and_a_good_one_reaches_members_with_the_n
         ("minutes.docx", WORD.ljust(MAX_BYTES + 1), "up to 10 MB"),
     ):
         assert error in (await submit(workspace, name, data)).errors["file"]
-    assert not any("Check the draft minutes" in message["text"] for message in slack.dms(MEMBER))
+    assert not any("Check the draft minutes" in message["text"] for message in list_dms(slack, MEMBER))
     assert not (await submit(workspace, "Minutes (Nov).DOCX", WORD)).errors
     await workspace.told(SECRETARY, "Draft minutes sent")
 
     await workspace.answer(MEMBER, "Check the draft minutes", "minutes.download")
-    message = await workspace.until(lambda: next((m for m in slack.dms(MEMBER) if m.get("files")), None), "the files")
+    message = await workspace.until(
+        lambda: next((m for m in list_dms(slack, MEMBER) if m.get("files")), None), "the files"
+    )
     original, note = message["files"]
     assert (original["name"].endswith("-minutes-draft-1.docx"), slack.stage.files[original["id"]].data) == (True, WORD)
     assert note["name"].endswith("-minutes-draft-1-note-of-decisions.pdf")

@@ -17,6 +17,7 @@ from storage.facts import Act
 from storage.tables import Outbox
 from tests.support.faults.slack_requests import rows
 from tests.support.services.world import Query
+from tests.support.simulated import list_dms
 from tests.support.stories.papers.uploaded_papers import MEMBER, SECRETARY, open_form, submit, wait_for
 from tests.support.stories.workspace import open_prepared_workspace, shown
 from tests.support.writers.uploaded import make_pdf
@@ -67,7 +68,7 @@ class Office:
 
     async def wait_for_removals(self, count):
         def is_done():
-            return sum(REMOVED in message["text"] for message in self.slack.dms(MEMBER)) == count
+            return sum(REMOVED in message["text"] for message in list_dms(self.slack, MEMBER)) == count
 
         await self.workspace.until(is_done, "the removals")
 
@@ -95,7 +96,7 @@ async def test_marking_deletes_the_agenda_and_the_paper_however_old_and_a_member
 
     await office.get("paper")
     assert office.list_names()[1].endswith("-confidential.pdf")
-    assert "rota" not in str(office.slack.dms(MEMBER)[-1]).lower()
+    assert "rota" not in str(list_dms(office.slack, MEMBER)[-1]).lower()
 
 
 async def test_erasing_words_deletes_only_the_files_that_have_them(office):
@@ -135,12 +136,12 @@ async def test_a_document_that_came_as_text_is_removed_and_part_two_never_comes_
     monkeypatch.setattr(office.workspace.demo.bot.delivery.uploads, "site", "")
     office.slack.weather.add(method="files.getUploadURLExternal", kind="error", code="file_type_not_allowed")
     await office.get("agenda")
-    assert "Staffing" in shown(office.slack.dms(MEMBER)[-1])
+    assert "Staffing" in shown(list_dms(office.slack, MEMBER)[-1])
     await office.mark()
     await office.wait_for_removals(1)
     await office.get("agenda", part_two=True)
-    assert "quorate file agenda" in shown(office.slack.dms(MEMBER)[-1])
-    assert "Staffing" not in str(office.slack.dms(MEMBER))
+    assert "quorate file agenda" in shown(list_dms(office.slack, MEMBER)[-1])
+    assert "Staffing" not in str(list_dms(office.slack, MEMBER))
 
 
 @pytest.mark.provokes("undeliverable")

@@ -12,6 +12,7 @@ from bot.handlers.decisions import vote_papers
 from tests.stories.papers.helpers.earlier_records import HEAD
 from tests.stories.papers.helpers.list_in_a_file import workbook
 from tests.support.imports.workbooks import save
+from tests.support.simulated import hand_in
 from tests.support.stories.body_set_up import set_up
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.support.writers.letterheads import letterhead
@@ -39,7 +40,7 @@ def submit_slowly(workspace, monkeypatch):
     async def submit(name, data, expected, *, who=SECRETARY, closes=False, **typed):
         slack = workspace.slack
         answered.clear()
-        await slack.submit(who, {**typed, "file": [slack.hand_in(name, data)]})
+        await slack.submit(who, {**typed, "file": [hand_in(slack, name, data)]})
         assert "Keep this window open" in str(slack.view(who))
         assert slack.view(who)["close"] == "Close"
         if closes:

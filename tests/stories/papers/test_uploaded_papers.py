@@ -8,6 +8,7 @@ import aiohttp
 import pytest
 
 from bot.handlers.meetings import papers
+from tests.support.simulated import list_dms
 from tests.support.stories.papers.uploaded_papers import MEMBER, SECRETARY, open_form, submit, wait_for
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace
 from tests.support.writers.uploaded import make_filled_form, make_pdf, make_picture, make_word
@@ -36,7 +37,9 @@ async def test_the_form_states_its_limits_and_a_member_gets_the_paper_from_home(
     await slack.press_view(MEMBER, "agenda.show", home=True)
     await slack.press_view(MEMBER, "papers.show")
     await slack.press_view(MEMBER, "papers.get")
-    message = await workspace.until(lambda: next((m for m in slack.dms(MEMBER) if m.get("files")), None), "the paper")
+    message = await workspace.until(
+        lambda: next((m for m in list_dms(slack, MEMBER) if m.get("files")), None), "the paper"
+    )
     (file,) = message["files"]
     assert (file["name"].endswith(f"-winter-rota.{ending}"), slack.stage.files[file["id"]].data) == (True, data)
 

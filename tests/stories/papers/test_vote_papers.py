@@ -11,6 +11,7 @@ from bot.rules.facts.record import Choice
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from tests.support.outside.phone import Phone
 from tests.support.outside.reach import act
+from tests.support.simulated import hand_in, list_dms
 from tests.support.stories.forms import read_store
 from tests.support.stories.workspace import CHANNEL, open_prepared_workspace, shown
 from tests.support.stories.years import YEAR
@@ -49,7 +50,7 @@ async def open_change_form(workspace, person, card):
 async def test_a_drafts_quote_reaches_members_in_slack_and_on_the_web_and_the_signatory(workspace):
     slack = workspace.slack
     await slack.command(SECRETARY, CHANNEL, "/quorate open")
-    await slack.submit(SECRETARY, {**CLINIC, "amount": "900", "file": [slack.hand_in("Quote.docx", WORD)]})
+    await slack.submit(SECRETARY, {**CLINIC, "amount": "900", "file": [hand_in(slack, "Quote.docx", WORD)]})
     await workspace.answer(LEAD, "Flu clinics", "proposal.papers")
     await wait_for(workspace, LEAD, "Quote")
     await slack.close(LEAD)
@@ -70,7 +71,9 @@ async def test_a_drafts_quote_reaches_members_in_slack_and_on_the_web_and_the_si
     await workspace.move(seconds=12 * 86_400, settle=True)
     await workspace.answer(SIGNATORY, "That we open on Saturdays.", "decision.papers")
     await slack.press_view(SIGNATORY, "vote-papers.get")
-    sent = await workspace.until(lambda: next((m for m in slack.dms(SIGNATORY) if m.get("files")), None), "the paper")
+    sent = await workspace.until(
+        lambda: next((m for m in list_dms(slack, SIGNATORY) if m.get("files")), None), "the paper"
+    )
     assert slack.stage.files[sent["files"][0]["id"]].data == WORD
 
 
@@ -79,7 +82,7 @@ async def test_a_vote_that_is_drafted_at_nine_is_carried_and_signed_by_ten_with_
     drafted = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
     assert drafted.hour == 9
     await slack.command(SECRETARY, CHANNEL, "/quorate open")
-    await slack.submit(SECRETARY, {**CLINIC, "amount": "900", "file": [slack.hand_in("Quote.docx", WORD)]})
+    await slack.submit(SECRETARY, {**CLINIC, "amount": "900", "file": [hand_in(slack, "Quote.docx", WORD)]})
     await workspace.answer(LEAD, "Flu clinics", "proposal.take")
     card = await workspace.said("That we open on Saturdays.")
     decision = next(b for b in card["blocks"] if b["block_id"].startswith("papers."))["elements"][0]["value"]
@@ -102,17 +105,17 @@ async def test_a_vote_that_is_drafted_at_nine_is_carried_and_signed_by_ten_with_
 async def test_an_unfit_file_keeps_the_form_whether_it_is_checked_quickly_or_slowly(workspace, monkeypatch):
     slack = workspace.slack
     await slack.command(LEAD, CHANNEL, "/quorate open")
-    large = slack.hand_in("Scan.pdf", b"%PDF-" + bytes(10 * 2**20 - 4))
+    large = hand_in(slack, "Scan.pdf", b"%PDF-" + bytes(10 * 2**20 - 4))
     monkeypatch.setattr(vote_papers, "WAIT_SECONDS", 20)
-    errors = (await slack.submit(LEAD, {**CLINIC, "file": [slack.hand_in("Quote.docx", WORD), large]})).errors
+    errors = (await slack.submit(LEAD, {**CLINIC, "file": [hand_in(slack, "Quote.docx", WORD), large]})).errors
     assert errors == {"file": "Choose a file of up to 10 MB. Split a larger paper, or link to it. File: Scan.pdf"}
 
     monkeypatch.setattr(vote_papers, "WAIT_SECONDS", 0)
-    await slack.submit(LEAD, {**CLINIC, "file": [slack.hand_in("Quote.docx", WORD[:200])]})
+    await slack.submit(LEAD, {**CLINIC, "file": [hand_in(slack, "Quote.docx", WORD[:200])]})
     assert "checking the file" in (await slack.submit(LEAD, {})).errors["file"]
     await wait_for(workspace, LEAD, "can’t read this file")
     assert read_fields(slack, LEAD)["text"]["initial_value"] == CLINIC["text"]
-    await slack.submit(LEAD, {"file": [slack.hand_in("Quote.docx", WORD)]})
+    await slack.submit(LEAD, {"file": [hand_in(slack, "Quote.docx", WORD)]})
     await wait_for(workspace, LEAD, "Saved, with your papers")
     assert "Papers (1)" in str(await workspace.said(CLINIC["text"]))
 
@@ -130,7 +133,7 @@ async def test_the_secretary_adds_a_paper_and_the_chair_restarts_an_urgent_vote_
     await open_change_form(workspace, SECRETARY, card)
     assert list(read_fields(slack, SECRETARY)) == ["title", "file", "note"]
     assert "decision.correct" not in slack.actions(slack.view(SECRETARY))
-    await slack.submit(SECRETARY, {"file": [slack.hand_in("Quote.docx", WORD)]})
+    await slack.submit(SECRETARY, {"file": [hand_in(slack, "Quote.docx", WORD)]})
     assert {"decision.papers", "vote.change"} <= set(slack.actions(await workspace.told(GP, "added a paper")))
 
     await open_change_form(workspace, LEAD, card)

@@ -11,6 +11,7 @@ from yarl import URL
 
 from bot.slack_simulator import SlackSimulator
 from tests.bench import SECRET
+from tests.support.simulated import hand_in
 
 
 @dataclass
@@ -63,7 +64,7 @@ class Slacks:
 
     def hand_in(self, team: str, name: str, data: bytes) -> dict:
         """Return a file that someone put into a form. Its address is on the same host as the API."""
-        file = self.workspaces[team].hand_in(name, data)
+        file = hand_in(self.workspaces[team], name, data)
         return file | {"url_private_download": self.url.replace("/api/", f"/files/{team}/{file['id']}/{name}")}
 
     async def _download(self, request: web.Request) -> web.Response:

@@ -25,6 +25,7 @@ from bot.views.decisions.card import CARD_BLOCK
 from bot.web import demo_clock
 from bot.web.demo_clock import PATH
 from tests.support.databases import copy_of, run_folder, sqlite_url
+from tests.support.simulated import list_dms, remove_message
 from tests.support.stories.agenda_check import submit_and_accept
 from tests.support.stories.first_messages import FirstMessages
 from tests.support.stories.years import START
@@ -46,8 +47,8 @@ def text_of(letter: EmailMessage) -> str:
 def delete_messages(slack: SlackSimulator, *people: str) -> None:
     """Delete these people's direct messages. With no request to replace, their next receipt is a new message."""
     for person in people:
-        for message in slack.dms(person):
-            slack.remove_message(slack.dm_channel(person), message["ts"])
+        for message in list_dms(slack, person):
+            remove_message(slack, slack.dm_channel(person), message["ts"])
 
 
 def is_card(message: dict[str, Any]) -> bool:
@@ -95,9 +96,9 @@ class Workspace:
         """Wait for a direct message to `user` that contains these words."""
 
         def found() -> dict[str, Any] | None:
-            return next((m for m in reversed(self.slack.dms(user)) if words in shown(m)), None)
+            return next((m for m in reversed(list_dms(self.slack, user)) if words in shown(m)), None)
 
-        return await self.until(found, f"{words!r} to {user}; got {[m['text'] for m in self.slack.dms(user)]}")
+        return await self.until(found, f"{words!r} to {user}; got {[m['text'] for m in list_dms(self.slack, user)]}")
 
     async def open_message(self, user: str, message: dict[str, Any]) -> str:
         """Press Read in confidence on a direct message, and return the text of its window."""
@@ -108,7 +109,7 @@ class Workspace:
         """Open the newest confidential message whose window has these words and any `action`, and leave it open."""
 
         async def find() -> str:
-            for message in reversed(self.slack.dms(user)):
+            for message in reversed(list_dms(self.slack, user)):
                 if OPEN_MESSAGE in self.slack.actions(message):
                     text = await self.open_message(user, message)
                     if words in text and (not action or action in self.slack.actions(self.slack.view(user))):
@@ -117,10 +118,10 @@ class Workspace:
             return ""
 
         while True:
-            seen = self.slack.dms(user)
+            seen = list_dms(self.slack, user)
             if text := await find():
                 return text
-            await self.until(lambda seen=seen: self.slack.dms(user) != seen, f"{words!r} to {user} in confidence")
+            await self.until(lambda seen=seen: list_dms(self.slack, user) != seen, f"{words!r} to {user} in confidence")
 
     async def answer_in_confidence(self, user: str, words: str, action: str) -> None:
         """Tap a button in the window of the confidential message that says `words`."""

@@ -10,6 +10,7 @@ from bot.delivery import retries, uploading
 from storage.facts import Act, Meeting
 from tests.faults.outbox_harness import PEOPLE, post_office
 from tests.support.services.world import Query
+from tests.support.simulated import list_dms
 
 READER = PEOPLE[0]
 ASKED = {"document": "agenda", "about": "", "on": "", "since": "", "until": "", "forms": "word", "tongue": "mine"}
@@ -54,7 +55,7 @@ async def ask(office, **changes):
 
 def files_of(office, person=READER):
     """The files in each message that has any."""
-    return [[one["id"] for one in said["files"]] for said in office.slack.dms(person) if said["files"]]
+    return [[one["id"] for one in said["files"]] for said in list_dms(office.slack, person) if said["files"]]
 
 
 def bytes_of(office, ident):

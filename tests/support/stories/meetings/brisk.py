@@ -18,6 +18,7 @@ from bot.slack_simulator.errors import SlackError
 from storage.tables import Outbox
 from tests.support.faults.slack_requests import rows
 from tests.support.services.world import SEATS
+from tests.support.simulated import list_dms
 from tests.support.stories.meetings.running import LEAD, MANAGER, called, console, day
 from tests.support.stories.workspace import CHANNEL, Workspace, open_prepared_workspace, shown
 from tests.support.waiting import LoopLimit, until
@@ -131,7 +132,9 @@ class BriskMeeting:
         return [
             person
             for person, ts in requests
-            if not any(message["ts"] >= ts and "You voted" in shown(message) for message in self.slack.dms(person))
+            if not any(
+                message["ts"] >= ts and "You voted" in shown(message) for message in list_dms(self.slack, person)
+            )
         ]
 
     async def move_on(self) -> None:

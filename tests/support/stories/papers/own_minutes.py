@@ -1,5 +1,6 @@
 from __future__ import annotations
 
+from tests.support.simulated import hand_in
 from tests.support.stories.meetings.running import LEAD, SECRETARY, begun, console
 from tests.support.writers.uploaded import make_word
 
@@ -18,7 +19,7 @@ async def hold_meeting(workspace):
 
 
 async def submit(workspace, name, data):
-    return await workspace.slack.submit(SECRETARY, {"file": [workspace.slack.hand_in(name, data)]})
+    return await workspace.slack.submit(SECRETARY, {"file": [hand_in(workspace.slack, name, data)]})
 
 
 async def start_next_meeting(workspace, user=SECRETARY):

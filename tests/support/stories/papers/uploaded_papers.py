@@ -1,5 +1,6 @@
 from __future__ import annotations
 
+from tests.support.simulated import hand_in
 from tests.support.stories.workspace import CHANNEL
 
 SECRETARY, MEMBER = "U0SECRETARY", "U0PHARMACY"
@@ -16,7 +17,7 @@ async def open_form(slack):
 async def submit(slack, name="", data=b"", link=""):
     item = next(block for block in slack.view(SECRETARY)["blocks"] if block["block_id"] == "item")
     values = {"item": item["element"]["options"][-1]["value"], "title": "Winter rota", "link": link}
-    return await slack.submit(SECRETARY, {**values, "file": [slack.hand_in(name, data)] if name else []})
+    return await slack.submit(SECRETARY, {**values, "file": [hand_in(slack, name, data)] if name else []})
 
 
 async def wait_for(workspace, text):
