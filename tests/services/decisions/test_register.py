@@ -36,7 +36,7 @@ async def test_the_home_page_shows_what_waits_for_its_reader_alone(world):
     decision = await world.opened()
     await declare(world, decision)
     await nominate(world, decision)
-    facts = {"decision": decision, "holder_person": PEOPLE["gp"], "instruction": Choice.FOR}
+    facts = {"decision": decision, "holder_person": PEOPLE["gp"], "instruction": None}
     await world.do(give_proxy, GiveProxy, PEOPLE["ahp"], **facts)
     assert await waits(world, PEOPLE["lead"]) == ["rule-on-conflict", "vote", "declare-first"]
     assert await waits(world, PEOPLE["gp"]) == ["answer-proxy", "vote", "declare-first"]

@@ -172,9 +172,9 @@ async def test_the_wait_runs_from_a_proxy_that_completes_the_vote(world, instruc
     await world.votes(decision, SEATS[:11])
     facts = {"decision": decision, "holder_person": GP, "instruction": instruction}
     proxy = (await world.do(give_proxy, GiveProxy, PEOPLE[SEATS[11]], **facts)).proxy
-    assert await is_open_at(world, decision, world.now + HOUR)
-    await world.do(answer_proxy, AnswerProxy, GP, proxy=proxy, accept=True)
-    if instruction is None:
+    if instruction is None:  # An instructed vote counts at once. A free one waits for its holder.
+        assert await is_open_at(world, decision, world.now + HOUR)
+        await world.do(answer_proxy, AnswerProxy, GP, proxy=proxy, accept=True)
         assert await is_open_at(world, decision, world.now + HOUR)
         await world.do(cast_for_proxy, CastForProxy, GP, proxy=proxy, choice=Choice.FOR)
     end = world.now + WAIT
