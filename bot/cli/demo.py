@@ -222,6 +222,7 @@ class Demo:
             amount=decision["amount"],
             date=self._date_in_days(decision["in_days"]).isoformat(),
             time=decision["at"],
+            can_ask=False,
         )
         opened = await store.run(open_decision, command)
         if not isinstance(opened, Opened):

@@ -33,6 +33,7 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, cl
 from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.minutes.minutes import SendMinutes
 from bot.services.people.at_meeting import open_at
+from bot.services.record.matter_links import DIFFERENT
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import Act, ItemKind, ItemState, SittingState
@@ -92,7 +93,7 @@ class Cast:
 
     async def start_vote(self, by: str, days: int, **proposal: str) -> None:
         deadline = {"date": find_working_day(self._get_day(days)).isoformat(), "time": "17:00"}
-        fields = {"body": self.body, **deadline, **_classify(proposal)}
+        fields = {"body": self.body, "can_ask": False, **deadline, **_classify(proposal)}
         self.decision = (await self._run(open_decision, OpenDecision, by, **fields)).decision
 
     async def vote(self, choice: str, by: Sequence[str], decision: str = "") -> None:
@@ -189,7 +190,9 @@ class Cast:
 
     async def put_motion(self, **motion: str) -> None:
         await self._run(take_item, TakeItem, SECRETARY, item=self.item)
-        fields = {"item": self.item, **_classify(motion)}
+        # A tour that is taken again puts a similar motion, so the form would ask whether it continues the last one.
+        matters = await self.read(lambda tx: {decision.matter for decision in tx.decisions(self.body)})
+        fields = {"item": self.item, "same_matter": dict.fromkeys(matters, DIFFERENT), **_classify(motion)}
         self.decision = (await self._run(put_decision, PutDecision, SECRETARY, **fields)).decision
 
     async def finish_item(self, note: str) -> None:

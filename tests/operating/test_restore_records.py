@@ -68,7 +68,7 @@ async def add_agenda_item(store, title):
     day = (read_now() + timedelta(days=40)).date().isoformat()
     call = CallMeeting(act=act("U0LEAD"), body=await find_cluster(store), kind="ordinary", date=day, time="14:00")
     meeting = (await store.run(call_meeting, call)).meeting
-    return (await store.run(add_item, AddItem(act=act("U0LEAD"), meeting=meeting, title=title, can_ask=True))).item
+    return (await store.run(add_item, AddItem(act=act("U0LEAD"), meeting=meeting, title=title))).item
 
 
 async def test_only_the_workspace_that_lost_something_is_held_and_told(database, tmp_path):

@@ -23,7 +23,7 @@ def get_question(response):
 async def test_an_item_with_the_title_of_a_vote_is_a_separate_matter(world):
     vote, meeting = await world.opened(**BID), await m.called(world)
     assert get_question(await m.add(world, meeting, title=BID["title"])) == "same-matter-unanswered"
-    item = accepted(await m.add(world, meeting, title=BID["title"], can_ask=False)).item
+    item = await m.add_line(world, meeting, "lead", BID["title"])
     assert await world.look(lambda tx: tx.item(item).matter) != vote
 
 

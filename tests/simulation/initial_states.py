@@ -58,7 +58,7 @@ async def sit_down(workspace: Workspace, dice: Random) -> None:
     )
     meeting = meetings[0].id
     for title in ("The roof", "Flu clinics"):
-        await store.run(add_item, AddItem(act=lead, meeting=meeting, title=title, can_ask=True))
+        await store.run(add_item, AddItem(act=lead, meeting=meeting, title=title))
     for act in (lead, manager):
         await store.run(agree_agenda, AgreeAgenda(act=act, meeting=meeting))
 

@@ -260,7 +260,7 @@ async def erase_own_bar(steps):
     body, store = steps.parts.bodies["cluster"], steps.desk.store
     act = Act(team=steps.slack.world.team_id, person=LEAD, request="", via="story")
     meeting, planned = next(entry for entry in steps.parts.meetings.items() if entry[1].body == body)
-    item = (await store.run(add_item, AddItem(act=act, meeting=meeting, title="Minibus", can_ask=True))).item
+    item = (await store.run(add_item, AddItem(act=act, meeting=meeting, title="Minibus"))).item
     for person in (LEAD, "U0DEVELOPMENTMANAGER"):
         await store.run(agree_agenda, AgreeAgenda(act=replace(act, person=person), meeting=meeting))
     await bar_officer(CuriousUsers(steps, Random(0), "cluster", Memory()), LEAD, item)

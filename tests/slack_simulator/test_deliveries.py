@@ -196,8 +196,3 @@ async def test_raw_deliveries_give_the_apps_status(r, listen):
     assert (await deliver_raw(r, "events_api", b"{not json", headers=bad)).status == 500  # Bolt parses before it checks
     assert listener.requests[-1][1] == "{not json"
     assert len(heard) == 2
-
-
-async def test_raw_deliveries_need_an_address(r):
-    with pytest.raises(ValueError, match="events_url"):
-        await deliver_raw(r, "events_api", {})

@@ -13,8 +13,8 @@ from bot.services.record.matter_links import DIFFERENT, FIELD_PREFIX, REPLACES, 
 
 def build_command(command_class: Any, /, *, can_ask: bool = True, **fields: Any) -> Any:
     """Build a command, with `can_ask` if it has that field. False is for a command with no form to ask in."""
-    if can_ask and "can_ask" in getattr(command_class, "__dataclass_fields__", ()):
-        fields["can_ask"] = True
+    if "can_ask" in getattr(command_class, "__dataclass_fields__", ()):
+        fields["can_ask"] = can_ask
     return command_class(**fields)
 
 

@@ -54,7 +54,6 @@ async def item(desk: HandlerContext, tap: Interaction) -> Answer:
         papers=tap.entered("papers"),
         confidential=tap.entered("confidential"),
         same_matter=read_matter_answers(tap) | ({RESCINDS: rescinds} if rescinds else {}),
-        can_ask=True,
     )
     result = await desk.run(add_item, command)
     return await ask_about_matters(desk, tap, result) or await respond_to_meeting_form(

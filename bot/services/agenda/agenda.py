@@ -81,8 +81,7 @@ class AddItem:
     papers: str = ""
     confidential: str = ""
     same_matter: Mapping[str, str] = field(default_factory=dict)
-    can_ask: bool = False
-    """This and `same_matter` are as in `OpenDecision`."""
+    """As in `OpenDecision`."""
 
 
 @service_result
@@ -179,7 +178,7 @@ def _find_links(tx: Transaction, meeting: MeetingFacts, command: AddItem, label:
         person=command.act.person,
         wording=Wording(command.title, command.words),
         answers=command.same_matter,
-        can_ask=command.can_ask,
+        can_ask=True,
         heading=find_numbered_heading(tx.items(meeting.meeting.id), label),
     )
     return find_item_links(tx, new)

@@ -87,6 +87,7 @@ def _read_form(
         text=text,
         decision_class=command.decision_class,
         channel=Channel.MEETING,
+        can_ask=False,
         amount=command.amount,
         budget=command.budget,
         plan_line=motion.plan_line,

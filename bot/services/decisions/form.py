@@ -220,6 +220,7 @@ def has_doubtful_cost(tx: Transaction, body: Body, motion: Decision, item: Agend
         text=motion.text,
         decision_class=motion.judged_as,
         channel=Channel.MEETING,
+        can_ask=False,
         under=f"{item.title}\n{item.words}",
         after=motion.again_of or "",
         matter=motion.matter,

@@ -114,7 +114,7 @@ class OpenDecision:
 
     It also holds the answers to which decision is replaced or rescinded.
     """
-    can_ask: bool = False
+    can_ask: bool
     """Whether a missing answer is a field error. If not, the Chair is asked."""
     withdraws: str = ""
     """The ID of the chair's action that this one corrects, which is withdrawn for `withdrawal_reason`."""

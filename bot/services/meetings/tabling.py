@@ -373,6 +373,7 @@ def _build_open_decision(
         **{name: getattr(command, name) for name in shared},
         body=meeting.body.id,
         channel=Channel.MEETING,
+        can_ask=False,
         under=f"{item.title}\n{item.words}",
         agreed=command.consensus == AGREED,
         confidential=find_scope(tx, item).confidential or "",

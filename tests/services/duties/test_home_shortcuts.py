@@ -16,7 +16,7 @@ from tests.services.duties.helpers.home_shortcuts import GP, LEAD, load
 from tests.support.services.alternates.alternates import answer, nominate
 from tests.support.services.conflicts.conflicts import declare
 from tests.support.services.duties.years import busy, carried
-from tests.support.services.meeting_world import HELD, add, called
+from tests.support.services.meeting_world import HELD, add_line, called
 from tests.support.services.votes.proxies import give
 from tests.support.services.world import COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query
 
@@ -82,7 +82,7 @@ async def test_the_chair_of_the_committee_that_names_signatories_is_asked_to_nam
 async def test_a_question_about_two_matters_falls_to_the_first_reviewer_of_both(world):
     earlier = await world.opened()
     # A form asks at once, so only a command with no form leaves these questions for later.
-    await add(world, await called(world), title="Wound clinic at the hub", can_ask=False)
+    await add_line(world, await called(world), "lead", "Wound clinic at the hub")
     await world.opened(title="Parking permits", text="That we buy parking permits.")
     await world.opened(title="Parking permits again", text="That we buy more parking permits.", can_ask=False)
     await declare(world, earlier, "lead")

@@ -10,7 +10,7 @@ from bot.services.people.at_meeting import load_meeting
 from bot.text import words
 from bot.views.decisions.entries import describe_cost
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
-from tests.support.services.meeting_world import HELD, add, close, here, put
+from tests.support.services.meeting_world import HELD, add, add_line, close, here, put
 from tests.support.services.meetings.proxy_world import write
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import MEETING
@@ -36,7 +36,7 @@ async def test_the_form_stays_current_and_the_sum_is_not_put_in_its_words(world)
     await world.vote(referred, FINANCE, Choice.AGAINST)
     await close(world, referred, CHIEF)
     await world.do(close_meeting, CloseMeeting, CHIEF, meeting=first)
-    item = accepted(await add(world, second, CHIEF, title="Falls service redistribution", can_ask=False)).item
+    item = await add_line(world, second, CHIEF, "Falls service redistribution")
     await start(world, second, MEETING)
     accepted(await world.do(take_item, TakeItem, CHIEF, item=item))
     await write(world, lambda tx: tx.update_item(item, progress=Stage.MOTION.value, motion_text=COMPROMISE))

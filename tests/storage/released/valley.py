@@ -207,7 +207,9 @@ async def amend_vote(world):
     original = await world.opened(text="That we lend out ten monitors.", **facts)
     await world.vote(original, "gp")
     await rule(world, await declare(world, original, nature="My shop sells them"))
-    form = OpenDecision(act=world.act(""), body="", text="That we lend out twenty.", zone="Europe/London", **facts)
+    form = OpenDecision(
+        act=world.act(""), body="", text="That we lend out twenty.", zone="Europe/London", can_ask=False, **facts
+    )
     amended = await world.do(correct_decision, CorrectDecision, LEAD, decision=original, form=form)
     await world.vote(amended.decision, "lead")
 

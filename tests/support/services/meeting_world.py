@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime
 
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_agenda
+from bot.services.meetings.agenda_editing import AddItems, add_items
 from bot.services.meetings.attendance import NoteOthers, NoteSelf, note_others, note_self
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallMeeting, call_meeting
@@ -104,6 +105,12 @@ async def list_receipted(world, entry):
 
 async def add(world, meeting, by="gp", title="A new item", **changes):
     return await world.do(add_item, AddItem, PEOPLE.get(by, by), meeting=meeting, title=title, **changes)
+
+
+async def add_line(world, meeting, by, title):
+    """Paste one line, which leaves any question about a similar matter for later. Return its item."""
+    await world.do(add_items, AddItems, PEOPLE.get(by, by), meeting=meeting, titles=title)
+    return await world.look(lambda tx: next(item.id for item in tx.items(meeting) if item.title == title))
 
 
 async def agree(world, meeting, by):
