@@ -9,7 +9,6 @@ Bolt.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from types import ModuleType
 
 from bot.handlers.bodies import (
     approval,
@@ -185,10 +184,10 @@ HANDLERS = (
 COMMAND = "/quorate"
 
 
-def merge_tables(name: str, handlers: tuple[ModuleType, ...] = HANDLERS) -> dict[str, Handler]:
+def merge_tables(name: str) -> dict[str, Handler]:
     """Merge the modules' tables called `name`. Raise ValueError if two modules declare the same key."""
     merged: dict[str, Handler] = {}
-    for module in handlers:
+    for module in HANDLERS:
         declared: Mapping[str, Handler] = getattr(module, name, {})
         if duplicates := merged.keys() & declared.keys():
             raise ValueError(f"declared twice in {name}: {', '.join(sorted(duplicates))}")

@@ -56,12 +56,12 @@ class Sheet:
     comments: tuple[tuple[int, int], ...] = ()
     """The row and column of each cell, filled or not, that has a comment."""
 
-    def texts(self, *, with_hidden: bool = False) -> list[list[str]]:
-        """Return the text of every row down to the last filled one. Hidden rows are empty unless asked for."""
+    def texts(self) -> list[list[str]]:
+        """Return the text of every row down to the last filled one. Hidden rows are empty."""
         width = max((max(cells) + 1 for cells in self.rows.values()), default=0)
         table: list[list[str]] = [[] for _ in range(max(self.rows, default=0))]
         for number, cells in self.rows.items():
-            if with_hidden or number not in self.hidden_rows:
+            if number not in self.hidden_rows:
                 table[number - 1] = texts = [""] * width
                 for column, cell in cells.items():
                     texts[column] = cell.text

@@ -132,11 +132,11 @@ def _read_strikes(row: Row) -> Row:
     return Row(row.number, tuple(cells), frozenset(whole), frozenset(marked.keys() - whole))
 
 
-def rows_of(cells: Iterable[Sequence[str]], most: int = MAX_ROWS) -> tuple[Row, ...]:
-    """Return up to `most` rows with their cells tidied. Empty rows are left out."""
+def rows_of(cells: Iterable[Sequence[str]]) -> tuple[Row, ...]:
+    """Return up to `MAX_ROWS` rows with their cells tidied. Empty rows are left out."""
     rows: list[Row] = []
     for number, row in enumerate(cells, start=1):
-        if len(rows) >= most:
+        if len(rows) >= MAX_ROWS:
             break
         read = tuple(tidied(cell) for cell in row[:MAX_CELLS])
         if any(read):

@@ -133,9 +133,9 @@ class DigestQueries(NextCheckQueries):
         """Return the lines of a person's digests for these days that were settled after sending, by due time."""
         return self._all(LINES, _SELECT_SETTLED_LINES, person=person, first=first, last=last)
 
-    def show_line(self, number: int, shown: Shown, *, late: bool | None = None) -> None:
-        """Set how a digest line is shown. Without `late`, that flag is left as it is."""
-        changes = {"shown": shown} if late is None else {"shown": shown, "late": late}
+    def show_line(self, number: int, shown: Shown) -> None:
+        """Set how a digest line is shown."""
+        changes = {"shown": shown}
         LINES.update(self._link, self.team, number, changes)  # type: ignore[arg-type]  # its column is a number
 
     def standing(self, key: str) -> Standing | None:

@@ -117,9 +117,9 @@ def make_fallback_handler(verbs: Mapping[str, Handler]) -> Handler:
     return handle
 
 
-def make_message_command(kind: str, *, ended: bool = False) -> Handler:
+def make_message_command(kind: str) -> Handler:
     """Return a subcommand handler that privately shows a decision's message of this kind, with its buttons."""
-    return make_decision_command(make_message_handler(kind), ended=ended)
+    return make_decision_command(make_message_handler(kind))
 
 
 def make_message_handler(kind: str) -> Handler:

@@ -41,9 +41,9 @@ class NotHandedOverError(Exception):
     """The file could not be downloaded from Slack, or the download timed out."""
 
 
-def get_uploaded_file(tap: Interaction, name: str = "file") -> Mapping[str, Any] | None:
+def get_uploaded_file(tap: Interaction) -> Mapping[str, Any] | None:
     """Return Slack's file object for the first file in a form's field, or None if the field is empty."""
-    return next(iter(list_uploaded_files(tap, name)), None)
+    return next(iter(list_uploaded_files(tap, "file")), None)
 
 
 def list_uploaded_files(tap: Interaction, name: str = "file") -> list[Mapping[str, Any]]:

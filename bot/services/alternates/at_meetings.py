@@ -251,15 +251,11 @@ def take_seat(tx: Transaction, house: MeetingFacts, seat: str, person: str, now:
             ask_for_vote(tx, house, decision, seat, person)
 
 
-def let_those_there_act(
-    tx: Transaction, house: MeetingFacts, decision: Decision, now: datetime, *, votes: bool = False
-) -> None:
-    """Give each alternate present their seat's vote on a new motion. If `votes` is set, also ask them to vote."""
+def let_those_there_act(tx: Transaction, house: MeetingFacts, decision: Decision, now: datetime) -> None:
+    """Give each alternate present their seat's vote on a new motion."""
     for seat, person in house.there.items():
         if seat in house.holders and house.holders[seat] != person:
             let_act(tx, decision, seat, person, now)
-            if votes:
-                ask_for_vote(tx, house, decision, seat, person)
 
 
 def restore_deputies(tx: Transaction, decision: Decision) -> None:

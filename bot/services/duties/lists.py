@@ -220,15 +220,9 @@ def list_task_bodies(tx: Transaction, person: str) -> tuple[Body, ...]:
     return tuple(body for body in everywhere if body.id in wanted)
 
 
-def _load_lines(
-    tx: Transaction, body: Body, person: str, now: datetime, within: timedelta, *, own: bool = False
-) -> tuple[DutyLine, ...]:
-    """Return the task lines of a body. A series of missed tasks shares the line of its latest.
-
-    With `own`, return only the tasks that concern the person.
-    """
-    lines = build_lines(to_do(tx, body, now, now + within, only=person if own else ""), body, person, now)
-    return tuple(line for line in lines if line.mine or not own)
+def _load_lines(tx: Transaction, body: Body, person: str, now: datetime, within: timedelta) -> tuple[DutyLine, ...]:
+    """Return the task lines of a body. A series of missed tasks shares the line of its latest."""
+    return tuple(build_lines(to_do(tx, body, now, now + within), body, person, now))
 
 
 def build_lines(duties: Collection[Duty], body: Body, person: str, now: datetime) -> tuple[DutyLine, ...]:

@@ -55,14 +55,12 @@ def owed_by(tx: Transaction, body: Body, now: datetime, until: datetime) -> tupl
     return tuple(duty for duty in _in_order(body_that_day(tx, body, now, until), _SOURCES) if duty.due <= until)
 
 
-def to_do(
-    tx: Transaction, body: Body, now: datetime, until: datetime, *, only: str = "", with_overdue: bool = False
-) -> tuple[Duty, ...]:
+def to_do(tx: Transaction, body: Body, now: datetime, until: datetime, *, only: str = "") -> tuple[Duty, ...]:
     """Return the body's duties that are due by `until` or can already be done, and that the reader may know of.
 
-    If `only` names a person, other people's duties may be left out. `with_overdue` keeps those that are overdue.
+    If `only` names a person, other people's duties may be left out.
     """
-    duties = derive_tasks(tx, body, now, until, only=only, with_overdue=with_overdue)
+    duties = derive_tasks(tx, body, now, until, only=only)
     return select_tasks(tx, duties, now, until, only or tx.act.person)
 
 

@@ -29,13 +29,11 @@ class MeetingForecast:
     """The IDs of the items to which a proxy vote would apply."""
 
 
-def forecast_meeting(
-    tx: Transaction, meeting: MeetingFacts, items: Sequence[ItemBrief], absent: Mapping[str, Absent] | None = None
-) -> MeetingForecast | None:
+def forecast_meeting(tx: Transaction, meeting: MeetingFacts, items: Sequence[ItemBrief]) -> MeetingForecast | None:
     """Return the forecast, or None once the meeting has started, been cancelled or must have ended."""
     if not _is_ahead(tx, meeting):
         return None
-    absent = {**load_absent(tx, meeting), **(absent or {})}
+    absent = load_absent(tx, meeting)
     return MeetingForecast(
         quorum=forecast_quorum(tx, meeting, absent) if absent else None,
         proxy_items=frozenset(_list_proxy_items(tx, meeting, items)),

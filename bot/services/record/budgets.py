@@ -146,7 +146,7 @@ def find_ended_budget(
 
 
 def offer_motion_budgets(
-    tx: Transaction, body: Body, meeting: Meeting, replaceable: Sequence[Decision], reader: str = EVERYONE
+    tx: Transaction, body: Body, meeting: Meeting, replaceable: Sequence[Decision]
 ) -> tuple[tuple[BudgetBrief, ...], str]:
     """Return the budgets that a motion's form offers, and the one that it presets.
 
@@ -154,9 +154,9 @@ def offer_motion_budgets(
     """
     put_here = {tabled.decision for tabled in tx.tabled_at(meeting.id)}
     earlier = [decision for decision in replaceable if decision.id not in put_here]
-    ended = find_ended_budget(tx, body, earlier, Channel.MEETING, meeting.held_at, reader=reader)
+    ended = find_ended_budget(tx, body, earlier, Channel.MEETING, meeting.held_at, reader=EVERYONE)
     preset = ended.id if ended else find_motion_preset(tx, body, meeting, earlier)
-    return budgets_now(tx, body, reader, meeting.held_at, ended=ended), preset
+    return budgets_now(tx, body, EVERYONE, meeting.held_at, ended=ended), preset
 
 
 def funding_of(

@@ -23,19 +23,14 @@ FINAL = {
 """The message key of the confirmation dialog for each action that cannot be undone."""
 
 
-def final(made: Block, words: Words, *, open_ones: int = 0, is_nomination: bool = False) -> Block:
-    """Return the button `made` with a confirmation dialog added if its action cannot be undone.
-
-    `open_ones` is the number of unanswered corrections to warn about.
-    """
+def final(made: Block, words: Words, *, is_nomination: bool = False) -> Block:
+    """Return the button `made` with a confirmation dialog added if its action cannot be undone."""
     name = FINAL.get(made["action_id"])
     if name is None:
         return made
     name = "not-nominated" if is_nomination else name
     title, sure = words.say(f"{name}-title"), words.say(f"{name}-sure")
     yes = words.say(f"{name}-yes") if words.has(f"{name}-yes") else made["text"]["text"]
-    if open_ones:
-        sure = words.say("pair", first=words.say("approve-minutes-open", count=open_ones), second=sure)
     return asking_first(made, title, sure, yes, words.say("close-form"))
 
 
@@ -55,7 +50,7 @@ def sending(asked: str, words: Words, *, authority: bool, is_nomination: bool = 
     ]
 
 
-def minutes_button(name: str, meeting: str, words: Words, *, open_ones: int = 0) -> Block:
+def minutes_button(name: str, meeting: str, words: Words) -> Block:
     """Return a button for a meeting's minutes. `name` is "notes", "send", "approve" or "release"."""
     element = button(f"minutes.{name}", words.say(f"button-{name}-minutes"), meeting)
-    return final(element, words, open_ones=open_ones)
+    return final(element, words)
