@@ -12,7 +12,7 @@ from itertools import pairwise
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
+    from collections.abc import Collection, Mapping, Sequence
 
 MIN_INDENT = 2
 _PART = r"(?:[a-z]|\([a-z]{1,4}\)|\((?:\d{1,2})\))"
@@ -24,8 +24,10 @@ NUMBER = re.compile(
       | \(?(?P<whole>\d{{1,4}}{_PART}{{0,2}})[.):]?
       | \(?(?P<letters>[a-z]|[ivx]{{2,5}}|[A-Z]|[IVX]{{2,5}})[.)]
       | (?P<stem>\d{{1,4}}|[a-zA-Z]|[IVX]{{2,5}})[A-Z]\.
+      | (?P<outer>\d{{1,4}}|[IVX]{{1,5}})\.[a-zA-Z](?:\.\d\d?)*[.)]
     )(?:(?:(?:\ ?[-–—:|])?\ |[,;|](?!\ ?\d)\ ?)(?P<title>.+)
-      | (?<=[.)])(?P<joined>(?:[A-Z][a-z]|(?<=\))[A-Z]|(?<=\d[.)])(?![ivx]+\b)[a-zA-Z]{{2}}).*))?""",
+      | (?:(?<=[.)])|(?<=\.\d)|(?<=\.\d\d))
+        (?P<joined>(?:[A-Z][a-z]|(?<=\))[A-Z]|(?<=\d[.)])(?![ivx]+\b)[a-zA-Z]{{2}}).*))?""",
     re.VERBOSE | re.ASCII,
 )
 _NOT_A_NUMBER = re.compile(r"[\d.]+(?:st|nd|rd|th|af|il|[ap]m)|\d\d?/\d\d?/\d{4}")
@@ -68,9 +70,7 @@ def list_numbers(texts: Sequence[str], indents: Sequence[int], restart: int | No
     figures = [figure for at, match in matches.items() if (figure := _read_figure(at, match, indents[at], serials))]
     letters = {at: match["letters"] for at, match in matches.items() if match["letters"]}
     numbered = {
-        at
-        for at in matches.keys() - {figure.at for figure in figures}
-        if _is_lettered(matches[at], [letter for other, letter in letters.items() if other != at])
+        at for at in matches.keys() - {figure.at for figure in figures} if _is_lettered(matches[at], at, letters)
     }
     series = {
         style: _select_series([figure for figure in figures if figure.style == style], restart)
@@ -92,8 +92,8 @@ def list_numbers(texts: Sequence[str], indents: Sequence[int], restart: int | No
 
 
 def _read_figure(at: int, match: re.Match[str], indent: int, serials: Collection[str]) -> _Figure | None:
-    text = match["serial"] or match["dotted"] or match["whole"] or match["label"].rstrip(".")
-    if not re.search(r"\d", text) or match["stem"] == "0" or _NOT_A_NUMBER.fullmatch(text):
+    text = match["serial"] or match["dotted"] or match["whole"] or match["label"].rstrip(".)")
+    if not re.search(r"\d", match["outer"] or text) or match["stem"] == "0" or _NOT_A_NUMBER.fullmatch(text):
         return None
     is_marked = match["label"][-1] in ".)" or match.start("label") > 0
     is_in_sentence = re.match(r"(?!to [a-z])[a-z]", match["title"] or "") is not None
@@ -193,9 +193,11 @@ def _is_part(figure: _Figure, mains: Sequence[_Figure], figures: Sequence[_Figur
     return is_in_order and (not above or any(other.is_first_part for other in siblings))
 
 
-def _is_lettered(match: re.Match[str], others: list[str]) -> bool:
-    """Return whether letters are a number, and not an initial. `others` are the letters of the other lines."""
-    letters = match["letters"]
+def _is_lettered(match: re.Match[str], at: int, lettered: Mapping[int, str]) -> bool:
+    """Return whether letters are a number, and not an initial. `lettered` has each line's letters, by index."""
+    letters, others = match["letters"], [letter for other, letter in lettered.items() if other != at]
+    if match["outer"]:  # IV.A. must be under IV.
+        return match["outer"] in [letter for other, letter in lettered.items() if other < at and letter in ROMAN][-1:]
     if not letters:
         return match["stem"] in ("0", *others)
     is_initial = letters.isupper() and match["label"].endswith(".")

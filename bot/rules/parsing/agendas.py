@@ -107,7 +107,10 @@ def read_lines(text: str, restart: int | None = None) -> list[AgendaLine]:
     indents = [MIN_INDENT * (row.indent + bool(row.bullet)) for row in rows]
     lines: list[AgendaLine] = []
     waiting, outer_indent = "", 0
-    for row, match in zip(rows, list_numbers([row.title for row in rows], indents, restart), strict=True):
+    matches = list_numbers([row.title for row in rows], indents, restart)
+    if _is_bulleted(rows, matches):
+        matches = [None if match and match["whole"] else match for match in matches]
+    for row, match in zip(rows, matches, strict=True):
         title = match and (match["title"] or match["joined"])
         if match and title:
             lines.append(replace(row, label=match["label"], title=title))
@@ -121,6 +124,14 @@ def read_lines(text: str, restart: int | None = None) -> list[AgendaLine]:
         waiting = match["label"] if match and not title else ""
         outer_indent = outer_indent if lines[-1].label == SUB_ITEM else row.indent
     return _number_headings(lines)
+
+
+def _is_bulleted(rows: Sequence[AgendaLine], matches: Sequence[re.Match[str] | None]) -> bool:
+    """Return whether a list from 1 is inside an item, because a commoner bullet marks the first two and the last."""
+    marks = [None if m else (row.bullet, row.indent) for row, m in zip(rows, matches, strict=True) if m or row.bullet]
+    figures = [match["whole"] for match in matches if match and match["whole"]]
+    is_commoner = figures[:1] == ["1"] and marks.count((rows[0].bullet, rows[0].indent)) > len(figures)
+    return is_commoner and marks[0] is not None and marks[0] == marks[1] == marks[-1]
 
 
 def _read_row(row: str, at: int) -> AgendaLine:

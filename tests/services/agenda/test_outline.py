@@ -178,6 +178,43 @@ async def test_a_marker_with_no_space_after_it_continues_its_series(world):
     assert check.outline == ["3.0 PARK", "- (a) POND", "- (b) GATE", "4: HALL"]
 
 
+@pytest.mark.parametrize(
+    ("text", "outline"),
+    [
+        ("3. Park|3.1 Pond|3.2Gate|3.3Staff|4. Hall", "3. Park|- 3.1 Pond|- 3.2 Gate|- 3.3 Staff|4. Hall"),
+        (
+            "3. Park|3.A. Pond|3.A.1. Fish|3.B. Staff|4. Hall",
+            "3. Park|- 3.A. Pond|- - 3.A.1. Fish|- 3.B. Staff|4. Hall",
+        ),
+        (
+            "I. Park|I.A. Pond|I.A.1. Fish|I.B. Staff|II. Hall",
+            "I. Park|- I.A. Pond|- - I.A.1. Fish|- I.B. Staff|II. Hall",
+        ),
+    ],
+)
+async def test_a_part_whose_number_includes_its_headings_goes_to_part_two_alone(world, text, outline):
+    meeting = await called(world, matters="")
+    check = await show(world, meeting, *text.split("|"))
+    assert check.outline == outline.split("|")
+    await check.answer(confidential=[line for line in check.lines if "Staff" in line])
+    assert await list_confidential(world, meeting) == ["Staff"]
+
+
+@pytest.mark.parametrize(
+    ("text", "outline"),
+    [
+        ("* Roof|* Staff|1. Pay|2. Leave|* Hall", "Roof|Staff|- 1. Pay|- 2. Leave|Hall"),
+        ("* Exits|* Phones|1. Roof|2. Hall|3. Park|* Pond", "Exits|Phones|1. Roof|2. Hall|3. Park|- Pond"),
+        ("* Exits|1. Roof|2. Park|* Pond|* Gate", "Exits|1. Roof|2. Park|- Pond|- Gate"),
+        ("* Exits|* Phones|* Films|1. Roof|2. Park", "Exits|Phones|Films|1. Roof|2. Park"),
+        ("* Roof|* Hall|3. Staff|4. Park|* Pond", "Roof|Hall|3. Staff|4. Park|- Pond"),
+    ],
+)
+async def test_a_numbered_list_is_inside_an_item_only_if_the_agenda_is_bulleted(world, text, outline):
+    check = await show(world, await called(world, matters=""), *text.split("|"))
+    assert check.outline == outline.split("|")
+
+
 async def test_a_long_note_is_kept_whole_and_is_withheld_with_its_item(world):
     note = "Members should read the appeal papers. " * 14 + "Bring them."
     meeting = await called(world, matters=f"3. Staff\n{note}\n4. Hall")
