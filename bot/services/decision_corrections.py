@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.support import enough_ask, seconders
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Channel
+from bot.services.agenda.later_business import choose_confidentiality
 from bot.services.common.fields import FieldErrors
 from bot.services.common.messages import announce, send_confidential_copies
 from bot.services.common.permissions import check_permission
@@ -74,6 +75,8 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
     after = next((action.id for action in tx.opened_again(decision.id)), decision.again_of or "")
     form = replace(command.form, act=command.act, body=decision.body, after=after, matter=decision.matter)
     form = replace(form, rescinds=bool(decision.rescinds), papers_from=decision.id)
+    # The vote that is corrected may be public by choice, although it follows a confidential decision.
+    form = replace(form, confidential=choose_confidentiality(tx, form, decision.id), is_reason_preset=bool(after))
     ready = ready_to_open(tx, form, corrects=decision.id)
     if isinstance(ready, Refusal | FieldErrors):
         return ready

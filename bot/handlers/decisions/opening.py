@@ -55,7 +55,7 @@ from bot.views.decisions.closing_hours import HOURS, read_hours
 from bot.views.decisions.funding import is_budget_preset
 from bot.views.decisions.new_decision import CHOOSER, URGENT_VOTE
 from bot.views.decisions.paper_fields import FILE
-from bot.views.decisions.rescinding import RELATION, SEPARATE, to_rescind
+from bot.views.decisions.rescinding import PRESET, RELATION, SEPARATE, to_rescind
 from bot.views.decisions.same_matter import keep_questions
 from bot.views.votes import chairs_actions, decision_forms, filling, proposals
 from bot.views.votes.change_form import confirm_withdrawal
@@ -71,10 +71,10 @@ _CORRECTIONS = frozenset({"decision.correct", "decision.restart"})
 _FIELDS_SHOWN_ON_DEMAND = frozenset({"class", "budget", "plan_line", "consulted", "date", "time"})
 
 
-def _read_metadata(tap: Interaction) -> tuple[str, str, str]:
-    """Return the IDs in the form's metadata: the committee, the earlier decision and the proposal being taken up."""
-    body, earlier, proposal, *_ = [*str(tap.view.get("private_metadata", "")).split(" "), "", ""]
-    return body, earlier, proposal
+def _read_metadata(tap: Interaction) -> tuple[str, str, str, str]:
+    """Return the IDs of the form's committee, earlier decision and proposal being taken up, and its `PRESET`."""
+    body, earlier, proposal, preset, *_ = [*str(tap.view.get("private_metadata", "")).split(" "), "", "", ""]
+    return body, earlier, proposal, preset
 
 
 def _find_other_language(tap: Interaction) -> str:
@@ -86,7 +86,7 @@ async def _read_command(desk: HandlerContext, tap: Interaction) -> OpenDecision:
     """Read the form. If no type was chosen, the cost decides it. A closing time that is hidden is the preset one."""
     command, is_time_hidden = _parse_form(tap), "date" in tap.all_entered and "time" not in tap.all_entered
     if tap.entered(RELATION) == SEPARATE and (followed := await _read_followed(desk, tap, command.after)):
-        command = replace(command, after="", matter=followed.matter)
+        command = replace(command, after="", matter=followed.matter, copied_from=followed.id)
     for opening in await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, body=command.body)):
         kind = command.decision_class or infer_type(opening.terms, command.channel, command.amount, command.money)
         kind = fit_type_to_cost(opening.terms, command.channel, kind, command.amount, command.money)
@@ -101,7 +101,7 @@ async def _read_followed(desk: HandlerContext, tap: Interaction, decision: str) 
 
 
 def _parse_form(tap: Interaction) -> OpenDecision:
-    body, earlier, proposal = _read_metadata(tap)
+    body, earlier, proposal, preset = _read_metadata(tap)
     urgent, language = tap.view.get("callback_id") == "decision.urgent", _find_other_language(tap)
     return OpenDecision(
         act=tap.act,
@@ -126,6 +126,7 @@ def _parse_form(tap: Interaction) -> OpenDecision:
         papers=tap.entered("papers"),
         dropped=list_dropped(tap),
         confidential=tap.entered("confidential"),
+        is_reason_preset=bool(preset),
         money=tap.entered("money"),
         after="" if tap.view.get("callback_id") in _CORRECTIONS else earlier,
         withdraws=earlier if urgent else "",
@@ -232,7 +233,8 @@ def _has_other_wording(tap: Interaction) -> bool:
 async def _switch_wording(desk: HandlerContext, tap: Interaction) -> Block:
     kept = {name: value for name, value in tap.all_entered.items() if name in (HOURS, "date", "time", "confidential")}
     kept |= {FILE: "yes"} if list_uploaded_files(tap) else {}
-    return await _render_following(desk, tap, _read_metadata(tap)[1], tap.entered(RELATION), kept)
+    _, earlier, _, preset = _read_metadata(tap)
+    return await _render_following(desk, tap, earlier, tap.entered(RELATION), kept | {PRESET: preset})
 
 
 async def put_right(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -312,8 +314,8 @@ async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def _render_again(desk: HandlerContext, tap: Interaction, errors: Mapping[str, Finding]) -> Block:
     kind = _FORMS[str(tap.view.get("callback_id", "decision.open"))]
-    body, earlier, proposal = _read_metadata(tap)
-    entered = {"body": body} | tap.all_entered
+    body, earlier, proposal, preset = _read_metadata(tap)
+    entered = {"body": body, PRESET: preset} | tap.all_entered
     if tap.name == "open.more" or "confidential" in entered:
         entered[MORE] = "yes"
     if list_uploaded_files(tap):

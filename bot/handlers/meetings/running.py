@@ -44,7 +44,7 @@ from storage.facts import ItemState
 
 async def item(desk: HandlerContext, tap: Interaction) -> Answer:
     """Add an item to a meeting's agenda, from the submitted form."""
-    meeting, _, rescinds = tap.value.partition(" ")
+    meeting, rescinds, preset, *_ = [*tap.value.split(" "), "", ""]
     tap = replace(tap, value=meeting)
     command = AddItem(
         act=tap.act,
@@ -53,6 +53,7 @@ async def item(desk: HandlerContext, tap: Interaction) -> Answer:
         words=tap.entered("words"),
         papers=tap.entered("papers"),
         confidential=tap.entered("confidential"),
+        is_reason_preset=bool(preset),
         same_matter=read_matter_answers(tap) | ({RESCINDS: rescinds} if rescinds else {}),
     )
     result = await desk.run(add_item, command)

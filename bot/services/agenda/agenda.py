@@ -22,6 +22,7 @@ from bot.services.agenda.agreement import (
 )
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.items import is_late_from, is_other_business, set_title
+from bot.services.agenda.later_business import choose_confidentiality
 from bot.services.agenda.numbering import keep_sent_numbers
 from bot.services.agenda.order import gather_parts, place_item
 from bot.services.agenda.other_business import can_raise, find_waiting_item, take_raised_item
@@ -81,7 +82,8 @@ class AddItem:
     papers: str = ""
     confidential: str = ""
     same_matter: Mapping[str, str] = field(default_factory=dict)
-    """As in `OpenDecision`."""
+    is_reason_preset: bool = False
+    """This and `same_matter` are as in `OpenDecision`."""
 
 
 @service_result
@@ -190,7 +192,8 @@ def _enter_item(
     typed = {"title": command.title, "words": command.words, "papers": command.papers, "label": label or None}
     if label:
         keep_sent_numbers(tx, meeting.meeting.id, tx.items(meeting.meeting.id))
-    item = add_linked_item(tx, meeting, tx.now(), links, late=late, confidential=command.confidential or None, **typed)
+    reason = choose_confidentiality(tx, command, links.replaces) or None
+    item = add_linked_item(tx, meeting, tx.now(), links, late=late, confidential=reason, **typed)
     tx.log(meeting.body.id, "slack:agenda:item-added", {"item": item.id, "late": late, "title": tx.text(item.title)})
     store_added_heading(tx, item)
     return item

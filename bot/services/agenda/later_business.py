@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol
 
 from bot.services.agenda.items import is_automatic, lies_ahead
+from bot.services.common.fields import clean_text
 from bot.services.matters.headings import find_motion_scope
 from bot.services.matters.labels import label_items, list_headings
 from bot.services.record.matter_links import REPLACES, REPLACES_OTHER, RESCINDS
@@ -36,6 +37,24 @@ class Business:
             {ident: item for ident, item in self.items.items() if item.confidential is None},
             {ident: decision for ident, decision in self.decisions.items() if decision.confidential is None},
         )
+
+
+class _Form(Protocol):
+    @property
+    def confidential(self) -> str: ...
+    @property
+    def is_reason_preset(self) -> bool: ...
+
+
+def choose_confidentiality(tx: Transaction, form: _Form, *followed: str) -> str:
+    """Return why new business that follows these decisions is confidential, or "" if it is public.
+
+    An empty field is an answer only if someone cleared it. A decision may have been marked since the form was opened.
+    """
+    if form.is_reason_preset or clean_text(form.confidential):
+        return form.confidential
+    earlier = (tx.decision(ident) for ident in dict.fromkeys(followed) if ident)
+    return next((decision.confidential for decision in earlier if decision and decision.confidential), "")
 
 
 def follows_heading(item: AgendaItem) -> bool:

@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
+from bot.services.agenda.later_business import choose_confidentiality
 from bot.services.common.fields import TEXT_LIMIT, TITLE_LIMIT, clean_text
 from bot.services.decisions.form import in_both
 from bot.services.decisions.matter_interests import join_matters
@@ -49,7 +50,8 @@ def link_form(tx: Transaction, form: OpenDecision) -> tuple[OpenDecision, Links]
     after = form.after or links.replaces or _choose_earlier(tx, form, links, text)
     rescinds = form.rescinds or links.rescinds
     after = follow_last_attempt(tx, form.after or links.replaces) if rescinds else after
-    return replace(form, after=after, rescinds=rescinds), links
+    reason = choose_confidentiality(tx, form, form.copied_from, form.after, links.replaces, after)
+    return replace(form, after=after, rescinds=rescinds, confidential=reason), links
 
 
 def list_waiting(tx: Transaction, form: OpenDecision, links: Links) -> list[Decision]:

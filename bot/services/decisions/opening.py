@@ -133,6 +133,7 @@ def open_decision(tx: Transaction, command: OpenDecision) -> Opened | ToBeSecond
     if isinstance(ready, Refusal | FieldErrors):
         return ready
     command = replace(with_files_stored(tx, command), decision_class=ready.draft.decision_class)
+    command = replace(command, confidential=ready.draft.confidential or "")
     held = hold_action(tx, ready.body, command, ready.links)
     waiting = held or await_seconders(tx, ready.body, command.channel, ready.draft.title, as_kept(command))
     return waiting or open_ready(tx, command, ready)

@@ -86,7 +86,11 @@ class OpenDecision:
     budget: str = ""
     project: str = ""
     confidential: str = ""
-    """The reason for keeping the decision confidential. If empty, it is not confidential."""
+    """The reason for keeping the decision confidential. If empty, it has that of any decision that it follows."""
+    is_reason_preset: bool = False
+    """The form was filled in with such a reason, so an empty `confidential` is a choice to make this one public."""
+    copied_from: str = ""
+    """The ID of the decision whose words filled in the form, if that is not `after`."""
     money: str = ""
     under: str = ""
     agreed: bool = False

@@ -27,7 +27,7 @@ from bot.views.decisions.closing_hours import CHOSEN_TIME, HOURS, ask_hours
 from bot.views.decisions.money import MONEY, commits
 from bot.views.decisions.new_decision import URGENT_VOTE
 from bot.views.decisions.paper_fields import FILE, NO_PAPERS, PaperOptions, ask_files, ask_which_to_keep
-from bot.views.decisions.rescinding import RELATION, SEPARATE, ask_relation
+from bot.views.decisions.rescinding import PRESET, RELATION, SEPARATE, ask_relation
 from bot.views.decisions.rule import label_class
 
 if TYPE_CHECKING:
@@ -91,7 +91,7 @@ def opening(
         [shown for block in blocks for shown in (block, *_render_error(block, brief, values, errors, words))],
         submit=words.say(f"submit-{'opening' if form_of == 'again' else form_of}"),
         close=words.say("close-form"),
-        about=f"{brief.body.id} {after} {proposal}".strip(),
+        about=f"{brief.body.id} {after} {proposal} {values.get(PRESET, '')}".strip(),
     )
 
 

@@ -21,6 +21,8 @@ if TYPE_CHECKING:
 RELATION = "relation"
 """The field that says how a new vote relates to a decision in force: `REPLACES`, `RESCINDS` or `SEPARATE`."""
 SEPARATE = "separate"
+PRESET = "preset"
+"""In a form's values and metadata, it says that the form was opened with a reason for confidentiality."""
 MAX_TITLE, MAX_OPTION_TITLE = 120, 50
 
 
@@ -43,8 +45,13 @@ def to_rescind(original: DecisionBrief, words: Words) -> dict[str, str]:
         RELATION: RESCINDS,
         "title": plainly(words.say("rescind-title", title=title)),
         "text": plainly(words.say("rescind-text", ref=original.ref, title=title)),
-        "confidential": original.confidential or "",
+        **preset_reason(original),
     }
+
+
+def preset_reason(earlier: DecisionBrief) -> dict[str, str]:
+    """Return the form values that keep a confidential decision's reason, and record that the form was given it."""
+    return {"confidential": earlier.confidential or "", PRESET: PRESET if earlier.confidential else ""}
 
 
 def ask_relation(followed: FollowedBrief | None, entered: str, words: Words) -> list[Block]:

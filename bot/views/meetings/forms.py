@@ -21,6 +21,7 @@ from bot.views.components.callers import name_callers
 from bot.views.components.clock_fields import bank_holiday, clock_change, how_long
 from bot.views.components.form import Field, question
 from bot.views.decisions.new_decision import describe_notice
+from bot.views.decisions.rescinding import PRESET
 from bot.views.decisions.rule import label_class
 from bot.views.meetings.agenda_lines import render_lines_field
 from bot.views.meetings.consent import ask_consent
@@ -150,14 +151,16 @@ def add_item(brief: MeetingBrief, words: Words, entered: Mapping[str, str] | Non
 
     `entered` has values from the form for a vote, and `rescinds` is the ID of a decision that the item is to rescind.
     """
-    title, text, confidential = ((entered or {}).get(name, "") for name in ("title", "text", "confidential"))
+    names = ("title", "text", "confidential", PRESET)
+    title, text, confidential, preset = ((entered or {}).get(name, "") for name in names)
     fields = [
         form.typed(question("title", "item-title", words), entered=title, most=ITEM_TITLE_LIMIT),
         form.typed(question("words", "item-words", words, optional=True), entered=text, lines=True, most=WORDS),
         form.typed(question("papers", "open-papers", words, optional=True), lines=True, most=PAPERS_LIMIT),
         form.typed(question("confidential", "open-confidential", words, optional=True), entered=confidential, most=500),
     ]
-    return _render_form(brief, "agenda.add", "item", "", fields, words, about=f"{brief.meeting.id} {rescinds}".strip())
+    about = f"{brief.meeting.id} {rescinds} {preset}".strip()
+    return _render_form(brief, "agenda.add", "item", "", fields, words, about=about)
 
 
 def list_way_choices(brief: MeetingBrief, words: Words, *, has_proxy_votes: bool = False) -> list[tuple[str, str, str]]:

@@ -14,6 +14,7 @@ from bot.views.components.blocks import Block, actions
 from bot.views.decisions import buttons, translation
 from bot.views.decisions.funding import NO_BUDGET
 from bot.views.decisions.opening_form import preset_urgent_close
+from bot.views.decisions.rescinding import preset_reason
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
@@ -26,7 +27,7 @@ def to_open_again(about: DecisionBrief) -> dict[str, str]:
     """Return the form values for reopening a decision. A confidential one stays so unless the field is cleared."""
     kind = "" if is_type_settled(about.terms, Channel.REMOTE) else find_listed_type(about.terms, about.decision_class)
     entered = {"title": get_stored_title(about.title), "text": about.text, "class": kind, "plan_line": about.plan_line}
-    entered |= {"papers": about.papers or "", "confidential": about.confidential or ""}
+    entered |= {"papers": about.papers or "", **preset_reason(about)}
     entered |= translation.entered(about)
     if about.amount_pence:
         entered["amount"] = f"{about.amount_pence // 100}.{about.amount_pence % 100:02}"

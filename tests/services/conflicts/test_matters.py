@@ -267,7 +267,7 @@ class TestWhoseInterestItIs:
 @pytest.mark.parametrize(("confidential", "nature"), [("", WITHHELD), ("It names staff.", OWNS["nature"])])
 async def test_words_declared_in_confidence_stay_out_of_a_public_vote(world, confidential, nature):
     first = await lost_after_ruling(world, confidential="It names staff.")
-    entry = await entry_on(world, await again(world, first, confidential=confidential))
+    entry = await entry_on(world, await again(world, first, confidential=confidential, is_reason_preset=True))
     assert (entry.ruling, entry.nature) == (Ruling.WITHDRAW, nature)
 
 

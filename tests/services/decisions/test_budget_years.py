@@ -177,7 +177,7 @@ async def test_only_a_confidential_replacement_keeps_a_confidential_decisions_en
     old, _ = await enter_years(world, 2026, 2027)
     first = await carry(world, 2400, confidential="Staffing", budget=old)
     world.now = datetime(2027, 4, 12, 9, tzinfo=UTC)
-    await carry(world, 3000, after=first, confidential=reason)
+    await carry(world, 3000, after=first, confidential=reason, is_reason_preset=True)
     briefs = await world.look(lambda tx: budgets_of(tx, tx.body(world.body), reader=SECRETARY))
     assert [brief.decided // 100 for brief in briefs] == decided[:2]
 

@@ -31,7 +31,7 @@ SAMPLE = {name: f"Sample {name}" for name in (*TEXT_FIELDS, "project")}
 OTHER_FIELDS = {
     OpenDecision: """
         withdraws withdrawal_reason hours
-        files uploads papers_from dropped
+        files uploads papers_from dropped is_reason_preset copied_from
         act body decision_class channel amount date time which zone budget project money under agreed after proposal
         elsewhere title_there text_there matter same_matter can_ask confirmed rescinds replaces
     """,

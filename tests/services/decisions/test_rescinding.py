@@ -287,7 +287,7 @@ async def test_the_same_matter_question_can_be_answered_by_rescinding(world):
 
 async def test_a_confidential_title_is_not_shown_on_its_rescission(world):
     original = await carry(world, 6000, title="Dr Rees’s settlement", confidential="Staff matter")
-    motion = await rescind(world, original)
+    motion = await rescind(world, original, is_reason_preset=True)
     assert "Rees" not in str(await list_screens(world, motion))
 
 

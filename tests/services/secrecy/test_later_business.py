@@ -9,7 +9,9 @@ import pytest
 from bot.delivery import outbox
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.later_business import find_open_followers
+from bot.services.decision_corrections import CorrectDecision, correct_decision
 from bot.services.decisions.disclosure import Disclose, disclose
+from bot.services.decisions.proposal import OpenDecision
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.petitions.joining import Join, join
 from bot.services.record.matter_links import RESCINDS
@@ -132,6 +134,29 @@ async def test_a_proposal_that_needs_a_seconder_leaves_the_channel(room, is_seco
         accepted(await world.do(join, Join, PEOPLE["gp"], petition=waiting.petition))
     assert await list_in_channel(room) == []
     assert [vote.confidential for vote in await world.look(lambda tx: tx.opened_again(motion))] == [REASON]
+
+
+async def test_a_proposal_to_rescind_a_confidential_decision_never_reaches_the_channel(room):
+    world = room.world
+    item, motion, _ = await dismiss(
+        world, remote={"seconded": {"clause": "3.2", "rule": {"count": "for", "at_least": 2}}}
+    )
+    await mark(world, item)
+    assert (await world.open(after=motion, rescinds=True, date="2026-12-14", **RESCIND)).petition
+    assert await list_in_channel(room) == []
+
+
+@pytest.mark.parametrize("reason", [REASON, None], ids=["marked meanwhile", "public by choice"])
+async def test_a_corrected_vote_is_as_confidential_as_the_vote_that_it_corrects(world, reason):
+    item, motion, _ = await dismiss(world)
+    if reason is None:
+        await mark(world, item)
+    vote = await start(world, after=motion, rescinds=True, is_reason_preset=reason is None, **RESCIND)
+    if reason is not None:
+        await mark(world, item)
+    form = OpenDecision(act=world.act(LEAD), body=world.body, date="2026-12-14", time="12:00", can_ask=True, **RESCIND)
+    corrected = accepted(await world.do(correct_decision, CorrectDecision, LEAD, decision=vote, form=form))
+    assert (await stored(world, corrected.decision)).confidential == reason
 
 
 async def test_public_business_that_followed_from_confidential_business_is_found(world):
