@@ -27,7 +27,7 @@ async def choose(world, item, decision, **changes):
     """Enter a motion with this decision as the answer about replacing. Return the response and the item's notes."""
 
     def put(tx, motion):
-        motion = replace(motion, same_matter={"replaces.": decision}, can_ask=True, **changes)
+        motion = replace(motion, same_matter={"replaces.": decision}, **changes)
         write = partial(write_overtaken_note, motion, "hands", "GBP", words())
         return put_or_note(tx, PutOrNote(act=motion.act, service=put_decision, motion=motion, write_note=write))
 
