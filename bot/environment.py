@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Mapping
 from pathlib import Path
 
@@ -10,6 +11,8 @@ MAX_BYTES = 10_000
 _LINE_BREAK_ERROR = (
     "contains a line break: save the settings file with Unix or Windows line endings (LF or CRLF), one setting per line"
 )
+_COMMENT = re.compile(r"[ \t]#")
+_COMMENT_ERROR = "{0}: has a comment after its value: move it to its own line. If it is part of the value, use {0}_FILE"
 
 
 class SettingsError(Exception):
@@ -27,11 +30,13 @@ def read_environment(environ: Mapping[str, str], names: Collection[str]) -> dict
     is enclosed in quotes. `NAME_FILE` names a file that contains the value of `NAME`.
 
     Raises `SettingsError` if that file cannot be read, if both variables are set, or if a variable spans several lines,
-    as happens when an env file has classic Mac (CR) line endings.
+    as happens when an env file has classic Mac (CR) line endings. It also refuses a comment after a value, which
+    systemd and Docker pass on as part of it.
     """
     variables = {name.lower(): _strip_value(value) for name, value in environ.items()}
     values = {name: variables[name] for name in names if variables.get(name)}
     problems = [f"{name.upper()}: {_LINE_BREAK_ERROR}" for name, value in values.items() if len(value.splitlines()) > 1]
+    problems += [_COMMENT_ERROR.format(name.upper()) for name, value in values.items() if _COMMENT.search(value)]
     for name in names:
         file = variables.get(f"{name}_file", "")
         if file and name in values:

@@ -18,6 +18,7 @@ from bot.environment import SettingsError, read_environment
 from bot.rules.parsing.addresses import to_sendable
 
 LAST_PORT = 65_535
+DEFAULT_DATABASE = "sqlite:///quorate.db"
 
 
 def _token_validator(prefix: str) -> AfterValidator:
@@ -166,7 +167,7 @@ class Settings(BaseSettings):
     )
     slack_history: bool = True
     """Whether the app may read conversation history to see if a message was posted when Slack's response was lost."""
-    database_url: Annotated[Database, Field(repr=False)] = "sqlite:///quorate.db"
+    database_url: Annotated[Database, Field(repr=False)] = DEFAULT_DATABASE
     quorate_host: Host = "127.0.0.1"
     quorate_port: Annotated[int, Field(ge=0, le=LAST_PORT)] = 3000
     quorate_sweep_seconds: Annotated[int, Field(ge=1, le=60)] = 5
@@ -216,16 +217,17 @@ def read_settings() -> Settings:
 
 
 def read_database_url(given: str = "", flag: str = "--database") -> str:
-    """Return the database URL, for commands that do not need Slack. Raises `SettingsError` if a setting is invalid.
+    """Return the database URL, for commands that do not need Slack. Raises `SettingsError` if it is invalid.
 
     `given` is a URL from the command line, which overrides the environment. Errors name it as `flag`.
+    No other setting is read, so that a mistake in one can't stop the nightly backup.
     """
-    if given:
-        try:
-            return TypeAdapter(Database).validate_python(given)
-        except ValidationError as error:
-            raise SettingsError(tuple(f"{flag}: {_format_problem(problem)}" for problem in error.errors())) from None
-    return build_settings().database_url
+    url = given or read_environment(os.environ, ["database_url"]).get("database_url", DEFAULT_DATABASE)
+    try:
+        return TypeAdapter(Database).validate_python(url)
+    except ValidationError as error:
+        name = flag if given else "DATABASE_URL"
+        raise SettingsError(tuple(f"{name}: {_format_problem(problem)}" for problem in error.errors())) from None
 
 
 def build_settings(**given: Any) -> Settings:

@@ -193,6 +193,11 @@ class Store:
         """Return the database's time, plus the demo's offset."""
         return await self._read(self._clock)
 
+    async def last_backup_at(self) -> datetime | None:
+        """Return when the last backup was taken, or None if `quorate backup` has never recorded one."""
+        row = await self._read(lambda link: link.row(everywhere.LAST_BACKUP))
+        return None if row is None else row[0]
+
     async def due(self, now: datetime) -> list[tuple[str, str]]:
         """Return `(team, decision)` for each open decision whose deadline has passed, earliest first."""
         return [(decision.team, decision.id) for decision in await self._decisions(everywhere.DUE, now=now)]

@@ -1,56 +1,105 @@
-"""`quorate backup`: make a self-contained copy of a SQLite database while Quorate is running."""
+"""`quorate backup`: make a self-contained copy of the database while Quorate is running, and delete old copies."""
 
 from __future__ import annotations
 
 import contextlib
 import os
+import re
 import sqlite3
 import uuid
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import TextIO
 
 from sqlalchemy import make_url
+from sqlalchemy.exc import SQLAlchemyError
+
+from bot.cli.options import CommandError, prints_command_errors
+from bot.clock import Clock
+from bot.delivery.trouble import in_plain_words
+from storage.database.dumping import dump
+from storage.database.failures import DumpError, ForgetfulError
+from storage.database.last_backup import record_backup
+from storage.snapshot import open_snapshot
+
+_DATED_NAME = re.compile(r"quorate-\d{4}-\d\d-\d\d-\d{6}-(?P<installation>\w+)\.(db|dump)")
 
 
-def backup(target: Path, *, database: str, out: TextIO, err: TextIO) -> int:
-    """Back up a SQLite database to the new file `target`. Return 0 if the copy is intact, or 2 on failure."""
-    source = sqlite_file(database)
-    if source is None:
-        print("This is not a SQLite database. For PostgreSQL, use pg_dump --format=custom --file=FILE", file=err)
-        return 2
-    if not source.is_file():
-        print(f"{source}: there is no such database", file=err)
-        return 2
-    if target.exists():
-        return _refuse_overwrite(target, err)
-    if not target.parent.is_dir():
-        print(f"{target}: there is no such folder", file=err)
-        return 2
-    part = target.with_name(f".{target.name}.{uuid.uuid4().hex[:8]}")
+@prints_command_errors
+def backup(target: Path, *, keep: int | None, database: str, out: TextIO, err: TextIO) -> int:
+    """Back up to the new file `target`, or to a dated file if it is a folder. Return 0 if the copy is whole, or 2.
+
+    With `keep`, only that many of this installation's dated files stay in the folder.
+    """
+    source, now = sqlite_file(database), Clock().now()
+    if source is not None and not source.is_file():
+        raise CommandError(f"{source}: there is no such database")
+    if not (target.parent if keep is None else target).is_dir():
+        raise CommandError(f"{target}: there is no such folder")
     try:
-        copy_whole(source, part)
-        target.touch(exist_ok=False)
-        part.replace(target)
+        installation = _read_installation(database)
+        if target.is_dir():
+            target /= f"quorate-{now.astimezone(UTC):%Y-%m-%d-%H%M%S}-{installation}.{'db' if source else 'dump'}"
+        _write(database, target)
     except FileExistsError:
-        return _refuse_overwrite(target, err)
-    except (OSError, sqlite3.Error, DamagedError) as error:
-        print(f"no backup was made: {_explain(error)}", file=err)
-        return 2
-    finally:
-        part.unlink(missing_ok=True)
+        raise CommandError(f"{target} already exists, and a backup never overwrites a file") from None
+    except (OSError, sqlite3.Error, SQLAlchemyError, DamagedError, DumpError) as error:
+        raise CommandError(f"no backup was made: {_explain(error)}") from error
     print(f"{target}: {target.stat().st_size / 1e6:.1f} MB, whole", file=out)
+    _record(database, now, err)
+    if keep is not None:
+        for file in _list_earlier(target, installation)[keep - 1 :]:
+            file.unlink(missing_ok=True)
+            print(f"{file}: deleted", file=out)
     return 0
 
 
+def _read_installation(database: str) -> str:
+    """Return the start of the database's ID, so that one created after a loss never deletes the real copies."""
+    with open_snapshot(database) as snapshot:
+        if not (installation := snapshot.installation()):
+            raise DumpError("the database has none of Quorate's tables. Check DATABASE_URL, or run quorate migrate.")
+    return installation[:8]
+
+
+def _write(database: str, target: Path) -> None:
+    """Give the copy its name only once it is whole. Raises FileExistsError if the name is taken."""
+    if target.exists():
+        raise FileExistsError
+    part = target.with_name(f".{target.name}.{uuid.uuid4().hex[:8]}")
+    try:
+        if (source := sqlite_file(database)) is None:
+            dump(database, part)
+        else:
+            copy_whole(source, part)
+        target.touch(exist_ok=False)
+        part.replace(target)
+    finally:
+        part.unlink(missing_ok=True)
+
+
+def _record(database: str, taken_at: datetime, err: TextIO) -> None:
+    """A backup of a database that can only be read is still a backup."""
+    try:
+        record_backup(database, taken_at)
+    except (sqlite3.Error, SQLAlchemyError, ForgetfulError) as error:
+        reason = in_plain_words(error) or type(error).__name__
+        print(f"The backup is whole, but quorate doctor will not know of it. {reason}", file=err)
+
+
+def _list_earlier(newest: Path, installation: str) -> list[Path]:
+    """Return the installation's other dated backups in the same folder, newest first."""
+    names = (_DATED_NAME.fullmatch(file.name) for file in newest.parent.iterdir() if file != newest)
+    ours = (newest.with_name(name[0]) for name in names if name and name["installation"] == installation)
+    return sorted(ours, reverse=True)
+
+
 def _explain(error: Exception) -> str:
-    """Describe an error, adding a hint for I/O errors, because SQLite reports some full disks that way."""
-    is_io_error = getattr(error, "sqlite_errorname", "").startswith("SQLITE_IOERR")
-    return f"{error}. Check that neither the database's disk nor the backup's is full." if is_io_error else str(error)
-
-
-def _refuse_overwrite(target: Path, err: TextIO) -> int:
-    print(f"{target} already exists, and a backup never overwrites a file", file=err)
-    return 2
+    """Describe an error in one line, with a hint for I/O errors, because SQLite reports some full disks that way."""
+    cause = getattr(error, "orig", error)
+    reason = " ".join(str(cause).split())
+    is_io_error = getattr(cause, "sqlite_errorname", "").startswith("SQLITE_IOERR")
+    return f"{reason}. Check that neither the database's disk nor the backup's is full." if is_io_error else reason
 
 
 class DamagedError(Exception):

@@ -29,7 +29,7 @@ _GROUPS = {
         "verify": "check the audit log and every result, or an evidence file",
     },
     "look after the data": {
-        "backup": "back up a SQLite database, even while Quorate is running",
+        "backup": "back up the database, even while Quorate is running",
         "restore": "restore a backup, and tell people what was lost",
         "migrate": "upgrade the database to this version",
         "copy": "move a SQLite database to PostgreSQL, and verify the copy",

@@ -20,12 +20,13 @@ def add_operating(verbs: argparse._SubParsersAction[Parser], with_database: Call
     manifest.set_defaults(run=_run_manifest)
 
     backup = verbs.add_parser("backup")
-    backup.add_argument("file", type=Path, metavar="FILE", help="the backup to create; must not exist")
+    backup.add_argument("file", type=Path, metavar="FILE", help="the backup to create, or a folder for dated ones")
+    backup.add_argument("--keep", type=_count, metavar="N", help="then delete all but the folder's newest N backups")
     with_database(backup).set_defaults(run=_run_backup)
 
     restore = verbs.add_parser("restore")
     source = restore.add_mutually_exclusive_group(required=True)
-    source.add_argument("file", nargs="?", type=Path, metavar="FILE", help="a SQLite backup that `backup` wrote")
+    source.add_argument("file", nargs="?", type=Path, metavar="FILE", help="a backup that `backup` wrote")
     source.add_argument("--after-pg-restore", action="store_true", help="finish a restore that pg_restore has loaded")
     restore.add_argument(
         "--replaced",
@@ -45,6 +46,12 @@ def add_operating(verbs: argparse._SubParsersAction[Parser], with_database: Call
     doctor.set_defaults(run=_run_doctor)
 
 
+def _count(typed: str) -> int:
+    if not typed.isdecimal() or int(typed) < 1:
+        raise argparse.ArgumentTypeError(f"{typed} is not a number of copies: use 1 or more")
+    return int(typed)
+
+
 def _run_manifest(args: argparse.Namespace) -> int:
     from bot.manifests import manifest_text  # noqa: PLC0415
 
@@ -55,7 +62,7 @@ def _run_manifest(args: argparse.Namespace) -> int:
 def _run_backup(args: argparse.Namespace) -> int:
     from bot.cli.backup import backup  # noqa: PLC0415
 
-    return backup(args.file, database=read_database_url(args.database), out=sys.stdout, err=sys.stderr)
+    return backup(args.file, keep=args.keep, database=read_database_url(args.database), out=sys.stdout, err=sys.stderr)
 
 
 def _run_doctor(args: argparse.Namespace) -> int:

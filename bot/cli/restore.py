@@ -1,7 +1,7 @@
 """`quorate restore`: put a backup into use, keep protections in force, hold committees and tell people what was lost.
 
-On SQLite the work is done on a copy of the backup, which then replaces the database in one rename. On PostgreSQL
-`pg_restore` has loaded the backup, and the rest is one transaction.
+The work is done on a copy of the backup, which then takes the database's name in one step. The old database is kept
+under another name. If `pg_restore` was run by hand, the rest is one transaction on the database that it loaded.
 """
 
 from __future__ import annotations
@@ -9,7 +9,8 @@ from __future__ import annotations
 import asyncio
 import sqlite3
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import ExitStack, closing, contextmanager, suppress
+from contextlib import AbstractContextManager, ExitStack, closing, contextmanager, suppress
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, TextIO
@@ -21,7 +22,6 @@ from bot.cli.backup import DamagedError, copy_whole, sqlite_file
 from bot.cli.database import COULD_NOT, open_existing_store
 from bot.cli.options import CommandError
 from bot.cli.restore_files import (
-    InUseError,
     check_backup,
     is_intact,
     list_kept_files,
@@ -30,14 +30,20 @@ from bot.cli.restore_files import (
     swap,
 )
 from bot.cli.restore_report import describe_outcome
+from bot.clock import Clock
 from bot.delivery.trouble import in_plain_words, is_disk_full
 from bot.services.restore.comparison import has_gaps, is_older_copy, plan_from_earlier, plan_restore
 from bot.upgrades.runner import upgrade_data
-from storage.snapshot import Snapshot, connect_read_only, open_snapshot, read_sqlite
+from storage.database.dumping import is_dump, load
+from storage.database.failures import DumpError, InUseError
+from storage.database.replacing import stage_replacement
+from storage.snapshot import Snapshot, open_snapshot, read_sqlite
 from storage.store import open_store
 
 if TYPE_CHECKING:
     from bot.services.restore.comparison import Step
+
+    Opener = Callable[[], AbstractContextManager[Snapshot]]
 
 
 _READ_ERRORS = (sqlite3.Error, SQLAlchemyError, ValueError, LookupError, TypeError)
@@ -45,18 +51,13 @@ _READ_ERRORS = (sqlite3.Error, SQLAlchemyError, ValueError, LookupError, TypeErr
 
 
 def restore(backup: Path, *, database: str, out: TextIO, err: TextIO, replaced: Sequence[str] = ()) -> int:
-    """Restore a SQLite backup. Return 0 if it is in use, or 2 if nothing was changed.
+    """Restore a backup. Return 0 if it is in use, or 2 if nothing was changed.
 
     `replaced` has the URL of the old database, if it has been moved, and then those that earlier restores replaced.
     """
     target = sqlite_file(database)
     if target is None:
-        print(
-            "For PostgreSQL, run pg_restore and then quorate restore --after-pg-restore "
-            "(see docs/administration/restoring.md)",
-            file=err,
-        )
-        return COULD_NOT
+        return _report(lambda: _restore_dump(backup, database, replaced), out, err)
     return _report(lambda: _restore_file(backup, target.resolve(), replaced), out, err)
 
 
@@ -75,7 +76,7 @@ def _report(work: Callable[[], list[str]], out: TextIO, err: TextIO) -> int:
         print("Quorate is still using the database: stop it first", file=err)
         return COULD_NOT
     except Exception as error:
-        is_plain = isinstance(error, CommandError | DamagedError | OSError) and not is_disk_full(error)
+        is_plain = isinstance(error, CommandError | DamagedError | DumpError | OSError) and not is_disk_full(error)
         if (reason := str(error) if is_plain else in_plain_words(error)) is None:
             raise
         print(f"nothing was restored: {' '.join(reason.split())}", file=err)
@@ -88,16 +89,14 @@ def _restore_file(backup: Path, target: Path, replaced: Sequence[str]) -> list[s
     check_backup(backup, target)
     with TemporaryDirectory(prefix=f".{target.name}.", dir=target.parent) as folder:
         staged = Path(folder) / "restored.db"
-        url = make_url("sqlite://").set(database=str(staged)).render_as_string()
+        url = _build_sqlite_url(staged)
         copy_whole(backup, staged)
         _migrate(url, backup)
         with lock_database(target) as old:
             is_whole = old is not None and is_intact(old)
-            with open_snapshot(url) as restored:
-                steps = _plan_from_urls(restored, replaced) if replaced else _plan(restored, old, is_whole=is_whole)
-                if has_gaps(steps):
-                    steps = [*_plan_from_kept_files(restored, target), *steps]
-                is_unrelated = _holds_other_committees(restored, old)
+            earlier = [_build_sqlite_url(file) for file in list_kept_files(target)]
+            open_old = None if old is None else partial(read_sqlite, old)
+            steps, is_unrelated = _plan(url, open_old, replaced, earlier, is_whole=is_whole)
             results = asyncio.run(_apply(url, steps))
             with closing(sqlite3.connect(staged)) as connection:
                 merge_journal(connection, staged)
@@ -108,17 +107,49 @@ def _restore_file(backup: Path, target: Path, replaced: Sequence[str]) -> list[s
             elif old is not None:
                 old.close()  # Closing it after the swap would delete a journal of the same name.
             kept = swap(staged, target)
-    lines = [f"{target} has been restored from the backup"]
+    return [*_describe_swap(str(target), kept, replaced, is_unrelated=is_unrelated), *describe_outcome(results)]
+
+
+def _build_sqlite_url(file: Path) -> str:
+    return make_url("sqlite://").set(database=str(file)).render_as_string()
+
+
+def _restore_dump(backup: Path, database: str, replaced: Sequence[str]) -> list[str]:
+    if not backup.is_file():
+        raise CommandError(f"there is no file {backup}")
+    if not is_dump(backup):
+        raise CommandError(
+            f"{backup} is not a PostgreSQL backup. Restore a SQLite one to SQLite, then use quorate copy"
+        )
+    with stage_replacement(database) as replacement:
+        url = replacement.staged_url
+        load(backup, url)
+        with open_snapshot(url) as restored:
+            if not restored.installation():
+                raise CommandError(f"{backup} is not a Quorate backup")
+        _migrate(url, backup)
+        open_old = partial(open_snapshot, database)
+        steps, is_unrelated = _plan(url, open_old, replaced, replacement.list_kept_urls(), is_whole=True)
+        results = asyncio.run(_apply(url, steps))
+        kept = replacement.swap(Clock().now())
+    name = f"The database {make_url(database).database}"
+    return [
+        *_describe_swap(name, [kept] if kept else [], replaced, is_unrelated=is_unrelated),
+        *describe_outcome(results),
+    ]
+
+
+def _describe_swap(name: str, kept: Sequence[object], replaced: Sequence[str], *, is_unrelated: bool) -> Iterator[str]:
+    yield f"{name} has been restored from the backup"
     if kept:
-        lines.append(f"What was there before is kept as {', '.join(map(str, kept))}")
+        yield f"What was there before is kept as {', '.join(map(str, kept))}"
     elif not replaced:
-        lines.append("There was no database there. If Quorate keeps it elsewhere, run this again with --database.")
+        yield "There was no database there. If Quorate keeps it elsewhere, run this again with --database."
     if is_unrelated:
-        lines.append(
+        yield (
             "WARNING: that database has other committees, and the backup was not taken from it."
             f" If this was the wrong backup, move {kept[0]} back before you start Quorate."
         )
-    return [*lines, *describe_outcome(results)]
 
 
 def _migrate(url: str, backup: Path) -> None:
@@ -131,14 +162,30 @@ def _migrate(url: str, backup: Path) -> None:
         store.dispose()
 
 
-def _plan(restored: Snapshot, old: sqlite3.Connection | None, *, is_whole: bool) -> list[Step]:
+def _plan(
+    url: str, open_old: Opener | None, replaced: Sequence[str], earlier: Sequence[str], *, is_whole: bool
+) -> tuple[list[Step], bool]:
+    """Return the steps for the backup at `url`, and whether the old database has another installation's committees.
+
+    `earlier` has the URLs of the databases that earlier restores set aside.
+    """
+    with open_snapshot(url) as restored:
+        steps = (
+            _plan_from_urls(restored, replaced) if replaced else _plan_from_old(restored, open_old, is_whole=is_whole)
+        )
+        if has_gaps(steps):
+            steps = [*_plan_from_kept(restored, earlier), *steps]
+        return steps, _holds_other_committees(restored, open_old)
+
+
+def _plan_from_old(restored: Snapshot, open_old: Opener | None, *, is_whole: bool) -> list[Step]:
     """Plan the restore from whatever can be read of the old database.
 
     The old database is ignored if it is another installation, such as one created after the real one was lost.
     """
-    if old is not None:
+    if open_old is not None:
         try:
-            with read_sqlite(old) as replaced:
+            with open_old() as replaced:
                 if replaced.installation() == restored.installation():
                     return plan_restore(restored, replaced, is_damaged=not is_whole)
         except _READ_ERRORS:
@@ -146,17 +193,17 @@ def _plan(restored: Snapshot, old: sqlite3.Connection | None, *, is_whole: bool)
     return plan_restore(restored, None)
 
 
-def _holds_other_committees(restored: Snapshot, old: sqlite3.Connection | None) -> bool:
-    if old is not None:
-        with suppress(*_READ_ERRORS), read_sqlite(old) as replaced:
+def _holds_other_committees(restored: Snapshot, open_old: Opener | None) -> bool:
+    if open_old is not None:
+        with suppress(*_READ_ERRORS), open_old() as replaced:
             return replaced.installation() != restored.installation() and bool(replaced.rows("bodies", "id"))
     return False
 
 
-def _plan_from_kept_files(restored: Snapshot, target: Path) -> list[Step]:
+def _plan_from_kept(restored: Snapshot, urls: Sequence[str]) -> list[Step]:
     steps: list[Step] = []
-    for file in list_kept_files(target):
-        with suppress(*_READ_ERRORS), closing(connect_read_only(file)) as connection, read_sqlite(connection) as kept:
+    for url in urls:
+        with suppress(*_READ_ERRORS), open_snapshot(url) as kept:
             if kept.installation() == restored.installation():
                 steps += plan_from_earlier(restored, kept)
     return steps

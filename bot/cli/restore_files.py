@@ -14,16 +14,13 @@ from pathlib import Path
 
 from bot.cli.options import CommandError
 from bot.clock import Clock
+from storage.database.failures import InUseError
 from storage.database.schema import refuse_newer
 from storage.snapshot import connect_read_only
 
 JOURNAL_SUFFIXES = ("-wal", "-shm", "-journal")
 SPARE_BYTES = 2_000_000
 _LOCK_SECONDS = 0.5
-
-
-class InUseError(Exception):
-    """Some program has the database open."""
 
 
 def check_backup(backup: Path, target: Path) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from bot.delivery.trouble import in_plain_words
+from bot.doctor.backups import check_backup_age
 from bot.doctor.cover import check_cover
 from bot.doctor.mail import check_waiting_emails
 from bot.doctor.remark import Remark, trouble
@@ -37,6 +38,7 @@ async def read_records(database: str, team: str = "") -> Records:
         await store.start()
         bodies = tuple(body for body in await store.bodies() if team in ("", body.team))
         remarks = (
+            check_backup_age(await store.last_backup_at(), await store.now()),
             *await check_shipped_terms(store, bodies),
             *await check_rulings(store, bodies),
             *await check_cover(store, bodies),

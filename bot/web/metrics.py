@@ -7,6 +7,7 @@ values, is counted as "other".
 from __future__ import annotations
 
 import asyncio
+import math
 import re
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
@@ -79,6 +80,7 @@ class Metrics:
         self._overdue = self._gauge("deadlines_overdue", "Votes that are past their deadline and not yet closed.")
         self._outbox_depth = self._gauge("outbox_messages", "Messages that are due and not yet sent.")
         self._outbox_age = self._gauge("outbox_oldest_seconds", "How long the oldest due message has waited.")
+        self._backup_age = self._gauge("backup_age_seconds", "How old the last backup is. Infinite if there is none.")
         self._database_up = self._gauge("database_up", "1 if the database answered this scrape, otherwise 0.")
         self._refused_tokens = self._gauge("slack_tokens_refused", "Tokens that Slack refuses, such as revoked ones.")
         self._clauses = Bounded(_CLAUSE, MAX_CLAUSES)
@@ -130,6 +132,8 @@ class Metrics:
         ):
             count_gauge.set(count)
             age_gauge.set((now - since).total_seconds() if since else 0)
+        taken_at = await store.last_backup_at()
+        self._backup_age.set((now - taken_at).total_seconds() if taken_at else math.inf)
         self._database_up.set(1)
 
 

@@ -30,6 +30,14 @@ class UnfinishedRestoreError(SchemaError):
         )
 
 
+class InUseError(Exception):
+    """Some program has the database open, so it can't be replaced."""
+
+
+class DumpError(Exception):
+    """A PostgreSQL database could not be dumped, or replaced from a dump. The message says why, and has no secret."""
+
+
 class ForgetfulError(Exception):
     """The database's configuration is not durable, so committed votes could be lost."""
 

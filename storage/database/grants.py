@@ -25,7 +25,7 @@ def grant(database: Engine, role: str) -> None:
         for statement in (
             f"GRANT USAGE ON SCHEMA public TO {name}",
             f"GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA public TO {name}",
-            f"GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO {name}",
+            f"GRANT USAGE, SELECT ON ALL SEQUENCES IN SCHEMA public TO {name}",  # pg_dump reads them
             f"REVOKE UPDATE, DELETE ON {LOG} FROM {name}",
         ):
             connection.exec_driver_sql(statement)

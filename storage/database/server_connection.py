@@ -80,6 +80,13 @@ def _with_timeout(gen: Generator[Any, Any, R]) -> Generator[Any, Any, R]:
             raise _ServerTimeoutError
 
 
+def read_connection_options(url: str) -> dict[str, str]:
+    """Return the libpq options with which `open_database` connects, including any password."""
+    parsed = make_url(url).set(drivername="postgresql+psycopg")
+    _, options = parsed.get_dialect()().create_connect_args(parsed)
+    return {name: str(value) for name, value in (_CONNECT_ARGS | dict(options)).items()}
+
+
 def open_database(url: str) -> Database:
     """Create a psycopg engine for a `postgresql://` URL. Connection options in the URL override the defaults."""
     _, _, rest = url.partition("://")

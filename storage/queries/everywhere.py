@@ -32,4 +32,5 @@ BUSY_OFFICERS = Prepared(
     .group_by(_office.team, _office.person)
     .having(func.count(_office.body.distinct()) > bindparam("bodies"))
 )
+LAST_BACKUP = Prepared(select(t.table_of(t.Instance).c.backed_up_at))
 PING = Prepared(update(t.table_of(t.Instance)).values(clock=bindparam("at")))

@@ -200,4 +200,6 @@ class Instance(Row, table=True):
     """Since when every heartbeat has come from a server that could not hear Slack. None if the last one could."""
     location: str | None = None
     """On PostgreSQL, where the database was last in use. See `storage/database/reloading.py`."""
+    backed_up_at: datetime | None = column(Instant(), nullable=True)
+    """When the last backup that `quorate backup` finished was begun."""
     __table_args__ = (holds("single", "id = 1"),)

@@ -23,15 +23,10 @@ ELSEWHERE = {
         "cd",
         "export",
         "sqlite3",
-        "pg_dump",
-        "pg_restore",
-        "createdb",
         "python3",
-        ".venv/bin/pip",
-        "/opt/quorate/bin/pip",
         "apt-get",
     ),
-    *("useradd", "install", "editor", "systemctl", "docker", "certbot", "nginx", "runuser"),
+    *("pipx", "sh", "echo", "install", "editor", "systemctl", "docker", "certbot", "nginx", "runuser"),
 }
 """Programs that a page may name and that are not ours: what they do here, nobody tries."""
 
@@ -92,7 +87,7 @@ def _runs(words: list[str]) -> bool:
         program.removeprefix(".venv/bin/").removeprefix("/opt/quorate/bin/").removeprefix("/usr/local/bin/")
         != "quorate"
     ):
-        return program.removeprefix("(") in ELSEWHERE
+        return program in ELSEWHERE
     try:
         _build_parser().parse_args(rest)
     except SystemExit:
@@ -161,7 +156,7 @@ def test_every_web_address_is_served_and_every_one_that_is_served_is_promised():
     served = {
         path for path in re.findall(r'"(/[a-z][\w/.{}]*)"', sources) if not path.startswith(("/rehearsal", "/oauth"))
     }
-    named = [one for one in quoted() if re.match(r"/(?!quorate\b|invite\b|etc/|var/|usr/)", one.said)]
+    named = [one for one in quoted() if re.match(r"/(?!quorate\b|invite\b|etc/|var/|usr/|opt/)", one.said)]
     prefixes = {path[: path.find("/", 1) + 1] for path in (*served, uploading.PATH)}
     no([one for one in named if one.said not in served | prefixes], "bot/web serves no such address:")
     assert served <= cells(DOCS / "administration/compatibility.md", 1), (

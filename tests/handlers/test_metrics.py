@@ -17,6 +17,7 @@ from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.settings import Settings
 from bot.web.metrics import MAX_CLAUSES, Metrics
+from storage.database.last_backup import record_backup
 from storage.facts import Act
 from tests.bench import PEOPLE, SECRET, TEAM
 from tests.bench.load import click, lines
@@ -108,6 +109,12 @@ async def test_messages_that_wait_and_deadlines_that_are_late_show_how_long(bot)
     assert 3600 <= seen["quorate_sweep_lag_seconds"] < 3660
     assert seen["quorate_outbox_messages"] >= before["quorate_outbox_messages"] > 0
     assert seen["quorate_outbox_oldest_seconds"] > before["quorate_outbox_oldest_seconds"] + 3600
+
+
+async def test_the_age_of_the_last_backup_is_infinite_until_there_is_one(bot):
+    assert (await _figures(bot))[1]["quorate_backup_age_seconds"] == float("inf")
+    record_backup(bot.settings.database_url, bot.clock.now() - timedelta(days=3))
+    assert (await _figures(bot))[1]["quorate_backup_age_seconds"] // 3600 == 72
 
 
 async def test_without_a_database_the_other_figures_stand(bot, monkeypatch):

@@ -65,7 +65,7 @@ USES = {
 WITHOUT_DATABASE = ("check", "lint", "schema", "manifest", "new-terms")
 WITH_DATABASE = tuple(name for name in PARSERS if name not in WITHOUT_DATABASE)
 SERVERS = ("serve", "demo")
-SQLITE_ONLY = {"backup": "pg_dump", "restore": "pg_restore", "copy": "pg_dump"}
+SQLITE_ONLY = {"copy": "pg_dump"}
 """On PostgreSQL, these name the tool to use instead."""
 WITH_TEAM = tuple(
     name for name in PARSERS if "--team" in PARSERS[name]._option_string_actions and name not in ("adopt", "doctor")
@@ -143,8 +143,7 @@ def prepare(request, tmp_path, slack):
         if name == "letterhead":
             (tmp_path / "own.docx").write_bytes(letterhead("Cwm Taf Health Board", "{{paper}}"))
         if name == "restore":
-            earlier = await asyncio.to_thread(filled_database, "sqlite", tmp_path, teams or ("T1",))
-            shutil.move(earlier.removeprefix("sqlite:///"), tmp_path / "earlier.db")
+            await save_backup(await asyncio.to_thread(filled_database, kind, tmp_path, teams or ("T1",)), tmp_path)
         if teams:
             url = await asyncio.to_thread(filled_database, kind, tmp_path, teams)
         else:
@@ -152,6 +151,11 @@ def prepare(request, tmp_path, slack):
         return Trial(name, url, tmp_path, slack)
 
     return make_trial
+
+
+async def save_backup(url, folder):
+    (folder / "earlier.db").unlink(missing_ok=True)
+    assert (await asyncio.to_thread(run_command, ["backup", "earlier.db", "--database", url], folder)).status == 0
 
 
 def is_sqlite_only(name, kind):
@@ -226,15 +230,16 @@ async def test_no_sqlite_file(prepare, name):
 
 
 @pytest.mark.postgres
-@pytest.mark.parametrize("name", WITH_DATABASE)
+@pytest.mark.parametrize("name", [name for name in WITH_DATABASE if name != "restore"])
 async def test_no_postgres_database(prepare, name):
+    """`test_backups.py` restores into a database that is missing or has no tables."""
     trial = await prepare(name, "postgresql", ())
     trial.url = trial.settings["DATABASE_URL"] = f"postgresql://postgres@/absent?{trial.url.partition('?')[2]}"
     (await trial.run()).assert_refused(SQLITE_ONLY.get(name, '"absent" does not exist'), '"absent" does not exist')
 
 
 @pytest.mark.postgres
-@pytest.mark.parametrize("name", [name for name in WITH_DATABASE if name != "migrate"])
+@pytest.mark.parametrize("name", [name for name in WITH_DATABASE if name not in ("migrate", "restore")])
 async def test_postgres_without_tables(prepare, name):
     (await (await prepare(name, "postgresql", ())).run()).assert_refused(SQLITE_ONLY.get(name, "quorate migrate"))
 
@@ -243,10 +248,11 @@ async def test_postgres_without_tables(prepare, name):
 @pytest.mark.parametrize("name", WITH_DATABASE)
 async def test_a_newer_database(prepare, name, kind):
     trial = await prepare(name, kind)
-    newer = f"sqlite:///{trial.folder}/earlier.db" if name == "restore" and kind == "sqlite" else trial.url
-    execute(newer, "UPDATE alembic_version SET version_num = '9999'")
+    execute(trial.url, "UPDATE alembic_version SET version_num = '9999'")
+    if name == "restore":
+        await save_backup(trial.url, trial.folder)
     await trial.run()
-    if name == "backup" and kind == "sqlite":
+    if name == "backup":
         trial.assert_succeeded()
     else:
         trial.assert_refused(SQLITE_ONLY[name] if is_sqlite_only(name, kind) else "newer version")

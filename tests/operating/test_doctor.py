@@ -15,8 +15,10 @@ from bot.doctor import database, workspace
 from bot.doctor.site import look_at_site
 from bot.settings import Settings
 from storage.database.care import network_drive
+from storage.database.last_backup import record_backup
 from storage.store import open_store
 from tests.operating.helpers.doctor import said, slack
+from tests.support.clock import read_now
 from tests.support.cluster import open_cluster
 from tests.support.databases import new_database
 from tests.support.faults.bot_process import free_port
@@ -55,6 +57,20 @@ async def test_where_all_is_well_nothing_is_to_be_mended(kind, slack, tmp_path, 
         await bot.stop()
     status, lines = await said()
     assert "cannot be reached" in lines["mend"]
+
+
+@pytest.mark.parametrize(
+    ("hours", "grade", "words"),
+    [(None, "note", "has not backed up"), (47, "ok", "backup is 47 hours old"), (49, "mend", "backup is 2 days old")],
+)
+@pytest.mark.usefixtures("slack")
+async def test_the_age_of_the_last_backup_needs_mending_after_two_days(tmp_path, monkeypatch, hours, grade, words):
+    url = new_database("sqlite", tmp_path)
+    monkeypatch.setenv("DATABASE_URL", url)
+    if hours:
+        record_backup(url, read_now() - timedelta(hours=hours, minutes=1))
+    status, lines = await said()
+    assert (status, words in lines[grade]) == (int(grade == "mend"), True)
 
 
 async def test_a_server_that_was_started_before_its_address_was_set_needs_a_restart(slack, tmp_path, monkeypatch):

@@ -2,29 +2,29 @@
 
 from __future__ import annotations
 
+import re
 import shutil
-import sys
 
 import pytest
 
-from tests.operating.machine import Machine, read_commands
+from tests.operating.machine import Machine
 from tests.support.commands import ROOT
-
-GUIDE = (ROOT / "docs/guides/administrator.md").read_text("utf-8")
+from tests.support.databases import sqlite_url
 
 
 @pytest.fixture
 async def machine(tmp_path):
     machine = Machine(tmp_path, {})
     shutil.copytree(ROOT / "deploy", machine.source / "deploy")
-    (machine.venv / "bin").mkdir(parents=True)
-    await machine.follow(line for line in read_commands(GUIDE, "Install") if line.startswith("install "))
+    machine.skip_pip()
+    await machine.follow(["sh deploy/install"])
     return machine
 
 
 def prepare(machine, settings, program):
     (machine.root / "etc/quorate.env").write_text(settings)
     installed = machine.venv / "bin/quorate"
+    installed.unlink()  # It is a link to the tests' own command.
     installed.write_text(f"#!/bin/sh\n{program}\n")
     installed.chmod(0o755)
 
@@ -43,7 +43,11 @@ async def test_values_are_not_read_as_shell_code(machine):
     settings = await read_settings(machine, text)
     assert (settings["smtp_url"], settings["mail_from"], settings["quorate_key"]) == (url, "a@example.org", "a b==")
     assert await read_settings(machine, text, "demo") == {}
-    assert list(await read_settings(machine, text, "backup")) == ["database_url"]
+
+
+async def test_a_backslash_escapes_a_character_or_joins_two_lines(machine):
+    settings = await read_settings(machine, "QUORATE_KEY=a\\\\b\\\r\nc\\\\\n\r\n\t# A note\nMAIL_FROM\t=d\\@e\n")
+    assert (settings["quorate_key"], settings["mail_from"]) == ("a\\bc\\", "d@e")
 
 
 @pytest.mark.parametrize(
@@ -58,8 +62,36 @@ async def test_the_database_is_the_one_that_the_service_opens(machine, line, exp
     assert (await read_settings(machine, line))["database_url"] == machine.relocate(expected)
 
 
-async def test_the_nightly_backup_fails_after_a_move_to_postgresql(machine):
-    (machine.state / "quorate.db").touch()
-    prepare(machine, "DATABASE_URL=postgresql:///quorate\n", f'cd "{ROOT}" && exec "{sys.executable}" -m bot "$@"')
-    (line,) = read_commands(GUIDE, "Back up")
-    assert "use pg_dump" in await machine.run("sh", "-c", machine.relocate(line), status=2)
+@pytest.mark.parametrize(
+    ("line", "advice"),
+    [
+        ("export {}=c4nary", 'starts with "export"'),
+        ("\ufeff{}=c4nary", "byte order mark"),
+        ("# A note\r{}=c4nary", "line break"),
+        ("# {}=c4nary\\", "backslash"),
+        ("{}: c4nary", "NAME=VALUE"),
+        ("{}", "NAME=VALUE"),
+        ("set {}=c4nary", "NAME=VALUE"),
+    ],
+)
+async def test_a_line_that_cannot_be_read_is_named_and_stops_the_command(machine, line, advice):
+    """Only a line that may name the database stops a backup."""
+    for name, command, status in (("SMTP_URL", "verify", 2), ("SMTP_URL", "backup", 0), ("DATABASE_URL", "backup", 2)):
+        prepare(machine, f"{line.format(name)}\nMAIL_FROM=a\n\n{line.format(name)}\n", "echo it ran")
+        output = await machine.run("quorate", command, status=status)
+        assert re.findall(r"quorate\.env, line (\d+): ", output) == ["1", "4"]
+        assert (advice in output, "c4nary" in output, "it ran" in output) == (True, False, status == 0)
+
+
+async def test_a_comment_after_the_database_stops_a_backup_and_one_after_another_setting_does_not(machine, tmp_path):
+    settings, url = machine.root / "etc/quorate.env", sqlite_url(tmp_path)
+    settings.write_text(f'DATABASE_URL="{url}" # the record\n')
+    assert "DATABASE_URL: has a comment" in await machine.run("quorate", "backup", machine.backups, status=2)
+    settings.write_text(f"DATABASE_URL={url}\nQUORATE_PORT=3000 # the default\n")
+    assert "whole" in await machine.run("quorate", "backup", machine.backups)
+
+
+async def test_installing_again_keeps_the_settings(machine):
+    (machine.root / "etc/quorate.env").write_text("MAIL_FROM=a@example.org\n")
+    await machine.follow(["sh deploy/install"])
+    assert (machine.root / "etc/quorate.env").read_text() == "MAIL_FROM=a@example.org\n"

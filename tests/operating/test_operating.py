@@ -25,7 +25,7 @@ from storage.facts import Act
 from storage.store import open_store
 from tests.support.cluster import open_cluster
 from tests.support.commands import ROOT
-from tests.support.databases import new_database, sqlite_url
+from tests.support.databases import postgres_url, sqlite_url
 from tests.support.storage.looking import has_current_schema
 
 _OWED = Prepared(select(t.table_of(t.Outbox).c.kind))
@@ -77,7 +77,7 @@ def test_what_cannot_be_backed_up_is_one_plain_line(tmp_path, capsys):
     for database, words in (
         (f"sqlite:///{torn}", "no backup was made"),
         (f"sqlite:///{tmp_path}/none.db", "no such database"),
-        (new_database("postgresql", tmp_path), "pg_dump"),
+        (postgres_url(migrated=False), "none of Quorate's tables"),
     ):
         assert main(["backup", copy, "--database", database]) == 2
         said = capsys.readouterr().err

@@ -282,7 +282,6 @@ async def test_postgres_is_checked_before_anything_is_changed(tmp_path, capsys):
         assert reason in line
         assert not new.held_teams()
 
-    await assert_refused("run pg_restore", old.backup)
     await assert_refused("no Quorate data", "--after-pg-restore", url=postgres_url(migrated=False))
     await assert_refused("another database", "--after-pg-restore", "--replaced", new.url)
     await assert_refused("not taken from", "--after-pg-restore", "--replaced", postgres_url(migrated=False))

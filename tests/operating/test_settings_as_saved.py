@@ -41,3 +41,17 @@ def test_a_file_that_was_read_as_one_line_is_named_with_how_to_save_it(monkeypat
             read()
         assert "xoxb" not in str(error.value)
     assert not list(tmp_path.iterdir())
+
+
+def test_a_comment_after_a_value_is_refused_as_one(monkeypatch, tmp_path):
+    for name, value in {**GIVEN, "DATABASE_URL": f"sqlite:///{tmp_path}/a#1.db"}.items():
+        monkeypatch.setenv(name, value)
+    assert read_settings().database_url.endswith("/a#1.db")
+    monkeypatch.setenv("SLACK_BOT_TOKEN", "xoxb-1234 # from the app's page")
+    monkeypatch.setenv("DATABASE_URL", f"sqlite:///{tmp_path}/quorate.db\t# the record")
+    with pytest.raises(SettingsError) as error:
+        read_settings()
+    assert [problem.partition(": has a comment after")[0] for problem in error.value.problems] == [
+        "SLACK_BOT_TOKEN",
+        "DATABASE_URL",
+    ]

@@ -1,10 +1,10 @@
-"""Install a release by its own guide, upgrade that checkout by today's guide, and finish a vote that was open."""
+"""Run the guide's own lines: install, back up and restore this release, and upgrade earlier ones during a vote."""
 
 import asyncio
 import gzip
 import shutil
 import subprocess
-import sys
+import tempfile
 from datetime import UTC, datetime
 from pathlib import Path
 from types import SimpleNamespace
@@ -18,12 +18,13 @@ from bot.slack_simulator.workspace import passes
 from storage import tables
 from storage.store import open_store
 from tests.operating.installing import add_leftovers, copy_source, find_packages, hash_files
-from tests.operating.machine import Machine, read_blocks, read_commands
+from tests.operating.machine import Machine, find_service_user, read_blocks, read_commands
 from tests.simulation.agreement import AgreementCheck
 from tests.storage.released import kept
 from tests.support.cluster import open_cluster
 from tests.support.commands import ROOT
 from tests.support.faults.slack_requests import rows
+from tests.support.operating.restoring import Database, accept, start_vote
 from tests.support.postgres import PostgresServer
 from tests.support.simulated import list_dms
 from tests.support.stories.one_status import download_log_row
@@ -34,10 +35,11 @@ from tests.support.waiting import TIMEOUT_SECONDS, until
 pytestmark = pytest.mark.real_date  # An installed `quorate serve` has no way to set its clock.
 
 GUIDE = "docs/guides/administrator.md"
+RESTORING, RUNNING = "docs/administration/restoring.md", "docs/administration/running.md"
 FIRST_RELEASE = "066c955"
-"""It had no installation guide, so today's is used. It had no `quorate backup` either."""
+"""It had no installation guide, so it is installed as `deploy/install` would do it."""
 INSTALL_SECTIONS = {
-    FIRST_RELEASE: (ROOT / GUIDE, "Install"),
+    FIRST_RELEASE: (ROOT / "deploy/install", ""),
     "fab34837": ("docs/installing.md", "1. The app"),
     "f93654ed": (GUIDE, "Install"),
     "54304bfc": (GUIDE, "Install"),
@@ -85,9 +87,17 @@ async def slack(monkeypatch):
 
 
 @pytest.fixture
-async def machine(tmp_path, slack):
+def root():
+    """A folder for the machine. The service's user could not enter `tmp_path`."""
+    with tempfile.TemporaryDirectory(prefix="quorate-machine-") as folder:
+        Path(folder).chmod(0o755)
+        yield Path(folder)
+
+
+@pytest.fixture
+async def machine(root, slack):
     settings = {"SLACK_BOT_TOKEN": "xoxb-rehearsal", "SLACK_SIGNING_SECRET": SIGNING_SECRET}
-    machine = Machine(tmp_path, settings | {"SLACK_API_URL": slack.api_url, "QUORATE_SWEEP_SECONDS": "1"})
+    machine = Machine(root, settings | {"SLACK_API_URL": slack.api_url, "QUORATE_SWEEP_SECONDS": "1"})
     slack.events_url = f"{machine.url}/slack/events"
     yield machine
     await machine.stop()
@@ -99,6 +109,7 @@ async def postgres(machine):
     server = PostgresServer()
     server.create()
     server.start()
+    machine.install_postgres(server)
     try:
         yield server
         await machine.stop()
@@ -120,7 +131,7 @@ def require_commit(commit):
 @pytest.mark.parametrize("commit", [*INSTALL_SECTIONS][-1:] + in_long_tier([*INSTALL_SECTIONS][:-1]))
 async def test_a_release_upgraded_by_the_guide_finishes_its_open_vote(machine, slack, commit):
     await install_release(machine, commit)
-    await upgrade_during_vote(machine, slack, has_backup=commit != FIRST_RELEASE)
+    await upgrade_during_vote(machine, slack)
 
 
 async def install_release(machine, commit):
@@ -129,44 +140,133 @@ async def install_release(machine, commit):
     await machine.run("git", "clone", "--shared", "--no-checkout", ROOT, ".")
     await machine.run("git", "checkout", commit)
     page, heading = INSTALL_SECTIONS[commit]
-    commands = read_commands((machine.source / page).read_text("utf-8"), heading)
+    text = (machine.source / page).read_text("utf-8")
     if commit == FIRST_RELEASE:
-        commands = [line for line in commands if "venv" in line or "pip install" in line]
-    await machine.follow(commands)
+        await machine.follow(line for line in text.splitlines() if "venv" in line or "pip install" in line)
+    else:
+        await machine.follow(read_commands(text, heading))
     # Like `git pull`, this keeps ignored files. It also brings the changes that are not committed yet.
     await machine.run("git", "rm", "-rq", ".")
     copy_source(machine.source)
     assert (machine.source / "build/lib/bot").is_dir() == (commit in LEAVE_BUILD_FOLDER)
 
 
-@pytest.mark.parametrize("repeats_upgrade", [False, *in_long_tier([True])])
-async def test_the_guide_installs_this_release_and_upgrades_over_leftovers(machine, slack, repeats_upgrade):
-    """This needs no history, so it tests the guide's upgrade in a checkout where the test above is skipped."""
+def read_page(page, heading):
+    return read_blocks((ROOT / page).read_text("utf-8"), heading)
+
+
+@pytest.mark.postgres
+async def test_the_guide_installs_backs_up_and_restores_on_both_databases(machine, slack, postgres):
+    """One installation serves both, because it is slow. Root runs the lines, and another user runs the units."""
+    machine.user = await asyncio.to_thread(find_service_user)
     copy_source(machine.source)
-    await machine.follow(read_commands((ROOT / GUIDE).read_text("utf-8"), "Install"))
+    (machine.root / "etc/quorate.env").unlink()
+    (install,), (check,) = read_page(GUIDE, "Install"), read_page(GUIDE, "Check")
+    assert len(install) <= 8
+    await machine.follow(install)
     assert hash_files(find_packages(machine.venv)) == hash_files(ROOT)
-    if repeats_upgrade or not has_commit([*INSTALL_SECTIONS][-1]):
-        add_leftovers(machine.source)
-        await upgrade_during_vote(machine, slack)
+    assert (machine.root / "etc/quorate.env").stat().st_mode & 0o077 == 0
+    machine.skip_pip()
+    database = Database(machine.database, machine.root)
+    async with database.open() as store:
+        await open_cluster(store, slack.world.team_id)
+    assert "ok    The last backup is 0 hours old" in await machine.follow(check)
+
+    await vote_in_slack(machine, slack, "Buy a van")
+    await machine.stop()
+    shutil.rmtree(machine.state)
+    await machine.follow(line for line in install if not line.startswith("systemctl"))
+    await restore_and_back_up_again(machine, slack, lost="Buy a van", newest="Mend the roof")
+
+    create_role, copy, switch = read_page(RUNNING, "Moving from SQLite to PostgreSQL")
+    require_passwords(postgres)
+    await machine.follow([*create_role, *copy])
+    machine.use_postgres()
+    await machine.follow(switch)
+
+    await vote_in_slack(machine, slack, "Hire a nurse")
+    await machine.stop()
+    postgres.kill()
+    shutil.rmtree(postgres.data)
+    postgres.create()
+    postgres.start()
+    require_passwords(postgres)
+    await machine.follow(create_role)
+    await restore_and_back_up_again(machine, slack, lost="Hire a nurse", newest="Paint the hall")
+
+
+def require_passwords(server):
+    """Let the service's user reach the server, but only with its password, as on Debian."""
+    server.folder.chmod(0o755)
+    (server.data / "pg_hba.conf").write_text("local all postgres trust\nlocal all all scram-sha-256\n")
+    server.run("pg_ctl", "-D", str(server.data), "reload")
+
+
+async def vote_in_slack(machine, slack, title):
+    workspace = Workspace(SimpleNamespace(rehearsal=slack, bot=machine))
+    async with Database(machine.database, machine.root).open() as store:
+        await start_vote(store, title, slack.world.team_id)
+
+    def find_card(words=""):
+        return next((card for card in workspace.cards() if title in shown(card) and words in shown(card)), None)
+
+    await slack.press("U0GP", CHANNEL, (await until(find_card, title))["ts"], "vote.for")
+    await until(lambda: find_card("1 of 12"), "the vote")
+
+
+def find_last_backup(machine):
+    backup = max(machine.backups.iterdir())
+    assert backup.stat().st_mode & 0o077 == 0, "The backup holds secret votes."
+    return backup
+
+
+async def restore_and_back_up_again(machine, slack, *, lost, newest):
+    restore, start = read_page(RESTORING, "Restore")
+    machine.timers.clear()
+    output = await machine.follow(line.replace("BACKUP", find_last_backup(machine).name) for line in restore + start)
+    assert "is on hold" in output
+    database = Database(machine.database, machine.root)
+    titles = {row["title"] for row in database.rows("decisions", "title")}
+    assert ("A clinic" in titles, lost in titles) == (True, False)
+    async with database.open() as store:
+        await accept(store, slack.world.team_id)
+    await vote_in_slack(machine, slack, newest)
+
+    (timer,) = machine.timers
+    await machine.start_unit(timer)
+    backup = find_last_backup(machine)
+    if database.file:
+        assert newest.encode() in backup.read_bytes()
+    else:
+        assert newest in await machine.run("pg_restore", "--data-only", "--table=decisions", "--file=-", backup)
+
+
+@pytest.mark.parametrize("release", in_long_tier(["this"]) if has_commit([*INSTALL_SECTIONS][-1]) else ["this"])
+async def test_the_guide_upgrades_over_leftovers(machine, slack, release):
+    """This needs no history, so it tests the guide's upgrade in a checkout where earlier releases are skipped."""
+    copy_source(machine.source)
+    await machine.follow(line for line in read_page(GUIDE, "Install")[0] if not line.startswith("systemctl"))
+    add_leftovers(machine.source)
+    await upgrade_during_vote(machine, slack)
 
 
 @pytest.mark.postgres
 @pytest.mark.parametrize("setup", POSTGRES_SETUPS)
 async def test_the_guide_backs_up_and_upgrades_the_latest_release_on_postgresql(machine, postgres, setup):
-    """To save time, today's code is already installed and no service runs. The next test leaves out nothing."""
+    """To save time, today's code is already installed and no server runs. The next test leaves out nothing."""
     owner = create_database(machine, postgres, setup)
     with psycopg.connect(owner) as connection:
         connection.execute(gzip.decompress((kept.HERE / LATEST_RELEASE / kept.POSTGRES).read_bytes()))
     shutil.copytree(ROOT / "deploy", machine.source / "deploy")
-    (machine.venv / "bin").mkdir(parents=True)
-    (machine.venv / "bin/quorate").symlink_to(Path(sys.executable).with_name("quorate"))
-    commands = [line for line in list_upgrade_commands(setup) if not line.startswith("systemctl") and "pip" not in line]
-    await machine.run("python3", "-m", "venv", "--without-pip", machine.venv)
-    await machine.follow(commands)
+    machine.skip_pip()
+    await machine.follow(line for line in list_upgrade_commands(setup) if not line.startswith("systemctl"))
 
-    (backup,) = machine.root.glob("var/backups/*-upgrade.dump")
-    assert backup.stat().st_mode & 0o077 == 0, "The backup holds secret votes."
+    backup = find_last_backup(machine)
     assert f"\n{LATEST_RELEASE}\n" in await machine.run("pg_restore", "--data-only", "--file=-", backup)
+    if setup == "two roles":
+        (as_owner,) = read_page(RESTORING, "On PostgreSQL")
+        await machine.follow(line.replace("BACKUP", backup.name) for line in as_owner)
+        await machine.follow(read_page(GUIDE, "Back up")[0])
     store = open_store(machine.database)
     await store.start()
     try:
@@ -191,34 +291,28 @@ def create_database(machine, server, setup):
     owner = "owner" if setup == "two roles" else "quorate"
     with psycopg.connect(server.url(), autocommit=True) as connection:
         for role in {owner, "quorate"}:
-            connection.execute(f"CREATE ROLE {role} LOGIN")
+            connection.execute(f"CREATE ROLE {role} LOGIN {'CREATEDB' * (role == owner)}")
         connection.execute(f"CREATE DATABASE quorate OWNER {owner}")
-    machine.use_postgres(server)
+    machine.use_postgres()
     return server.url("quorate").replace("postgres@", f"{owner}@")
 
 
 def list_upgrade_commands(setup):
     """Return the lines that the guide tells the administrator of this kind of database to run."""
-    sqlite, postgres, upgrade, (migrate_as_owner,) = read_blocks((ROOT / GUIDE).read_text("utf-8"), "Upgrade")
-    if setup == "two roles":
-        upgrade[upgrade.index("quorate migrate")] = migrate_as_owner
-    return (sqlite if setup == "sqlite" else postgres) + upgrade
+    prepare, upgrade, as_owner = read_page(GUIDE, "Upgrade")
+    replacements = {line.split()[1]: line for line in as_owner} if setup == "two roles" else {}
+    return [replacements.get(line.split()[1], line) for line in prepare + upgrade]
 
 
-async def upgrade_during_vote(machine, slack, setup="sqlite", *, has_backup=True):
+async def upgrade_during_vote(machine, slack, setup="sqlite"):
     workspace = Workspace(SimpleNamespace(rehearsal=slack, bot=machine))
     await machine.run(machine.venv / "bin/python", "-c", START_VOTE, MANIFEST, machine.database, folder=machine.state)
     await machine.start()
     await press(slack, "U0THIRDSECTOR", "vote.for", CHANNEL)
 
-    commands = list_upgrade_commands(setup)
-    if not has_backup:  # The guide says to run that line after the two `pip` lines.
-        (backup,) = (line for line in commands if line.startswith("quorate backup"))
-        commands.remove(backup)
-        commands.insert(commands.index("quorate migrate"), backup)
-    await machine.follow(commands)
+    await machine.follow(list_upgrade_commands(setup))
     assert hash_files(find_packages(machine.venv)) == hash_files(ROOT)
-    assert list(machine.root.glob("var/backups/*-upgrade.*"))
+    assert list(machine.backups.iterdir())
     for member in ("U0DENTAL", "U0OPTOMETRY", "U0PHARMACY", "U0AHP"):
         await press(slack, member, "vote.for", CHANNEL)
         await workspace.told(member, "Vote recorded")

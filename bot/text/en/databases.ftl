@@ -22,7 +22,7 @@ copy-done = { $rows ->
  }
 copy-skipped = These tables are not Quorate’s and were not copied: { $tables }.
 copy-source-problems = The SQLite database has the same problems. The copy did not cause them.
-copy-next = Set DATABASE_URL to the new database, then start Quorate. Do not run it on the SQLite file again. Change your nightly backup to pg_dump.
+copy-next = Set DATABASE_URL to the new database, then start Quorate. Do not run it on the SQLite file again. Take a new backup, because earlier ones are for SQLite.
 copy-source-not-sqlite = Nothing was copied, because the source is not SQLite. To move a PostgreSQL database, use pg_dump.
 copy-target-not-postgres = Nothing was copied, because --to is not a PostgreSQL URL. To copy a SQLite file, use “quorate backup”.
 copy-source-in-use = Nothing was copied, because the SQLite database is in use. Stop Quorate first.

@@ -50,10 +50,7 @@ class Database:
             await store.stop()
 
     async def back_up(self) -> None:
-        if self.file:
-            assert await quorate("backup", self.backup, "--database", self.url) == 0
-        else:
-            await _run_postgres("pg_dump", "--format=custom", f"--file={self.backup}", self.url)
+        assert await quorate("backup", self.backup, "--database", self.url) == 0
 
     async def load(self) -> str:
         url = postgres_url(migrated=False)
