@@ -60,12 +60,15 @@ def has_quorum(room: Room, occupants: dict[str, str]) -> bool:
 def count_hands(room: Room, *, has_added: bool = True) -> Vote:
     """Count the story's hands, with or without the deputy whom the secretary added."""
     occupants = {seat: who for seat, who in map_occupants(room, has_added=has_added).items() if who != room.ruled_out}
-    voters = {seat: who for seat, who in occupants.items() if seat in list_voting_seats(room.committee)}
+    # An instructed vote counts instead of a deputy's, who is still present for the quorum.
+    proxy = room.proxy if room.proxy and occupants.get(room.proxy.seat) != room.members[room.proxy.seat] else None
+    instructed = {proxy.seat: proxy.choice} if proxy else {}
+    voting_seats = set(list_voting_seats(room.committee)) - instructed.keys()
+    voters = {seat: who for seat, who in occupants.items() if seat in voting_seats}
     roll = Roll(
         in_post=set(room.members),
         present=set(occupants),
-        votes={seat: room.hands[who] for seat, who in voters.items()},
-        proxies={room.proxy.seat: room.proxy.choice} if room.proxy else {},
+        votes={seat: room.hands[who] for seat, who in voters.items()} | instructed,
         recused={seat for seat, who in room.members.items() if who == room.ruled_out},
     )
     count = count_vote(room.committee, _merge_cluster_leads(roll))
@@ -77,8 +80,8 @@ def count_hands(room: Room, *, has_added: bool = True) -> Vote:
         present=count_present(room, occupants),
         people=len(set(occupants.values())),
         hands={who: room.hands[who] for who in voters.values()},
-        counted={voters[seat]: choice for seat, choice in roll.votes.items() if _is_counted(seat, roll.votes)}
-        | {room.members[seat]: choice for seat, choice in roll.proxies.items() if seat not in occupants},
+        counted={who: roll.votes[seat] for seat, who in voters.items() if _is_counted(seat, roll.votes)}
+        | {room.members[seat]: choice for seat, choice in instructed.items()},
     )
 
 
