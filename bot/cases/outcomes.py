@@ -84,10 +84,7 @@ def record_of(case: DecisionCase, terms: Terms | None = None) -> Record:
         stands_in=case.stands_in,
         recused=frozenset(case.conflicts),
         unruled=frozenset(case.unruled),
-        proxies=tuple(
-            Proxy(grantor=seat, holder=proxy.holder, instruction=proxy.instruct, binding=proxy.instruct is not None)
-            for seat, proxy in case.proxies.items()
-        ),
+        proxies=_build_proxies(case, terms),
         positions=case.positions,
         lacks_authority=frozenset(case.lacks_authority),
         unreasoned=frozenset(case.without_reason),
@@ -106,6 +103,19 @@ def record_of(case: DecisionCase, terms: Terms | None = None) -> Record:
         cost_pence=cost,
     )
     return record if terms is None else exclude_lapsed(apply_cost(terms, record)[1], _find_lapses(terms, case))
+
+
+def _build_proxies(case: DecisionCase, terms: Terms) -> tuple[Proxy, ...]:
+    """An instruction binds only if it could be lodged, which takes another voting member as its holder."""
+    return tuple(
+        Proxy(
+            grantor=seat,
+            holder=proxy.holder,
+            instruction=proxy.instruct,
+            binding=proxy.instruct is not None and proxy.holder != seat and proxy.holder in terms.voters,
+        )
+        for seat, proxy in case.proxies.items()
+    )
 
 
 def _build_alternates(case: DecisionCase) -> tuple[Alternate, ...]:
