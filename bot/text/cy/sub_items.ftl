@@ -3,6 +3,7 @@
 sub-item-under = { $title } (rhan o { $heading })
 sub-item-of-removed = Rhan o eitem a ddilëwyd: { $title }
 sub-items-to-part-two = Bydd ei his-eitemau’n symud i Ran II gyda hi.
+extent-earlier-decision = Penderfyniad cynharach
 extent-stops = Yn gorffen cyn: { $line }
 extent-further = Cynnwys hefyd hyd at
     .hint = Daw’r llinellau hynny’n is-eitemau i’r eitem hon.

@@ -3,6 +3,7 @@
 sub-item-under = { $title } (part of { $heading })
 sub-item-of-removed = Part of a removed item: { $title }
 sub-items-to-part-two = Its sub-items move to Part II with it.
+extent-earlier-decision = An earlier decision
 extent-stops = Stops before: { $line }
 extent-further = Also cover down to
     .hint = Those lines become sub-items of this item.

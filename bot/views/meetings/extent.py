@@ -34,8 +34,10 @@ def list_further_lines(extent: Extent, words: Words) -> list[tuple[str, str]]:
 
 
 def _name_line(item: AgendaItem, extent: Extent, words: Words) -> str:
-    if item.title:
+    if item.title or item.kind is ItemKind.MATTER:
         title = words.called(own(item.title, LABEL))
+    elif item.decision:  # Its reader may not be allowed to read that decision's title.
+        title = words.say("extent-earlier-decision")
     else:
         title = words.say(_UNTITLED.get(item.kind, f"item-standing-{item.standing}"))
     return f"{extent.numbers.get(item.id, '')} {title}".strip()
