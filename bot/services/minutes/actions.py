@@ -219,8 +219,8 @@ def reopen_action(
     if not is_own_slip and (finding := _check_keeper(tx, meeting, action, command.act.person)) is not None:
         return refuse_at(tx, "action", finding, meeting)
     changes = [] if action.done_at is None else [(action, _reopen(tx, action))]
-    for _, reopened in changes:
-        _tell_owner(tx, meeting, reopened)
+    if changes and action.owner != command.act.person:
+        _tell_owner(tx, meeting, changes[0][1])
     return ActionsChanged(is_draft_corrected=correct_drafts(tx, "reopened", changes, redrafter))
 
 
