@@ -55,8 +55,8 @@ election-fell = Gwiriwch pwy sydd yn y rôl hon ({ $body }): { $place }
 ## Records from before 0.8.0
 
 check-records = Gwiriwch y cofnodion: { $body }
-    .why = Mae Quorate wedi’i uwchraddio, a gallai’r fersiwn flaenorol wneud y camgymeriadau isod. Os yw popeth yn iawn, nid oes angen gwneud dim.
-check-records-voters = Gallai rhestr wedi’i gludo roi pleidlais i ymwelydd neu glerc, cyfrif sefydliad ddwywaith, neu adael rhywun allan.
+    .why = Gallai fersiwn flaenorol Quorate wneud y camgymeriadau hyn. Os yw popeth yn iawn, nid oes angen gwneud dim.
+check-records-voters = Gallai rhestr wedi’i gludo roi pleidleisiau ychwanegol, neu adael rhywun allan.
     .organisations = Sefydliadau sy’n pleidleisio: { $names }.
     .people = Aelodau sydd â phleidlais: { $names }.
 check-records-signatories = Gallai pwyllgor digyswllt benodi llofnodwr. Gwiriwch y dylai’r bobl hyn lofnodi: { $names }.

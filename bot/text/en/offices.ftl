@@ -55,13 +55,13 @@ election-fell = Check who is { $place } of { $body }
 ## Records from before 0.8.0
 
 check-records = Check the records of { $body }
-    .why = Quorate has been upgraded, and its last version could make the mistakes below. If all is right, do nothing.
-check-records-voters = A pasted list could give a vote to a visitor or a clerk, count an organisation twice, or leave someone out.
+    .why = Quorate’s last version could make these mistakes. If all is right, do nothing.
+check-records-voters = A pasted list could give extra votes, or leave someone out.
     .organisations = Organisations that vote: { $names }.
     .people = Voting members: { $names }.
 check-records-signatories = An unrelated committee could appoint a signatory. Check that these people should sign: { $names }.
-check-records-public = This business is public, although it followed from confidential business: { $names }.
-    .how = To hide it, choose Mark confidential on its agenda item, or on the item that it came from.
+check-records-public = This public business followed from confidential business: { $names }.
+    .how = To hide it, choose Mark confidential on its item, or the one that it came from.
 check-records-item = item { $number } on { $date }
     .unnumbered = business on { $date }
 
