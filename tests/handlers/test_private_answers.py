@@ -114,7 +114,8 @@ async def test_no_answer_to_one_member_is_read_by_another(workspace):
     secretary = Asking(workspace.slack, "U0SECRETARY", GP, LEAD)  # She has a choice of committees.
     await secretary.types("acting")
     assert asking.wrong == secretary.wrong == []
-    assert asking.pressed | secretary.pressed >= LOOKS - LATER - {"home.members"}  # Only a welcome message has it.
+    # Only a welcome message has the first, and only a confidential message the second.
+    assert asking.pressed | secretary.pressed >= LOOKS - LATER - {"home.members", "message.open"}
 
 
 async def test_nor_is_what_is_asked_of_a_meeting_and_a_decision_that_are_over(workspace):

@@ -69,7 +69,7 @@ async def test_each_lost_ruling_and_declaration_on_a_vote_is_named_but_not_in_a_
     for row in database.rows("outbox", kind="restore-redo"):
         for language in ("en", "cy"):
             languages = (words(language),)
-            sent = guard_notification(row["kind"], None, render(row["kind"], None, row["data"], languages), languages)
+            sent = guard_notification(row["kind"], render(row["kind"], None, row["data"], languages))
             assert PHARMACIST in str(sent.blocks)
             assert PHARMACIST not in sent.text
             assert {block["type"] for block in sent.blocks}.isdisjoint({"section", "header"})

@@ -64,8 +64,10 @@ async def ask(away, kind, cover, member=MEMBER, way="home", **values):
     defaults = {name: value for name, value in TASKS[kind, cover][0].items() if name != "words"}
     if (kind, cover) == ("vote", "proxy"):  # An instructed vote is not a request.
         defaults["instruction"] = "free"
-    assert (await away.send(member, **defaults | values)).result == "clear"
-    await away.workspace.until(lambda: "away.cancel" in inbox(away, member)[1], "Cancel request")
+    entered = defaults | values
+    assert (await away.send(member, **entered)).result == "clear"
+    if kind != "vote" or entered.get("instruction", "free") == "free":
+        await away.workspace.until(lambda: "away.cancel" in inbox(away, member)[1], "Cancel request")
 
 
 async def answer(away, user, word="accept"):
@@ -234,18 +236,11 @@ async def test_a_member_who_has_sent_a_deputy_to_a_vote_is_not_offered_as_a_prox
     assert not await is_offered()
 
 
-async def test_the_request_shows_the_proxy_their_instruction_but_not_in_the_notification(away):
-    await ask(away, "vote", "proxy")
-    request = await away.workspace.told(HOLDER, "Will you be")
-    assert "Accepting casts Siân’s vote Against. You still have your own vote." in read(request["blocks"])
-    assert "Against" not in request["text"] + str(request["blocks"][0])
-
-
 @pytest.mark.parametrize("instruction", ["against", "free"])
 async def test_turnout_counts_a_proxy_once_it_is_cast_and_the_quorum_does_not(away, instruction):
     await ask(away, "vote", "proxy", instruction=instruction)
-    await answer(away, HOLDER)
     if instruction == "free":
+        await answer(away, HOLDER)
         assert "Yet to vote by proxy: Siân Maddocks" in await read_details(away, CHAIR)
         assert "5 of 12 have voted" in str(await away.slack.home(CHAIR))
         await tap(away, HOLDER, {"proxyvote.for"})

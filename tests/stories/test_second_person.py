@@ -101,7 +101,7 @@ async def test_a_first_attempt_that_differed_is_logged_and_told_even_if_the_form
     assert answered["first_differences"] == [{"person": CHAIR, **example}]
 
 
-async def test_a_returned_draft_comes_with_the_reason_and_resumes_at_its_rules(workspace):
+async def test_a_returned_draft_comes_with_the_reason_and_resumes_at_its_summary(workspace):
     await ask_chair(workspace)
     await workspace.answer(CHAIR, REQUEST, "setup.return")
     assert (await submit(workspace, CHAIR, reason="We allow proxies now.")).result == "clear"
@@ -109,7 +109,7 @@ async def test_a_returned_draft_comes_with_the_reason_and_resumes_at_its_rules(w
     assert "We allow proxies now." in str(told["blocks"])
     await workspace.slack.command(SECRETARY, GENERAL, "/quorate setup")
     await workspace.slack.press_view(SECRETARY, "setup.resume")
-    assert shown(workspace, SECRETARY)[0] == "setup.rules"
+    assert shown(workspace, SECRETARY)[0] == "setup.review"
 
 
 async def test_a_reason_left_open_does_not_return_a_later_submission(workspace):

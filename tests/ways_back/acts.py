@@ -200,14 +200,14 @@ CONFIRMED: dict[str, dict[str, str | Shown | None]] = {
 OTHERS = {
     "They only run another act, or are part of one": """
         put_or_note refuse_stale
-        take_step start_proposal call_drafted_meeting run_for_new_person count_doubts store_minutes store_earlier_minutes
+        take_step start_proposal call_drafted_meeting run_for_new_person count_doubts store_minutes
     """,
     "Drafts and requests, which take effect only through another act": """
         draft_change draft_votes draft_wording discard_change accept_objection correct propose decline ask_to_return
         ask_for_meeting ask_chair_for_meeting decline_request start_draft keep_answers choose_terms
         fill_blanks seat_people take_list name_officers set_first_days submit_draft discard_draft record_attempt
         tick_voters
-        convert_draft check_action change_rule date_change keep_document draft_meeting withdraw_proposal
+        check_action change_rule date_change keep_document draft_meeting withdraw_proposal
         withdraw_request record_nomination
     """,
     "Statements that are never counted": """
@@ -225,7 +225,7 @@ OTHERS = {
     "Notes, tasks and copies": """
         keep_draft save_drafts save_notes amend_notes answer_correction send_minutes copy_minutes witness_record
         add_action finish_action take_back_duty mark_matter close_matter send_up ask_file remind_now remind_owners nudge
-        use_own_minutes keep_own_minutes remove_public_copy
+        use_own_minutes keep_own_minutes remove_public_copy return_words
         confirm_late_interest notify_unseen_refusal change_action remove_action reopen_action tick_actions
     """,
     "Taking a paper off a vote, which keeps every ballot": """

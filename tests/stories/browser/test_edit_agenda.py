@@ -65,7 +65,12 @@ async def test_an_agenda_starts_from_the_last_one_on_the_page(demo, visit):
 async def test_a_move_to_part_two_shows_where_it_now_stops(demo, visit):
     now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     day = (now + timedelta(days=10)).date().isoformat()
-    call = {"kind": "Additional", "date": day, "time": "14:00", "matters": "1. Lease\n2. Rent\n3. Hall"}
+    call = {
+        "kind": "Additional",
+        "date": day,
+        "time": "14:00",
+        "matters": "1. Lease\n2. Rent\n3. Hall\n4. Declarations of interest",
+    }
     steps = (
         Step(who=LEAD, types="/quorate meeting new", fills=call, sees=("Meeting called.",)),
         Step(who=SECRETARY, at=HOME, taps="agenda.edit", shows=("Lease",), keeps=True),

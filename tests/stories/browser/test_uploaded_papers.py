@@ -13,6 +13,12 @@ from tests.support.writers.uploaded import make_word
 pytestmark = pytest.mark.browser
 
 
+def list_files(demo):
+    """Return the names of the files in the secretary's messages that Slack still has."""
+    sent = [file for message in list_dms(demo.slack, "U0SECRETARY") for file in message.get("files", ())]
+    return [file["name"] for file in sent if file["id"] in demo.slack.stage.files]
+
+
 async def test_a_paper_is_uploaded_downloaded_removed_and_erased(demo, visit):
     async def press(action, shows):
         await window.tap(window.dialog, action)
@@ -34,9 +40,8 @@ async def test_a_paper_is_uploaded_downloaded_removed_and_erased(demo, visit):
     await window.picture("papers")
     for action in ("papers.get", "papers.pack", "papers.pack-both"):
         await press(action, "on its way")
-    await demo.until(
-        lambda: sum("files" in message for message in list_dms(demo.slack, "U0SECRETARY")) >= 3, "three files"
-    )
+    await demo.until(lambda: len(list_files(demo)) >= 3, "three files")
+    assert any(name.endswith("-confidential.docx") for name in list_files(demo))
     await window.dialog.locator('[data-action-id="papers.remove"]').click()
     await window.page.locator("[data-role=confirm]").click()
     await expect(window.dialog).to_contain_text("Paper removed")
@@ -54,4 +59,5 @@ async def test_a_paper_is_uploaded_downloaded_removed_and_erased(demo, visit):
     await window.send()
     await window.sees("Erased.")
     await window.go(MESSAGES)
-    await window.sees("winter-rota-confidential.docx")
+    await window.sees("Agenda and papers")
+    await demo.until(lambda: not any(name.endswith(".docx") for name in list_files(demo)), "the paper’s recall")

@@ -231,15 +231,6 @@ async def test_an_interest_is_declared_and_ruled_on_without_leaving_the_screen(w
     assert not any("Huw" in name for name in chair.options("against"))
 
 
-async def test_the_form_of_the_last_release_still_sends_a_member_their_own(workspace, chair):
-    await chair.press("console.declare")
-    modals = workspace.slack.stage.modals
-    view = modals.top(LEAD)
-    modals.update(view, {**view.given, "blocks": view.given["blocks"][:1]})
-    assert "has been sent the form" in await chair.submit(member="Huw Bevan")
-    await workspace.told("U0DENTAL", "has asked you to declare your interest")
-
-
 async def test_a_request_to_withdraw_an_interest_is_answered_on_the_screen_or_from_home(workspace, chair):
     for member in ("U0DENTAL", GP):
         await workspace.slack.command(member, CHANNEL, "/quorate declare item")
