@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import gc
-import sqlite3
 import sys
 import time
 from collections.abc import Awaitable, Callable
@@ -42,7 +41,6 @@ from bot.web.server import Health, listen, log_incidents
 from bot.web.slack_http import MAX_BYTES, SlackRoutes
 from bot.web.slack_socket import SocketConnection
 from storage.database.failures import NotStoredError, SchemaError
-from storage.database.sqlite_file import may_lose_pages
 from storage.store import Store, open_store
 
 if TYPE_CHECKING:
@@ -107,8 +105,6 @@ class Quorate:
             await self.stop()
             raise
         self._ready = True
-        if self.settings.database_url.startswith("sqlite") and may_lose_pages() and not self.rehearsal:
-            log.warning("this SQLite has the WAL-reset bug", version=sqlite3.sqlite_version)
         log.info("ready", url=self.url, transport="http" if self.settings.slack_app_token is None else "socket")
 
     async def _start(self) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sqlite3
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import timedelta
@@ -15,7 +14,6 @@ from bot.delivery.trouble import in_plain_words
 from bot.doctor.remark import Remark, note, trouble, well
 from storage.database.care import DatabaseHealth, inspect_database
 from storage.database.failures import NewerSchemaError
-from storage.database.sqlite_file import may_lose_pages
 
 APART = timedelta(seconds=30)
 """Clocks further apart than this make times in messages look wrong."""
@@ -57,12 +55,6 @@ def _check_sqlite(state: DatabaseHealth) -> Iterator[Remark]:
     if state.remote:
         advice = "Move the file to a local disk, or use PostgreSQL."
         yield trouble(f"The database is on a network drive ({state.remote}), where SQLite can lose votes.", advice)
-    if may_lose_pages():
-        problem = f"SQLite {sqlite3.sqlite_version} has a rare bug that can lose data during a write."
-        advice = (
-            "Move to PostgreSQL, or to SQLite 3.51.3 or later. See “The database” in docs/administration/running.md."
-        )
-        yield note(problem, advice)
     yield well("Connected to the database: SQLite.")
 
 

@@ -72,13 +72,13 @@ class SqliteEngine:
         """Start the reader threads and the thread that waits for the disk."""
         self._on_messages_queued = posted
         self._readers = ThreadPoolExecutor(_READERS, "quorate-reader")
-        self._journal.start(self._readers)
+        self._journal.start(self._start_writer)
         self._disk = ThreadPoolExecutor(1, "quorate-disk")
 
     async def stop(self) -> None:
+        self._journal.stop()
         if self._writer_task is not None:
             await asyncio.wait({self._writer_task}, timeout=STOP_TIMEOUT_SECONDS)
-        self._journal.stop()
         for threads in (self._disk, self._readers):
             if threads is not None:
                 await asyncio.to_thread(threads.shutdown, wait=True, cancel_futures=True)
@@ -87,11 +87,9 @@ class SqliteEngine:
         self.database.dispose()
 
     async def write(self, work: Work[R], *, repeatable: bool) -> R:  # noqa: ARG002 - a SQLite commit is never in doubt
-        loop = asyncio.get_running_loop()
-        future: asyncio.Future[R] = loop.create_future()
+        future: asyncio.Future[R] = asyncio.get_running_loop().create_future()
         self._queue.append(_Job(work, future))
-        if self._writer_task is None or self._writer_task.done():
-            self._writer_task = loop.create_task(self._drain_queue(), name="quorate-writer")
+        self._start_writer()
         return await future
 
     async def read(self, work: Work[R]) -> R:
@@ -132,10 +130,17 @@ class SqliteEngine:
                 connection.execute("ROLLBACK")
             pooled.close()
 
+    def _start_writer(self) -> None:
+        if self._writer_task is None or self._writer_task.done():
+            self._writer_task = asyncio.create_task(self._drain_queue(), name="quorate-writer")
+
     async def _drain_queue(self) -> None:
-        while self._queue:
-            await self._commit_batch()
-            self._journal.committed()
+        while self._queue or self._journal.is_due:
+            if self._journal.is_due:
+                await self._on_disk(self._journal.checkpoint)
+            else:
+                await self._commit_batch()
+                self._journal.committed()
         self._journal.restart_idle_timer()
 
     async def _commit_batch(self) -> None:

@@ -21,17 +21,8 @@ _PRAGMAS = (
     "fullfsync = ON",  # otherwise a commit on macOS does not flush the drive's cache; other systems ignore it
     "secure_delete = ON",  # only some builds of SQLite default to it
     "cache_size = -65536",  # KiB: ballots, keys and events are scattered across the file
-    "wal_autocheckpoint = 20000",  # pages; a fallback, as `WalCheckpointer` checkpoints much sooner
+    "wal_autocheckpoint = 0",  # an automatic checkpoint can lose data; see `storage/database/journal.py`
 )
-_WAL_RESET_FIXES = ((3, 44, 6), (3, 50, 7), (3, 51, 3))
-"""The first release in each SQLite series without the WAL-reset bug. Later series never had it."""
-
-
-def may_lose_pages(version: tuple[int, ...] = sqlite3.sqlite_version_info) -> bool:
-    """Return whether this SQLite has the WAL-reset bug: very rarely, a checkpoint that races a write loses pages."""
-    return version < _WAL_RESET_FIXES[-1] and not any(
-        fixed[:2] == version[:2] and fixed <= version for fixed in _WAL_RESET_FIXES
-    )
 
 
 def open_database(url: str, *, read_only: bool = False) -> Database:

@@ -21,7 +21,7 @@ from bot.services.meetings.guests_invited import InviteGuest, invite_guest
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.bodies.erasing import describe_place, describe_remains
-from storage.database import journal, sqlite_file
+from storage.database import journal
 from storage.proof.erasing import OF_TEAM, TYPED
 from tests.services.proof.helpers.erasing import GONE, SAID, erased, told
 from tests.support.services.logged import find_free_text
@@ -207,7 +207,7 @@ async def test_text_that_sqlite_had_already_deleted_goes_from_the_file_too(world
 @pytest.mark.parametrize("obstacle", ["size", "reader"])
 async def test_the_store_says_when_the_file_could_not_be_cleared(world, monkeypatch, obstacle):
     await told(world)
-    monkeypatch.setattr(sqlite_file, "BUSY_TIMEOUT_MS", 1)
+    monkeypatch.setattr(journal, "_READER_PAUSES", (0.0, 0.0))
     monkeypatch.setattr(journal, "MAX_REWRITE_BYTES", 1 if obstacle == "size" else 10**9)
     with closing(sqlite3.connect(world.store._engine.database.url.database, isolation_level=None)) as reader:
         if obstacle == "reader":

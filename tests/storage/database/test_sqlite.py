@@ -9,7 +9,6 @@ import pytest
 
 from storage.database import sqlite as sqlite_module
 from storage.database.failures import ForgetfulError, NotStoredError
-from storage.database.sqlite_file import may_lose_pages
 from storage.store import open_store
 from tests.support.databases import sqlite_url
 from tests.support.storage.acting import BallotIn, Cast, Do, act, cast, found_body, open_decision
@@ -111,7 +110,7 @@ async def test_the_clock_of_a_file_never_goes_back(tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize("limits", [{"CHECKPOINT_AFTER": 2}, {"CHECKPOINT_WHEN_IDLE": 2, "IDLE_SECONDS": 0.01}])
-async def test_the_journal_is_carried_over_beside_the_commits(tmp_path, monkeypatch, limits):
+async def test_the_journal_is_carried_over_between_the_commits(tmp_path, monkeypatch, limits):
     for name, limit in limits.items():
         monkeypatch.setattr(f"storage.database.journal.{name}", limit)
     url = sqlite_url(tmp_path)
@@ -133,8 +132,3 @@ async def test_a_file_beside_which_no_journal_can_be_kept_is_refused(tmp_path):
     path = sqlite_url(tmp_path, migrated=False).removeprefix("sqlite:///")
     with pytest.raises(ForgetfulError, match="network drive"):
         await open_store(f"sqlite:///file:{path}?vfs=unix-none&uri=true").start()
-
-
-def test_only_an_sqlite_that_has_the_fault_is_named():
-    faulty, whole = [(3, 40, 1), (3, 44, 5), (3, 50, 6), (3, 51, 2)], [(3, 44, 6), (3, 50, 7), (3, 51, 3), (3, 52, 0)]
-    assert [may_lose_pages(one) for one in faulty + whole] == [True] * 4 + [False] * 4
