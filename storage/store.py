@@ -20,10 +20,11 @@ from storage.database.schema import refuse_newer, require_current
 from storage.database.sqlite import SqliteEngine
 from storage.facts import Act, Body, Decision, OutboxMessage
 from storage.facts.feeds import Feed
+from storage.facts.limits import RecentEdits, TokenBucket
 from storage.installed import Installations
 from storage.linked_accounts import LinkedAccounts
 from storage.migrations import migrate, read_revisions
-from storage.queries import everywhere, inbox, next_check, outbox
+from storage.queries import everywhere, inbox, limits, next_check, outbox
 from storage.queries.channels import PRACTICES_OVER
 from storage.queries.claiming import backlog, claim, list_retried_emails, next_message_at
 from storage.queries.decisions import DECISIONS
@@ -247,17 +248,41 @@ class Store:
         return self.time() + self._offset()
 
     async def claim(
-        self, limit: int, now: datetime | None, lease_seconds: int, redraws: int | None = None, meeting_redraws: int = 0
+        self,
+        limit: int,
+        now: datetime | None,
+        lease_seconds: int,
+        redraws: int | None = None,
+        meeting_redraws: int = 0,
+        *,
+        bucket: TokenBucket | None = None,
     ) -> list[OutboxMessage]:
         """Lease up to `limit` ready messages, oldest first and at most one per recipient.
 
         Other senders can claim them once the lease expires. If `now` is None, the database's clock is used.
         Redraws come last, and `redraws` limits their number. Those about one meeting may number `meeting_redraws`.
+        Raises NoTokensError if there is a `bucket`, and it is empty.
         """
-        work = partial(
-            claim, limit=limit, lease=timedelta(seconds=lease_seconds), redraws=redraws, meeting_redraws=meeting_redraws
-        )
-        return await self._write(lambda link: work(link, now=now or self._delivery_clock(link)), repeatable=False)
+        lease = partial(claim, lease=timedelta(seconds=lease_seconds), redraws=redraws, meeting_redraws=meeting_redraws)
+
+        def work(link: DbConnection) -> list[OutboxMessage] | None:
+            at = now or self._delivery_clock(link)
+            if bucket is None:
+                return lease(link, limit=limit, now=at)
+            tokens = limits.count_tokens(link, bucket, at)
+            messages = lease(link, limit=min(limit, tokens), now=at) if tokens > 0 else None
+            limits.spend_tokens(link, bucket, at, sum(not message.redraw for message in messages or ()))
+            return messages
+
+        claimed = await self._write(work, repeatable=False)
+        if claimed is None:
+            raise limits.NoTokensError
+        return claimed
+
+    async def change_edits(self, team: str, change: Callable[[RecentEdits, float], tuple[RecentEdits, R]]) -> R:
+        """Pass a workspace's recent edits and the time to `change`, and store the first thing that it returns."""
+        work = partial(limits.change_edits, team=team, clock=self._delivery_clock, change=change)
+        return await self._write(work, repeatable=True)  # At worst, one edit is counted twice.
 
     async def renew(self, parcel: OutboxMessage, now: datetime, lease_seconds: int) -> bool:
         """Extend the lease to `lease_seconds` from `now`."""

@@ -27,6 +27,7 @@ from bot.delivery.rate_limit import (
     MAX_MEETING_REDRAWS_IN_FLIGHT,
     MAX_REDRAWS_IN_FLIGHT,
     PRIORITY_SECONDS,
+    EditLimit,
     Priority,
     RateLimiter,
 )
@@ -119,6 +120,7 @@ class Delivery:
     _sender: Sender = field(init=False)
     _retries: RetryPolicy = field(init=False)
     _limiter: RateLimiter = field(init=False)
+    _edits: EditLimit = field(init=False)
     _tasks: set[asyncio.Task[None]] = field(default_factory=set)
     _last: WeakValueDictionary[str, asyncio.Task[None]] = field(default_factory=WeakValueDictionary)
     """The latest attempt at each message, by message ID, while it is in flight."""
@@ -136,6 +138,7 @@ class Delivery:
         self._member_mail = MemberMail(self.store, self.clock)
         self._retries = RetryPolicy(self.store, self.clock, self.gate)
         self._limiter = RateLimiter(self.store, lambda: self._ending, many=self.gate.accounts is not None)
+        self._edits = EditLimit(self.store)
 
     @property
     def under_way(self) -> bool:
@@ -167,10 +170,9 @@ class Delivery:
         capacity = await self._limiter.capacity(self._count_places_taken())
         until = asyncio.get_running_loop().time() + LEASE_SECONDS / 2  # leave half for the last call
         in_flight = set(self._tasks)  # One that ends during the claim may have kept other messages from being claimed.
-        claimed = await self._claim(capacity) if capacity else []
-        self._limiter.spend_tokens(sum(not parcel.redraw for parcel in claimed))
-        self._start(claimed, until)
-        if not capacity:
+        claimed = await self._claim(capacity) if capacity else None
+        self._start(claimed or [], until)
+        if claimed is None:
             await self._limiter.wait_for_token()
         elif not claimed and (sending := in_flight - self._emails - self._files):
             await asyncio.wait(sending, timeout=0.25, return_when=asyncio.FIRST_COMPLETED)
@@ -202,12 +204,12 @@ class Delivery:
         self._files.discard(task)
         self.store.wake()  # The recipient's next message may have been waiting for it.
 
-    async def _claim(self, limit: int) -> list[OutboxMessage]:
+    async def _claim(self, limit: int) -> list[OutboxMessage] | None:
         self._claiming = True
         redraws = len(self._redraws - self._emails)
         of_meeting = MAX_MEETING_REDRAWS_IN_FLIGHT - redraws if limit > 1 else 0  # A busy app sends one at a time.
         try:
-            return await self.store.claim(limit, None, LEASE_SECONDS, MAX_REDRAWS_IN_FLIGHT - redraws, of_meeting)
+            return await self._limiter.claim(limit, LEASE_SECONDS, MAX_REDRAWS_IN_FLIGHT - redraws, of_meeting)
         finally:
             self._claiming = False
 
@@ -273,9 +275,8 @@ class Delivery:
         if request is None:
             return False
         try:
-            if (rendered := await self._render(request, audience)) is None or self._reserve_edit(
-                request, Priority.URGENT
-            ):
+            rendered = await self._render(request, audience)
+            if rendered is None or await self._reserve_edit(request, Priority.URGENT):
                 return False
             return await self._sender.update(request.sent_channel, request.sent_ts, rendered.message)
         except Exception as error:  # noqa: BLE001  a second confirmation is better than none
@@ -322,10 +323,10 @@ class Delivery:
         is_unread = is_first_send(parcel) or WEIGHT.get(parcel.kind) is Weight.NEWS
         return is_unread and await self._suppress(replace(parcel, sent_ts=""))
 
-    def _reserve_edit(self, parcel: OutboxMessage, priority: Priority) -> float:
+    async def _reserve_edit(self, parcel: OutboxMessage, priority: Priority) -> float:
         if not CHANNEL_PACE_SECONDS:
             return 0.0
-        return self._limiter.edits[parcel.team].reserve(parcel.id, priority, self.clock.now().timestamp())
+        return await self._edits.reserve(parcel.team, parcel.id, priority)
 
     async def _throttle_update(self, parcel: OutboxMessage, rendered: _Rendered) -> bool:
         """Postpone an edit that is over the limit, and return whether it was."""
@@ -333,7 +334,7 @@ class Delivery:
             return False
         has_just_acted = self.store.lately.within(parcel.to, PRIORITY_SECONDS)
         priority = choose_priority(parcel, rendered.hash, has_just_acted=has_just_acted)
-        if wait := self._reserve_edit(parcel, priority):
+        if wait := await self._reserve_edit(parcel, priority):
             # A card changes with every ballot, and comes back soon anyway.
             await self._delay_edit(parcel, wait, until_changed=priority is Priority.OTHER)
         return wait > 0
@@ -365,7 +366,7 @@ class Delivery:
             return
         # An earlier attempt whose outcome is unknown may have changed what Slack shows.
         if rendered is None or (parcel.sent_ts and has_same_content(parcel, rendered.hash) and parcel.tried_at is None):
-            self._limiter.edits[parcel.team].cancel(parcel.id)
+            self._edits.cancel(parcel.team, parcel.id)
             # Every ballot queues the card again, even a changed vote that leaves it as it was.
             pause = pace if parcel.kind == "card" and parcel.sent_ts and not parcel.redraw else 0.0
             await self.store.mark_sent(parcel, parcel.sent_channel, parcel.sent_ts, self._hold_channel(pause))
@@ -423,7 +424,7 @@ class Delivery:
             log.warning("held up; another program has it", kind=parcel.kind, parcel=parcel.id)
         except SlackApiError as error:
             if is_edit_rate_limited(error):
-                self._limiter.edits[parcel.team].pause(seconds_to_wait(error), self.clock.now().timestamp())
+                await self._edits.pause(parcel.team, seconds_to_wait(error))
                 await self._delay_edit(parcel, seconds_to_wait(error))
             else:
                 await self._retries.handle_error_response(parcel, error, pace)
@@ -440,7 +441,7 @@ class Delivery:
 
     async def _recall(self, parcel: OutboxMessage, language: str) -> None:
         """Delete a sent file. It counts as an edit, so that recalling many leaves room for the cards of votes."""
-        if wait := self._reserve_edit(parcel, Priority.OTHER):
+        if wait := await self._reserve_edit(parcel, Priority.OTHER):
             await self._delay_edit(parcel, wait)
             return
         try:

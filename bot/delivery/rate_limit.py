@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Callable
-from dataclasses import dataclass, field
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field, replace
 from enum import Enum, auto
 
+from storage.facts import OutboxMessage
+from storage.facts.limits import RecentEdits, TokenBucket
+from storage.queries.limits import NoTokensError
 from storage.store import Store
 
 MAX_IN_FLIGHT = 8
@@ -48,81 +51,97 @@ class Priority(Enum):
     OTHER = auto()
 
 
-@dataclass(slots=True)
-class EditLimit:
-    """Shares out one workspace's edits. Slack limits each method separately, so new messages never wait for this."""
-
-    _made_at: list[float] = field(default_factory=list)
-    _turns: dict[str, float] = field(default_factory=dict)
-    """When each delayed ordinary edit comes back. They are spread out, because each attempt renders the message."""
-    _edited_at: dict[str, float] = field(default_factory=dict)
-    """The messages edited in the last `SLOW_CARD_SECONDS`."""
-    _urgent_at: float = 0.0
-    _channel_at: float = 0.0
-    _paused_at: float = 0.0
-    _paused_until: float = 0.0
-
-    def reserve(self, ident: str, priority: Priority, now: float) -> float:
-        """Count an edit and return 0 if it can be made now. Otherwise return the seconds until it should ask again."""
-        self._made_at = [at for at in self._made_at if now - UPDATE_WINDOW_SECONDS < at <= now]
-        self._edited_at = {other: at for other, at in self._edited_at.items() if 0 <= now - at < SLOW_CARD_SECONDS}
-        ready_at = self._find_ready_time(ident, priority, now)
-        if ready_at <= now:
-            self.cancel(ident)
-            self._made_at.append(now)
-            self._edited_at[ident] = now
-            if priority is Priority.URGENT:
-                self._urgent_at = now
-            elif priority is Priority.CHANNEL:
-                self._channel_at = now
-            return 0.0
-        if priority is Priority.CHANNEL:
-            return MAKE_WAY_SECONDS
-        if priority is Priority.OTHER and ready_at > now + MAKE_WAY_SECONDS:
-            ready_at = max(ready_at, self._take_turn(ident, now))
-        return ready_at - now
-
-    def cancel(self, ident: str) -> None:
-        self._turns.pop(ident, None)
-
-    def pause(self, seconds: float, now: float) -> None:
-        """Stop all edits, because Slack has refused one."""
-        self._paused_at = now
-        self._paused_until = now + seconds
-
-    def _find_ready_time(self, ident: str, priority: Priority, now: float) -> float:
-        paused_until = self._paused_until if self._paused_at <= now else 0.0  # The clock may have gone back.
-        if priority is Priority.URGENT:
-            return paused_until
-        if priority is Priority.CHANNEL:
-            free_at = self._find_channel_time(ident, now)
-        else:
-            free_at = _find_free_time(self._made_at, MAX_UPDATES)
-        return max(paused_until + MAKE_WAY_SECONDS, free_at)
-
-    def _find_channel_time(self, ident: str, now: float) -> float:
-        promised = MAX_UPDATES + KEPT_FOR_CHANNELS + KEPT_FOR_RECEIPTS
-        if len(self._made_at) > promised:
-            # Receipts have gone past the limit. Waiting for room would freeze a card until a minute after the last one.
-            return self._channel_at + SLOW_CARD_SECONDS if self._channel_at <= now else 0.0
-        if not 0 <= now - self._urgent_at < MAKE_WAY_SECONDS:
-            return _find_free_time(self._made_at, promised)
-        return _find_free_time(self._made_at, MAX_UPDATES + (0 if ident in self._edited_at else KEPT_FOR_CHANNELS))
-
-    def _take_turn(self, ident: str, now: float) -> float:
-        self._turns = {other: at for other, at in self._turns.items() if at > now}
-        planned = sorted([*self._made_at, *self._turns.values()])
-        return self._turns.setdefault(ident, _find_free_time(planned, MAX_UPDATES))
+def reserve_edit(recent: RecentEdits, now: float, ident: str, priority: Priority) -> tuple[RecentEdits, float]:
+    """Count an edit and return 0 if it can be made now. Otherwise return the seconds until there may be room for it."""
+    made_at = tuple(at for at in recent.made_at if now - UPDATE_WINDOW_SECONDS < at <= now)
+    edited_at = {other: at for other, at in recent.edited_at.items() if 0 <= now - at < SLOW_CARD_SECONDS}
+    ready_at = _find_ready_time(replace(recent, made_at=made_at, edited_at=edited_at), ident, priority, now)
+    if ready_at > now:
+        return recent, MAKE_WAY_SECONDS if priority is Priority.CHANNEL else ready_at - now
+    counted = replace(
+        recent,
+        made_at=(*made_at[-_count_promised() :], now),  # It only matters that receipts are past the limit, not how far.
+        edited_at={**edited_at, ident: now},
+        urgent_at=now if priority is Priority.URGENT else recent.urgent_at,
+        channel_at=now if priority is Priority.CHANNEL else recent.channel_at,
+    )
+    return counted, 0.0
 
 
-def _find_free_time(times: list[float], limit: int) -> float:
+def pause_edits(recent: RecentEdits, now: float, seconds: float) -> RecentEdits:
+    """Stop all edits, because Slack has refused one."""
+    return replace(recent, paused_at=now, paused_until=now + seconds)
+
+
+def _count_promised() -> int:
+    return MAX_UPDATES + KEPT_FOR_CHANNELS + KEPT_FOR_RECEIPTS
+
+
+def _find_ready_time(recent: RecentEdits, ident: str, priority: Priority, now: float) -> float:
+    paused_until = recent.paused_until if recent.paused_at <= now else 0.0  # The clock may have gone back.
+    if priority is Priority.URGENT:
+        return paused_until
+    if priority is Priority.CHANNEL:
+        free_at = _find_channel_time(recent, ident, now)
+    else:
+        free_at = _find_free_time(recent.made_at, MAX_UPDATES)
+    return max(paused_until + MAKE_WAY_SECONDS, free_at)
+
+
+def _find_channel_time(recent: RecentEdits, ident: str, now: float) -> float:
+    if len(recent.made_at) > _count_promised():
+        # Receipts have gone past the limit. Waiting for room would freeze a card until a minute after the last one.
+        return recent.channel_at + SLOW_CARD_SECONDS if recent.channel_at <= now else 0.0
+    if not 0 <= now - recent.urgent_at < MAKE_WAY_SECONDS:
+        return _find_free_time(recent.made_at, _count_promised())
+    return _find_free_time(recent.made_at, MAX_UPDATES + (0 if ident in recent.edited_at else KEPT_FOR_CHANNELS))
+
+
+def _find_free_time(times: Sequence[float], limit: int) -> float:
     """Return when fewer than `limit` of these sorted times will be within the window."""
     return times[-limit] + UPDATE_WINDOW_SECONDS if len(times) >= limit else 0.0
 
 
 @dataclass(slots=True)
+class EditLimit:
+    """Shares out the edits of each workspace. The database has the count, so it covers every process.
+
+    Slack limits each method separately, so new messages never wait for this.
+    """
+
+    store: Store
+    _turns: dict[str, dict[str, float]] = field(default_factory=lambda: defaultdict(dict))
+    """When each ordinary edit that this process delayed comes back, by workspace and message.
+
+    They are spread out, because each attempt renders the message. A turn reserves nothing.
+    """
+
+    async def reserve(self, team: str, ident: str, priority: Priority) -> float:
+        """Count an edit and return 0 if it can be made now. Otherwise return the seconds until it should ask again."""
+
+        def change(before: RecentEdits, now: float) -> tuple[RecentEdits, tuple[RecentEdits, float, float]]:
+            after, wait = reserve_edit(before, now, ident, priority)
+            return after, (after, now, wait)
+
+        recent, now, wait = await self.store.change_edits(team, change)
+        if not wait:
+            self.cancel(team, ident)
+        elif priority is Priority.OTHER and wait > MAKE_WAY_SECONDS:
+            turns = self._turns[team] = {other: at for other, at in self._turns[team].items() if at > now}
+            planned = sorted([*(at for at in recent.made_at if at <= now), *turns.values()])
+            return max(wait, turns.setdefault(ident, _find_free_time(planned, MAX_UPDATES)) - now)
+        return wait
+
+    def cancel(self, team: str, ident: str) -> None:
+        self._turns[team].pop(ident, None)
+
+    async def pause(self, team: str, seconds: float) -> None:
+        await self.store.change_edits(team, lambda recent, now: (pause_edits(recent, now, seconds), None))
+
+
+@dataclass(slots=True)
 class RateLimiter:
-    """The send rate of one process.
+    """Paces one process's claims. The token bucket is in the database, so all processes share it.
 
     `ending` returns True during shutdown, which cuts waits short. `many` is set when there are several tenants.
     """
@@ -131,12 +150,9 @@ class RateLimiter:
     ending: Callable[[], bool]
     many: bool = False
     _channel_ready_at: list[float] = field(default_factory=list)
-    _tokens: float = MAX_BURST
-    _refilled_at: float = 0.0
+    _owed_tokens: int = 0
     _last_sample: tuple[float, int] = (0.0, 0)
     _high_rate: bool = False
-    edits: dict[str, EditLimit] = field(default_factory=lambda: defaultdict(EditLimit), init=False)
-    """By workspace."""
 
     @property
     def _multiplier(self) -> int:
@@ -145,11 +161,23 @@ class RateLimiter:
     async def capacity(self, under_way: int) -> int:
         """Return how many messages may be claimed now, given that `under_way` are already in flight."""
         at_once = 1 if await self._wait_for_lull() else MAX_IN_FLIGHT * self._multiplier
-        return max(0, min(at_once - under_way, self._refill_tokens()))
+        return max(0, at_once - under_way)
+
+    async def claim(
+        self, limit: int, lease_seconds: int, redraws: int, meeting_redraws: int
+    ) -> list[OutboxMessage] | None:
+        """Claim messages as `Store.claim` does, but no more than there are tokens. Return None if there is no token."""
+        owed, self._owed_tokens = self._owed_tokens, 0
+        rate, size = MESSAGES_PER_SECOND * self._multiplier, MAX_BURST * self._multiplier
+        bucket = TokenBucket(per_second=rate, size=size, owed=owed)
+        try:
+            return await self.store.claim(limit, None, lease_seconds, redraws, meeting_redraws, bucket=bucket)
+        except NoTokensError:
+            return None
 
     def spend_tokens(self, count: int) -> None:
-        """Spend a token for each message claimed. A redraw spends one only if it turns out to be an edit."""
-        self._tokens -= count
+        """Spend tokens with the next claim, or give them back. A redraw spends one only if it is an edit."""
+        self._owed_tokens += count
 
     async def wait_for_token(self) -> None:
         """Wait for as long as one token takes to refill."""
@@ -192,13 +220,3 @@ class RateLimiter:
             self._high_rate = self.store.acts - before > BUSY_COMMANDS_PER_SECOND * min(now - since, LULL_SECONDS)
             self._last_sample = (now, self.store.acts)
         return self._high_rate or self.store.under_way >= BUSY_IN_FLIGHT
-
-    def _refill_tokens(self) -> int:
-        """Top up the token bucket, and return the number of whole tokens in it."""
-        now = asyncio.get_running_loop().time()
-        self._tokens = min(
-            MAX_BURST * self._multiplier,
-            self._tokens + (now - self._refilled_at) * MESSAGES_PER_SECOND * self._multiplier,
-        )
-        self._refilled_at = now
-        return int(self._tokens)

@@ -35,6 +35,7 @@ NOT_SEARCHED = {
         "decisions.departures",
         "decisions.new_officers",
         "dutiesdone.key",
+        "editcounts.recent",
         "meetingentries.vote",
         "practices.answers",
         "ratifications.vote",

@@ -19,6 +19,7 @@ WORKING_TABLES = frozenset(
         "codes",
         "counters",
         "drafts",
+        "editcounts",
         "erasing",
         "feeds",
         "fingerprints",
@@ -32,6 +33,7 @@ WORKING_TABLES = frozenset(
         "pendingupgrades",
         "practices",
         "reminders",
+        "sendrate",
         "toldlines",
     }
 )

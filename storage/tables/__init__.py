@@ -53,6 +53,7 @@ from storage.tables.ledger import (
     Texts,
     Witnesses,
 )
+from storage.tables.limits import EditCounts, SendRate
 from storage.tables.matter_questions import MatterQuestions
 from storage.tables.matters import Marks, SubGroups
 from storage.tables.meeting_entries import MeetingEntries
@@ -113,6 +114,7 @@ __all__ = [
     "Drafts",
     "DutiesDone",
     "EarlierDecisions",
+    "EditCounts",
     "Electors",
     "Erasing",
     "Events",
@@ -166,6 +168,7 @@ __all__ = [
     "Rounds",
     "RuleAnswers",
     "Seats",
+    "SendRate",
     "Sendings",
     "SentUps",
     "Signatures",

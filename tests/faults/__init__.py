@@ -110,6 +110,11 @@ Delivery respects Slack's rate limits: one message a second per conversation, an
     * `bot/delivery/retries.py::_postpone` holds back the recipient.
     * `bot/delivery/gate.py::record_rate_limit` pauses the workspace.
 
+Replicas share the limits on edits and new messages.
+    Tests: `tests/faults/outgoing/test_shared_limits.py`
+    * `storage/queries/limits.py::change_edits` locks a workspace's count of edits.
+    * `storage/queries/limits.py::spend_tokens` counts the messages of each claim.
+
 Health checks tell the operator when votes cannot be recorded or the app is stuck.
     Tests: `tests/faults/hosts/test_readiness.py`
     * `bot/web/server.py::Health` commits a write for `/readyz`, and checks background work for `/healthz`.

@@ -51,8 +51,8 @@ async def test_while_votes_wait_messages_go_one_at_a_time_and_all_go(database_ur
         since = office.slack.world.clock()
         taken, real = [], office.store.claim
 
-        async def claim(limit, *given):
-            found = await real(limit, *given)
+        async def claim(limit, *given, **named):
+            found = await real(limit, *given, **named)
             taken.append(len(found))
             return found
 

@@ -855,7 +855,7 @@ async def test_waiting_emails_keep_their_leases_and_do_not_hold_up_slack(bare, m
     monkeypatch.setattr(outbox, "LEASE_SECONDS", 1)
     monkeypatch.setattr(store, "renew", count_renewal)
     # Only the renewals are hurried. A real lease of one second could expire on a busy machine.
-    monkeypatch.setattr(store, "claim", lambda limit, now, _seconds, *redraws: claim(limit, now, 30, *redraws))
+    monkeypatch.setattr(store, "claim", lambda limit, now, _, *redraws, **pace: claim(limit, now, 30, *redraws, **pace))
     bare.delivery.mail.server = mailbox = SlowMailbox()
     await bare.world.opened()
     loop = asyncio.create_task(bare.delivery.run())

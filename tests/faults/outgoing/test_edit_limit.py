@@ -9,9 +9,10 @@ import pytest
 
 from bot.delivery import outbox, rate_limit
 from bot.delivery.edit_priority import choose_priority
-from bot.delivery.rate_limit import EditLimit, Priority
+from bot.delivery.rate_limit import Priority, pause_edits, reserve_edit
 from storage.facts import Act, OutboxMessage
 from storage.facts.acts import WITHHELD, Redraw
+from storage.facts.limits import RecentEdits
 from storage.proof.erasing import AFTER_ERASURE
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
 from tests.support.services.world import Query
@@ -19,12 +20,25 @@ from tests.support.services.world import Query
 NOW = 1000.0
 
 
+class Limit:
+    """One workspace's count, without the database."""
+
+    recent = RecentEdits()
+
+    def reserve(self, ident, priority, now):
+        self.recent, wait = reserve_edit(self.recent, now, ident, priority)
+        return wait
+
+    def pause(self, seconds, now):
+        self.recent = pause_edits(self.recent, now, seconds)
+
+
 def count_allowed(limit, priority, at):
     return sum(not limit.reserve(f"{priority}{number}", priority, at) for number in range(60))
 
 
 def test_each_rank_leaves_room_for_those_above_it():
-    limit = EditLimit()
+    limit = Limit()
     assert count_allowed(limit, Priority.OTHER, NOW) == 24
     assert limit.reserve("receipt", Priority.URGENT, NOW) == 0
     assert count_allowed(limit, Priority.CHANNEL, NOW + 1.9) == 42 - 25
@@ -36,7 +50,7 @@ def test_each_rank_leaves_room_for_those_above_it():
 
 @pytest.mark.parametrize(("earlier", "edited_at"), [(0, [0, 1, 2, 3, 4, 5, 6]), (24, [0, 5])])
 def test_a_card_slows_down_for_receipts_only_when_edits_are_scarce(earlier, edited_at):
-    limit, seconds = EditLimit(), []
+    limit, seconds = Limit(), []
     for number in range(earlier):
         limit.reserve(str(number), Priority.OTHER, NOW)
     for second in range(7):
@@ -48,7 +62,7 @@ def test_a_card_slows_down_for_receipts_only_when_edits_are_scarce(earlier, edit
 
 @pytest.mark.parametrize(("receipts", "edited_at"), [(49, [2]), (50, []), (51, [0, 5, 10])])
 def test_once_receipts_pass_the_limit_channels_share_one_edit_every_five_seconds(receipts, edited_at):
-    limit = EditLimit()
+    limit = Limit()
     for number in range(receipts):
         limit.reserve(str(number), Priority.URGENT, NOW)
     tries = [(second, card) for second in range(12) for card in ("one", "another")]
@@ -57,14 +71,14 @@ def test_once_receipts_pass_the_limit_channels_share_one_edit_every_five_seconds
 
 
 def test_a_card_waits_for_slack_even_when_receipts_have_passed_the_limit():
-    limit = EditLimit()
+    limit = Limit()
     count_allowed(limit, Priority.URGENT, NOW)
     limit.pause(30, NOW)
     assert [count_allowed(limit, Priority.CHANNEL, NOW + seconds) for seconds in (31.9, 32)] == [0, 1]
 
 
 def test_urgent_edits_go_first_after_slack_refuses_one():
-    limit = EditLimit()
+    limit = Limit()
     limit.pause(30, NOW)
     assert limit.reserve("receipt", Priority.URGENT, NOW + 29) == 1
     for seconds, allowed in ((30, [Priority.URGENT]), (32, list(Priority))):
@@ -72,7 +86,7 @@ def test_urgent_edits_go_first_after_slack_refuses_one():
 
 
 def test_edits_continue_if_the_clock_goes_back():
-    limit = EditLimit()
+    limit = Limit()
     count_allowed(limit, Priority.URGENT, NOW)
     count_allowed(limit, Priority.CHANNEL, NOW)
     limit.pause(30, NOW)

@@ -11,6 +11,7 @@ import pytest
 
 from bot.delivery import outbox, rate_limit
 from storage.facts import Act
+from storage.facts.limits import RecentEdits
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
 from tests.support.services.world import Query
 
@@ -38,18 +39,23 @@ async def test_a_busy_card_is_drawn_less_than_fifty_times_a_minute(database_url,
         assert all(later - earlier >= 60 / 50 for earlier, later in pairwise(office.times(CHANNEL, since)))
 
 
-def test_many_messages_drawn_anew_wait_for_their_turn_once_and_receipts_for_none():
-    clock = SimpleNamespace(now=1000.0)
-    limit = rate_limit.EditLimit()
-    waits = {f"m{n}": limit.reserve(f"m{n}", rate_limit.Priority.OTHER, clock.now) for n in range(200)}
-    assert limit.reserve("receipt", rate_limit.Priority.URGENT, clock.now) == 0
+async def test_many_messages_drawn_anew_wait_for_their_turn_once_and_receipts_for_none():
+    clock = SimpleNamespace(now=1000.0, recent=RecentEdits())
+
+    async def change_edits(_team, change):
+        clock.recent, result = change(clock.recent, clock.now)
+        return result
+
+    limit = rate_limit.EditLimit(SimpleNamespace(change_edits=change_edits))
+    waits = {f"m{n}": await limit.reserve("T", f"m{n}", rate_limit.Priority.OTHER) for n in range(200)}
+    assert await limit.reserve("T", "receipt", rate_limit.Priority.URGENT) == 0
     drawn = sorted(clock.now + wait for wait in waits.values())
     assert all(drawn[at + 50] - drawn[at] >= 60 for at in range(len(drawn) - 50))
     assert drawn[-1] == clock.now + 8 * 60  # 200 edits at 24 a minute.
     started = clock.now
     for name, wait in waits.items():
         clock.now = started + wait
-        assert not wait or limit.reserve(name, rate_limit.Priority.OTHER, clock.now) == 0
+        assert not wait or await limit.reserve("T", name, rate_limit.Priority.OTHER) == 0
 
 
 @pytest.mark.parametrize(

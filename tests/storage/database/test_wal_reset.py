@@ -40,6 +40,10 @@ def get_file(store):
     return store._engine.database.url.database
 
 
+def stat(store, suffix=""):
+    return Path(get_file(store) + suffix).stat()
+
+
 def watch_checkpoints(store):
     """Return a list that gains, as each checkpoint starts, what another process finds when it tries to write."""
     found = []
@@ -96,20 +100,19 @@ def test_no_connection_checkpoints_by_itself(tmp_path, read_only):
 
 
 async def test_closing_checkpoints_only_if_no_other_connection_is_open(store):
-    file = Path(get_file(store))
     await store.ping()
-    before = file.stat().st_mtime_ns
-    command = open_store(f"sqlite:///{file}")
+    before = stat(store).st_mtime_ns
+    command = open_store(f"sqlite:///{get_file(store)}")
     await command.start()
     await command.run(found_body, Do(act=act()))
     await command.stop()
-    assert file.stat().st_mtime_ns == before
+    assert stat(store).st_mtime_ns == before
     await store.stop()
-    assert file.stat().st_mtime_ns > before
+    assert stat(store).st_mtime_ns > before
 
 
 async def test_the_log_is_reused_although_writes_never_pause(store, monkeypatch):
     monkeypatch.setattr(journal, "CHECKPOINT_AFTER", 5)
     for _ in range(50):
         await store.ping()
-    assert Path(f"{get_file(store)}-wal").stat().st_size < 10 * 4096, "each of the fifty commits wrote one page"
+    assert stat(store, "-wal").st_size < 10 * 4096, "each of the fifty commits wrote one page"

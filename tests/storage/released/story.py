@@ -9,10 +9,12 @@ from itertools import count
 from typing import Any
 
 from bot.delivery.guests import GUEST_KINDS, invite_or_remove_guest
+from bot.delivery.rate_limit import EditLimit, Priority
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.practice import BeginPractice, begin_practice
 from bot.services.common.fields import FieldErrors
 from bot.services.decisions.signature import Sign, sign
+from storage.facts.limits import TokenBucket
 from tests.storage.released import (
     coast,
     council,
@@ -62,8 +64,10 @@ class Told(World):
         await self.carry()
 
     async def carry(self):
-        while parcels := await self.store.claim(99, self.now, 30):
+        while parcels := await self.store.claim(99, self.now, 30, bucket=TokenBucket(per_second=1e6, size=1e6)):
             for parcel in parcels:
+                if parcel.sent_ts:
+                    await EditLimit(self.store).reserve(parcel.team, parcel.id, Priority.URGENT)
                 if parcel.kind in GUEST_KINDS:
                     await invite_or_remove_guest(self.store, self.slack, parcel)
                 channel = parcel.sent_channel or parcel.to.replace("U", "D", 1)

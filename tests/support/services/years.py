@@ -24,7 +24,7 @@ IDS = frozenset(
 )
 """The columns that hold the ID of a row that is copied."""
 IDS_BY_TABLE = {"bodies": {"key", "channel"}, "matterquestions": {"earlier", "later"}}
-APART = {"fingerprints"} | frozenset(
+APART = {"editcounts", "fingerprints", "sendrate"} | frozenset(
     {"inbox", "outbox", "instance", "installations", "installstates", "people", "terms", "texts", "drafts", "feeds"}
 )
 LOG = frozenset({"heads", "events"})
