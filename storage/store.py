@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import math
 import time
 from collections.abc import Callable, Sequence
 from datetime import UTC, datetime, timedelta
@@ -198,6 +199,16 @@ class Store:
         """Return when the last backup was taken, or None if `quorate backup` has never recorded one."""
         row = await self._read(lambda link: link.row(everywhere.LAST_BACKUP))
         return None if row is None else row[0]
+
+    async def save_demo_offset(self) -> None:
+        """Store the demo's offset. Call this after moving its clock, and before doing anything at the new time."""
+        seconds = math.ceil(self._offset().total_seconds())
+        await self._write(lambda link: link.change(everywhere.SAVE_DEMO_OFFSET, seconds=seconds), repeatable=True)
+
+    async def read_demo_offset(self) -> timedelta:
+        """Return the offset with which the demo last ran on this database, or zero."""
+        row = await self._read(lambda link: link.row(everywhere.DEMO_OFFSET))
+        return timedelta(seconds=(row and row[0]) or 0)
 
     async def due(self, now: datetime) -> list[tuple[str, str]]:
         """Return `(team, decision)` for each open decision whose deadline has passed, earliest first."""

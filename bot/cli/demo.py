@@ -78,6 +78,8 @@ class Demo:
     mailbox: Mailbox = field(default_factory=Mailbox, init=False)
     with_history: bool = False
     """Whether the sample data has two months of past business, and the guide offers its tours."""
+    resumes: bool = False
+    """Whether `clock` starts as far ahead as it was when the demo last ran on `database`."""
 
     @property
     def url(self) -> str:
@@ -86,15 +88,15 @@ class Demo:
 
     async def start(self, stack: AsyncExitStack) -> None:
         """Start the simulator and the bot, then load the sample data. Closing `stack` stops them in reverse order."""
-        if self.with_email:  # At night, the dentist's request to vote would wait for the morning.
-            now = self.clock.now()
-            self.clock.advance(woken(now, ZoneInfo("Europe/London")) - now)
+        self._skip_night()
         offset = self.clock.offset.total_seconds()
         self.rehearsal = SlackSimulator(manifest=MANIFEST, port=self.port, signing_secret=SIGNING_SECRET, offset=offset)
         stack.push_async_callback(self.rehearsal.stop)  # registered first, in case the port is in use
         await self.rehearsal.start()
         mailbox = self.mailbox if self.with_email else None
         self.bot = Quorate(self._build_settings(stack), clock=self.clock, rehearsal=True, mailbox=mailbox)
+        if self.resumes:
+            await self._resume_clock()
         everyone = dict(self.rehearsal.world.people)
         if self.with_email:  # before the bot starts, because it copies Slack's list of people
             del self.rehearsal.world.people[DENTIST]
@@ -102,6 +104,7 @@ class Demo:
         is_new = story is not None and self.with_history and await self._add_history(story)
         await self.bot.start()
         stack.push_async_callback(self.bot.stop)
+        await self.bot.store.save_demo_offset()
         if self.with_email:
             await self._settle_dentist(everyone[DENTIST])
             self.rehearsal.stage.mailbox_url = self.bot.url + MAILBOX_PATH
@@ -116,6 +119,21 @@ class Demo:
             is_new = True
         if story is not None and is_new:
             await self._open_story(story["decision"])
+
+    def _skip_night(self) -> None:
+        if self.with_email:  # At night, the dentist's request to vote would wait for the morning.
+            now = self.clock.now()
+            self.clock.advance(woken(now, ZoneInfo("Europe/London")) - now)
+
+    async def _resume_clock(self) -> None:
+        store = open_store(self.database)
+        await start_store(store, self.database)
+        try:
+            self.clock.offset = await store.read_demo_offset()
+        finally:
+            await store.stop()
+        self._skip_night()
+        self.rehearsal.world.offset = self.clock.offset.total_seconds()
 
     async def _settle_dentist(self, account: Person) -> None:
         """Take the dentist out of Slack's channels, unless a database from an earlier demo knows his account."""

@@ -185,7 +185,7 @@ class Cast:
     async def ratify_all(self) -> None:
         for item in await self.read(lambda tx: tx.items(self.meeting)):
             if item.kind is ItemKind.RATIFICATION:
-                self.clock.advance(timedelta(minutes=10))
+                await self._let_pass(minutes=10)
                 await self._run(ratify, Ratify, SECRETARY, decision=item.decision, ratified=True)
 
     async def put_motion(self, **motion: str) -> None:
@@ -196,7 +196,7 @@ class Cast:
         self.decision = (await self._run(put_decision, PutDecision, SECRETARY, **fields)).decision
 
     async def finish_item(self, note: str) -> None:
-        self.clock.advance(timedelta(minutes=30))
+        await self._let_pass(minutes=30)
         await self._run(settle_item, SettleItem, SECRETARY, item=self.item, outcome=ItemState.DONE, note=note)
 
     async def close_meeting(self) -> None:
@@ -224,6 +224,10 @@ class Cast:
 
         for key in await self.read(list_due):
             await self._run(say_duty_done, SayDutyDone, by, body=self.body, duty=key)
+
+    async def _let_pass(self, *, minutes: int) -> None:
+        self.clock.advance(timedelta(minutes=minutes))
+        await self.store.save_demo_offset()
 
     async def _run(self, service: Callable[..., Any], command: Callable[..., Any], by: str, /, **fields: Any) -> Any:
         result = await self.store.run(service, command(act=self._make_act(by), **fields))

@@ -67,6 +67,7 @@ async def _run_one_demo(args: argparse.Namespace, source: str | EmptyDatabase, s
             database=source if isinstance(source, str) else stack.enter_context(source.copy()),
             with_email=True,
             with_history=True,
+            resumes=isinstance(source, str),
         )
         await demo.start(stack)
         args.port = demo.rehearsal.port  # A restart must use the port that the open page knows.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any, Protocol
@@ -12,6 +13,7 @@ from aiohttp import web
 
 from bot.clock import Clock
 from bot.services.read_models.register import MomentsQuery, moments
+from storage.database.failures import NotStoredError
 from storage.facts import Act
 from storage.store import Store
 
@@ -59,6 +61,8 @@ class ClockRoutes:
             await self._move_clock(payload)
         except (KeyError, TypeError, ValueError) as error:
             return web.json_response({"error": f"The clock was not moved: {error}"}, status=400)
+        with suppress(NotStoredError):  # The clock also moves during a simulated fault.
+            await self.store.save_demo_offset()
         if payload.get("settle"):
             return web.json_response({"settled": await self._run_until_idle(), **await self._describe_clock()})
         await self.sweep()

@@ -34,3 +34,5 @@ BUSY_OFFICERS = Prepared(
 )
 LAST_BACKUP = Prepared(select(t.table_of(t.Instance).c.backed_up_at))
 PING = Prepared(update(t.table_of(t.Instance)).values(clock=bindparam("at")))
+DEMO_OFFSET = Prepared(select(t.table_of(t.Instance).c.demo_offset))
+SAVE_DEMO_OFFSET = Prepared(update(t.table_of(t.Instance)).values(demo_offset=bindparam("seconds")))

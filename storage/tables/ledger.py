@@ -5,7 +5,18 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import datetime
 
-from sqlalchemy import Column, ForeignKeyConstraint, Index, Integer, LargeBinary, String, Text, UniqueConstraint, text
+from sqlalchemy import (
+    BigInteger,
+    Column,
+    ForeignKeyConstraint,
+    Index,
+    Integer,
+    LargeBinary,
+    String,
+    Text,
+    UniqueConstraint,
+    text,
+)
 from sqlmodel import Field
 
 from storage.columns import Instant, Number, Told
@@ -202,4 +213,6 @@ class Instance(Row, table=True):
     """On PostgreSQL, where the database was last in use. See `storage/database/reloading.py`."""
     backed_up_at: datetime | None = column(Instant(), nullable=True)
     """When the last backup that `quorate backup` finished was begun."""
+    demo_offset: int | None = column(BigInteger(), nullable=True)
+    """The seconds by which the demo's clock is ahead. Only the demo reads it."""
     __table_args__ = (holds("single", "id = 1"),)

@@ -7,6 +7,7 @@ import json
 import signal
 import socket
 import urllib.request
+from datetime import datetime, timedelta
 
 import aiohttp
 import psycopg
@@ -130,6 +131,22 @@ def test_the_demo_begins_anew_where_it_was_with_nothing_of_before(tmp_path):
         assert "The demo has stopped." in process.communicate(timeout=TIMEOUT_SECONDS)[0]
     finally:
         process.kill()
+
+
+def test_the_demo_keeps_its_clock_when_it_is_killed_and_restarted_on_its_database(tmp_path):
+    def ask_clock(order):
+        process = start(tmp_path, "demo", "--port", "0", "--bot-port", "0", "--database", f"sqlite:///{tmp_path}/a.db")
+        try:
+            url = next(line.split()[-1] for line in process.stdout if "workspace is open" in line) + "/desk/clock"
+            request = urllib.request.Request(url, order, {"Content-Type": "application/json"})  # noqa: S310  ours
+            with urllib.request.urlopen(request, timeout=TIMEOUT_SECONDS) as answer:  # noqa: S310
+                return datetime.fromisoformat(json.load(answer)["clock"]["now"])
+        finally:
+            process.kill()
+            process.communicate()
+
+    moved = ask_clock(json.dumps({"seconds": 2 * 86_400}).encode())
+    assert moved <= ask_clock(None) < moved + timedelta(days=1), "only a night may be skipped"
 
 
 def test_what_keeps_the_demo_from_starting_is_one_plain_line(tmp_path):
