@@ -179,3 +179,10 @@ async def test_new_messages_continue_if_the_clock_goes_back(replicas):
     await post_to_channels(story, 3)
     await replicas.deliver()
     assert sorted(replicas.slack.posts) == ["C0", "C1", "C2"]
+
+
+async def test_edits_that_ask_at_once_are_each_counted_in_their_own_workspace(replicas):
+    limits = [rate_limit.EditLimit(store) for store in replicas.stores]
+    for team in ("T1", "T2"):
+        asking = (limits[number % 2].reserve(team, str(number), rate_limit.Priority.OTHER) for number in range(40))
+        assert (await asyncio.gather(*asking)).count(0) == 24
