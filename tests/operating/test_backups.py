@@ -18,7 +18,7 @@ from storage.database.failures import NotStoredError
 from tests.operating.states import read_rows
 from tests.support.cluster import open_cluster
 from tests.support.databases import new_database, postgres_url, sqlite_url
-from tests.support.operating.restoring import Database, erase_text, quorate, vote
+from tests.support.operating.restoring import Database, erase_text, quorate, start_vote, vote
 from tests.support.postgres import programs
 from tests.support.storage.raw import execute
 
@@ -165,16 +165,17 @@ async def test_a_restore_without_the_old_record_holds_the_committee(server, stat
 
 
 @pytest.mark.postgres
-@pytest.mark.real_date
 async def test_a_newer_backup_gets_the_erasures_in_a_database_that_an_earlier_restore_kept(server, tmp_path):
     database, newer = server.database, tmp_path / "newer"
-    assert await quorate("backup", newer, "--database", database.url) == 0
     async with database.open() as store:
-        await erase_text(store, "clinic")
+        await start_vote(store, "Repairs at Pant Glas")
+        assert await quorate("backup", newer, "--database", database.url) == 0
+        await erase_text(store, "Pant Glas")
     assert await server.restore() == 0
     database.backup = newer
     assert await server.restore() == 0
-    assert "clinic" not in database.rows("decisions", "title")[0]["title"]
+    titles = " ".join(row["title"] for row in database.rows("decisions", "title"))
+    assert ("Repairs at" in titles, "Pant Glas" in titles) == (True, False)
     assert len(server.list_databases()) == 3
 
 

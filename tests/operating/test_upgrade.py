@@ -241,8 +241,11 @@ async def restore_and_back_up_again(machine, slack, *, lost, newest):
         assert newest in await machine.run("pg_restore", "--data-only", "--table=decisions", "--file=-", backup)
 
 
-@pytest.mark.parametrize("release", in_long_tier(["this"]) if has_commit([*INSTALL_SECTIONS][-1]) else ["this"])
-async def test_the_guide_upgrades_over_leftovers(machine, slack, release):
+_LONG_WITH_HISTORY = pytest.mark.long(of="test_a_release_upgraded_by_the_guide_finishes_its_open_vote")
+
+
+@(_LONG_WITH_HISTORY if has_commit([*INSTALL_SECTIONS][-1]) else pytest.mark.e2e)
+async def test_the_guide_upgrades_over_leftovers(machine, slack):
     """This needs no history, so it tests the guide's upgrade in a checkout where earlier releases are skipped."""
     copy_source(machine.source)
     await machine.follow(line for line in read_page(GUIDE, "Install")[0] if not line.startswith("systemctl"))
