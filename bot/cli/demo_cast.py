@@ -33,7 +33,7 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, cl
 from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.minutes.minutes import SendMinutes
 from bot.services.people.at_meeting import open_at
-from bot.services.record.matter_links import DIFFERENT
+from bot.services.record.matter_links import DIFFERENT, FIELD_PREFIX
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import Act, ItemKind, ItemState, SittingState
@@ -190,9 +190,7 @@ class Cast:
 
     async def put_motion(self, **motion: str) -> None:
         await self._run(take_item, TakeItem, SECRETARY, item=self.item)
-        # A tour that is taken again puts a similar motion, so the form would ask whether it continues the last one.
-        matters = await self.read(lambda tx: {decision.matter for decision in tx.decisions(self.body)})
-        fields = {"item": self.item, "same_matter": dict.fromkeys(matters, DIFFERENT), **_classify(motion)}
+        fields = {"item": self.item, **_classify(motion)}
         self.decision = (await self._run(put_decision, PutDecision, SECRETARY, **fields)).decision
 
     async def finish_item(self, note: str) -> None:
@@ -231,6 +229,10 @@ class Cast:
 
     async def _run(self, service: Callable[..., Any], command: Callable[..., Any], by: str, /, **fields: Any) -> Any:
         result = await self.store.run(service, command(act=self._make_act(by), **fields))
+        if isinstance(result, FieldErrors) and all(name.startswith(FIELD_PREFIX) for name in result.errors):
+            # A tour that is taken again brings similar business, so the form asks whether it continues the last.
+            fields["same_matter"] = {name.removeprefix(FIELD_PREFIX): DIFFERENT for name in result.errors}
+            result = await self.store.run(service, command(act=self._make_act(by), **fields))
         if isinstance(result, Refusal | FieldErrors):
             raise RefusedError(f"{command.__name__}: {result}")
         return result
