@@ -31,6 +31,7 @@ from bot.services.read_models.write_up_request import read_write_up_request
 from bot.services.record.confirmation_requests import WRITE_UP_REQUEST
 from bot.services.reminders.digests import DigestBrief, digest, digest_query
 from bot.services.reminders.live_requests import LiveRequestQuery, list_asked_elsewhere, may_repeat_request
+from bot.services.restore.gate import GateQuery, pass_gate
 from bot.views.messages import AT_MEETINGS, KINDS_NEEDING_NAMES, KINDS_WITHOUT_FORECAST, RENDER_DAILY
 from storage.facts import Act
 from storage.facts.acts import Redraw
@@ -110,6 +111,7 @@ async def load_message_data(
     act, is_on_page = _act_as_recipient(parcel), not owed
     person, owed = act.person, owed and _is_owed(parcel)
     if parcel.kind in RENDER_DAILY:
+        act = (await pass_gate(store, GateQuery(act=act))).act
         digest_brief = await store.read(digest, digest_query(act, parcel.data))
         return digest_brief, language or await store.read(language_of, LanguageQuery(act=act))
     about: About | None = None

@@ -36,6 +36,7 @@ from storage.queries.log import lock_head
 from storage.queries.people import BODIES
 from storage.queries.redraws import SUMMARY, mark_announced, mark_linked
 from storage.queries.repeated_requests import retire_earlier_requests, retire_request
+from storage.queries.restoring import read_holds
 from storage.queries.upgrades import PENDING_UPGRADES
 from storage.recent_activity import RecentActivity
 from storage.transaction import DecisionFollower, Transaction
@@ -91,6 +92,7 @@ class Store:
         self.lately = RecentActivity()
         self.installations, self.clearing = Installations(self._read, self._write), Cleanup(self._write)
         self.linked_accounts = LinkedAccounts(self._read)
+        self._teams_without_hold: set[str] = set()
 
     async def start(self) -> None:
         """Start accepting work. Raises SchemaError if the schema is older than this version, or NewerSchemaError."""
@@ -105,6 +107,12 @@ class Store:
     async def mark_in_use(self) -> None:
         """Record that this is the current database, so that a backup of it is recognised."""
         await asyncio.to_thread(record_location, self._engine.database)
+
+    async def has_hold(self, team: str) -> bool:
+        """Return whether any body is on hold after a restore. No is remembered, as a restore needs Quorate stopped."""
+        if team not in self._teams_without_hold and not await self._read(lambda link: read_holds(link, team)):
+            self._teams_without_hold.add(team)
+        return team not in self._teams_without_hold
 
     async def stop(self) -> None:
         """Refuse new work, and wait up to ten seconds for transactions in flight."""

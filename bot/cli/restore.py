@@ -19,7 +19,7 @@ from sqlalchemy import make_url
 from sqlalchemy.exc import SQLAlchemyError
 
 from bot.cli.backup import DamagedError, copy_whole, sqlite_file
-from bot.cli.database import COULD_NOT, open_existing_store
+from bot.cli.database import COULD_NOT
 from bot.cli.options import CommandError
 from bot.cli.restore_files import (
     check_backup,
@@ -32,6 +32,7 @@ from bot.cli.restore_files import (
 from bot.cli.restore_report import describe_outcome
 from bot.clock import Clock
 from bot.delivery.trouble import in_plain_words, is_disk_full
+from bot.services.decisions.status_changes import announce_changes
 from bot.services.restore.comparison import has_gaps, is_older_copy, plan_from_earlier, plan_restore
 from bot.upgrades.runner import upgrade_data
 from storage.database.dumping import is_dump, load
@@ -255,8 +256,12 @@ def _finish_postgres(database: str, replaced: Sequence[str]) -> list[str]:
 
 async def _apply(database: str, steps: list[Step]) -> list[object]:
     """Upgrade the data of an older backup, and then run the restore steps in one transaction."""
-    async with open_existing_store(database) as store:
+    store = open_store(database, follow=announce_changes)  # A restore can stop spending.
+    try:
+        await store.start()
         await upgrade_data(store)
         results = await store.run_together(steps)
         await store.mark_in_use()
         return results
+    finally:
+        await store.stop()

@@ -55,6 +55,7 @@ from bot.services.reminders.own_messages import (
     repeats_request,
 )
 from bot.services.reminders.reasons import occasion
+from bot.services.restore.gate import NEVER_PAUSED, GateQuery, pass_gate
 from bot.tenant import TEAM
 from bot.text import tongues
 from bot.views.bodies.erasing import render_cleared
@@ -71,6 +72,7 @@ from storage.store import Store
 
 log = structlog.get_logger(__name__)
 
+HOLD_RECHECK = timedelta(minutes=1)
 LEASE_SECONDS = 30
 """The length of a lease. A send must start in the first half, which leaves the second half for the call itself."""
 CHANNEL_PACE_SECONDS = 1.0
@@ -243,8 +245,7 @@ class Delivery:
             await asyncio.wait({earlier})
         try:
             audience = await self._audiences.read(self.store, parcel)
-            if audience.is_outside and parcel.redraw and parcel.kind not in EMAILED_AFTER_CHANGE:
-                await self.store.mark_sent(parcel, parcel.sent_channel, parcel.sent_ts)
+            if await self._skip_redraw(parcel, audience) or await self._wait_for_hold(parcel, audience):
                 return
             # The Slack client uses the cached links. News of a move must already name the person in the new way.
             await self.store.linked_accounts.load(parcel.team, fresh=parcel.kind == "address-changed")
@@ -265,6 +266,25 @@ class Delivery:
                 await self._render_and_send(await self._place_receipt(parcel), until, audience, shared)
         except Exception as error:  # noqa: BLE001  e.g. the database is down; it is retried when the lease expires
             log.warning("parcel left", kind=parcel.kind, parcel=parcel.id, trouble=type(error).__name__)
+
+    async def _skip_redraw(self, parcel: OutboxMessage, audience: Audience) -> bool:
+        """Mark a redraw as sent if its reader takes part by email and needs no new one. Return whether it was."""
+        if is_skipped := bool(audience.is_outside and parcel.redraw and parcel.kind not in EMAILED_AFTER_CHANGE):
+            await self.store.mark_sent(parcel, parcel.sent_channel, parcel.sent_ts)
+        return is_skipped
+
+    async def _wait_for_hold(self, parcel: OutboxMessage, audience: Audience) -> bool:
+        """Put off a new message about a committee that is on hold after a restore, and return whether it was.
+
+        An edit in Slack is sent, because that is how a message is corrected, hidden or erased.
+        """
+        if not parcel.body or parcel.kind in NEVER_PAUSED or (parcel.sent_ts and not audience.is_outside):
+            return False
+        query = GateQuery(act=Act(team=parcel.team, person=parcel.to, via="delivery"), ids=[parcel.body])
+        if (await pass_gate(self.store, query)).pause is None:
+            return False
+        await self.store.postpone(parcel, self.clock.now() + HOLD_RECHECK, "on hold after a restore", unsent=True)
+        return True
 
     async def _confirm_in_request(self, parcel: OutboxMessage, audience: Audience) -> bool:
         """Show a proxy vote in its request, and return whether that worked. Only an edit reveals a deleted request."""

@@ -28,6 +28,7 @@ from bot.handlers.core.lost_buttons import guard_lost_buttons
 from bot.handlers.core.menus import clear_used_selects, list_used_selects
 from bot.handlers.core.naming import make_fallback_handler
 from bot.handlers.core.out_of_date import answer_out_of_date, needs_no_handler
+from bot.handlers.core.paused import check_request
 from bot.handlers.core.to_slack import ACTING, prepare_for_slack
 from bot.handlers.core.workspaces import answer_not_installed, is_installed, resolve_workspace
 from bot.handlers.decisions import looking_up
@@ -187,6 +188,8 @@ async def run_handler(
     try:
         if handler and not interaction.act.browser:
             interaction = replace_accounts(interaction, await desk.store.linked_accounts.load(interaction.act.team))
+        if handler:
+            interaction, handler = await check_request(desk, interaction, handler)
         ACTING.set(None if interaction.act.browser else interaction.act)
         answer = await _run_if_installed(desk, interaction, handler) if handler else None
         if desk.home_is_stale(interaction):

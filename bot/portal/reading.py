@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import zip_longest
 from typing import TYPE_CHECKING
 
@@ -17,9 +17,12 @@ from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.read_models.ruling_request import REQUEST_KINDS
+from bot.services.restore.gate import GateQuery, pass_gate
 from bot.services.web.own_messages import OwnMessageQuery, SubjectQuery, find_own_message, list_own_messages
 from bot.services.web.parts import OwnQuery, list_secretaries
 from bot.text import own, person
+from bot.views.bodies.paused import TITLE as PAUSED
+from bot.views.bodies.paused import render_pause
 from bot.views.components.blocks import FOOTER, actions, button, divider, paragraph, rich, section
 from bot.views.decisions.readers import can_vote
 from bot.views.decisions.translation import read_in
@@ -71,6 +74,16 @@ class Reader:
 
     async def load(self, path: str, notes: Sequence[Block] = ()) -> Page | None:
         """Return the page at a path below Home, with `notes` at its top, or None if the reader has no such page."""
+        kind, _, idents = path.partition("/")
+        query = GateQuery(
+            act=self.act, ids=idents.split("-")[:MAX_MESSAGES] if idents else (), is_personal=kind == "help"
+        )
+        passage = await pass_gate(self.store, query)
+        if passage.pause is not None:
+            return self._build(path, PAUSED, "", _join(notes, render_pause(passage.pause, self.words).blocks))
+        return await replace(self, act=passage.act)._load_page(path, notes)  # noqa: SLF001
+
+    async def _load_page(self, path: str, notes: Sequence[Block]) -> Page | None:
         match path.split("/"):
             case [""]:
                 view = home(await self.store.read(home_of, HomeQuery(act=self.act)), self.words)

@@ -47,7 +47,7 @@ class ReadOnlyError(Exception):
 class GuardedStore:
     """Stands in for the store. It notes whether a handler tries to write, and during a GET it allows only reading."""
 
-    _READING = frozenset({"read", "now", "estimate_now", "acts", "keeps_erased_text"})
+    _READING = frozenset({"read", "has_hold", "now", "estimate_now", "acts", "keeps_erased_text"})
 
     def __init__(self, store: Store, *, is_read_only: bool) -> None:
         self._store, self._is_read_only = store, is_read_only

@@ -94,7 +94,7 @@ SAFEGUARDS = frozenset(
         *("proxy-chain", "cover-in-own-vote", "cover-in-own-meeting", "item-still-open"),
         *("own-conflict", "ruling-own-conflict", "rules-on-the-seat", "recorder-ruled-out", "others-chair-first"),
         *("ruled-out-of-withdrawing", "money-said-before", "not-the-caller", "extended-already"),
-        *("papers-with-interest", "note-with-interest"),
+        *("papers-with-interest", "note-with-interest", "restore-interest"),
     }
 )
 

@@ -6,7 +6,17 @@ from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any
 
 from bot.services.read_models.stored_words import CurrentData
-from bot.views.bodies import by_email, changes, channels, handovers, matters, publication, renewal, restored
+from bot.views.bodies import (
+    accepting_loss,
+    by_email,
+    changes,
+    channels,
+    handovers,
+    matters,
+    publication,
+    renewal,
+    restored,
+)
 from bot.views.bodies.budgets import render_changed_balances
 from bot.views.bodies.earlier_records import render_check_records
 from bot.views.components.blocks import Message
@@ -341,7 +351,9 @@ RENDER: Mapping[str, Render] = {
     "record-restored": restored.restored,
     "restore-deadline": _require_decision(restored.render_new_deadline),
     "restore-notice": restored.render_channel_notice,
-    "restore-votes": restored.render_own_votes,
+    "restore-votes": restored.render_own_losses,
+    "restore-restart": _require_decision(accepting_loss.render_restart_request),
+    "restore-check": _require_decision(accepting_loss.render_check_request),
     "restore-redo": restored.render_redo_list,
     "message-lost": restored.render_lost_message,
 }

@@ -10,8 +10,10 @@ from aiohttp import web
 
 from bot.handlers.personal.feed_addresses import PATH, digest_of
 from bot.services.reminders.calendars import FeedQuery, feed_of, opens
+from bot.services.restore.gate import GateQuery, pass_gate
 from bot.text import words
 from bot.views.duties.icalendar import calendar
+from storage.database.failures import FrozenError
 from storage.facts import Act
 
 if TYPE_CHECKING:
@@ -27,8 +29,13 @@ HEADERS = {
 }
 
 
+def answer_paused() -> web.Response:
+    text = "The committee is on hold after a restore. Try again once an officer has accepted the loss.\n"
+    return web.Response(status=503, text=text, headers=HEADERS)
+
+
 class FeedRoutes:
-    """Serves GET and HEAD: 200 with the calendar, 304 if the client's copy is current, and otherwise 404."""
+    """Serves GET and HEAD: 200 with the calendar, 304 if the client's copy is current, 503 during a hold, or 404."""
 
     def __init__(self, store: Store) -> None:
         self._store = store
@@ -38,7 +45,10 @@ class FeedRoutes:
 
     async def enter(self, request: web.Request) -> web.StreamResponse:
         """Serve one request for a calendar feed. The URL is a secret, so it is never logged."""
-        content = await self._render_calendar(request.match_info["feed"], request.match_info["secret"])
+        try:
+            content = await self._render_calendar(request.match_info["feed"], request.match_info["secret"])
+        except FrozenError:
+            return answer_paused()
         if content is None:
             return web.Response(status=404, text="There is no calendar at this address.\n", headers=HEADERS)
         headers = {**HEADERS, "ETag": f'"{hashlib.sha256(content).hexdigest()[:32]}"'}
@@ -53,7 +63,10 @@ class FeedRoutes:
         if not opens(feed, digest) or feed is None:
             return None
         act = Act(team=feed.team, person=feed.person, via="feed")
-        brief = await self._store.read(feed_of, FeedQuery(act=act, feed=feed))
+        passage = await pass_gate(self._store, GateQuery(act=act, ids=[feed.body] if feed.body else ()))
+        if passage.pause is not None:
+            raise FrozenError(passage.pause.since)
+        brief = await self._store.read(feed_of, FeedQuery(act=passage.act, feed=feed))
         return None if brief is None else calendar(brief, words(brief.language))
 
 

@@ -16,7 +16,7 @@ from bot.rules.facts.findings import Refusal
 from bot.services.common.files import FILE, forms_of
 from bot.services.read_models.asking import ParcelQuery, owed_file, parcel_asked
 from bot.services.read_models.documents import document
-from bot.web.calendar_feeds import HEADERS
+from bot.web.calendar_feeds import HEADERS, answer_paused
 from bot.writers import MEDIA
 from storage.database.failures import FrozenError
 from storage.facts import Act
@@ -67,8 +67,7 @@ class FileRoutes:
         try:
             file = await self._make_requested_file(dict(request.match_info))
         except FrozenError:
-            text = "The committee is on hold after a restore. Try again once an officer has accepted the loss.\n"
-            return web.Response(status=503, text=text, headers=HEADERS)
+            return answer_paused()
         if file is None:
             return web.Response(status=404, text="There is no file at this address, or no longer.\n", headers=HEADERS)
         return web.Response(body=file.data, headers={**HEADERS, **describe_download(file)})

@@ -40,6 +40,8 @@ class Act:
     """Whether the page that the user clicked on shows the result, so that no message needs to repeat it."""
     browser: str = ""
     """The ID of the signed-in browser, if the request came from the web page and not from Slack."""
+    paused: frozenset[str] = frozenset()
+    """The bodies that are on hold after a restore and don't admit this person. A read lists none of them."""
 
 
 class Redraw(IntEnum):

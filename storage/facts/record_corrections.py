@@ -25,7 +25,7 @@ class CorrectionState(StrEnum):
 
 
 class Hold(StrEnum):
-    """Why a closed decision is to be confirmed because of a correction."""
+    """Why a closed decision is to be confirmed because of a correction or a restore."""
 
     CORRECTION = "correction"
     """A correction that would change it is waiting."""
@@ -33,6 +33,8 @@ class Hold(StrEnum):
     """It followed from a result that a correction has changed."""
     REFUSED = "refused"
     """It followed from such a result, and a meeting did not confirm it."""
+    RESTORED = "restored"
+    """It changed after the backup from which it was restored, and an officer has yet to confirm it."""
 
 
 class HowDecided(StrEnum):

@@ -36,10 +36,13 @@ _PASSES_HOLD = (
     ":agenda:item-confidential",
     ":decision:made-confidential",
     ":address:changed",
+    ":message:undelivered",
+    ":person:unreachable",
+    ":channel:trouble",
     ":restore:done",
     ":restore:protection-kept",
 )
-"""The endings of event types that a frozen log still takes: protecting someone cannot wait for an officer."""
+"""The endings of event types that a frozen log still takes: protecting someone, or reporting a failed delivery."""
 EVENTS = RowMapper(AuditEvent, t.Events, by="seq")
 _events, _heads, _texts, _instance = map(t.table_of, (t.Events, t.Heads, t.Texts, t.Instance))
 

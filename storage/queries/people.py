@@ -158,8 +158,11 @@ class PeopleQueries(TransactionScope):
         return self._one(BODIES, _SELECT_BY_CHANNEL, channel=channel)
 
     def bodies(self) -> tuple[Body, ...]:
-        """Return all the bodies in the workspace, sorted by key."""
-        return self._remember(BODIES, self._all(BODIES, _SELECT_BODIES))
+        """Return the bodies in the workspace, sorted by key. A read leaves out those that are paused for its person."""
+        bodies = self._remember(BODIES, self._all(BODIES, _SELECT_BODIES))
+        if self.act.paused and not self._writing:
+            return tuple(body for body in bodies if body.id not in self.act.paused)
+        return bodies
 
     def update_body(self, body: str, **changes: Any) -> None:
         BODIES.update(self._link, self.team, body, changes)

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import datetime
 from functools import cache
 from typing import Any
 
-from sqlalchemy import bindparam, delete, insert, select, union_all, update
+from sqlalchemy import and_, bindparam, delete, insert, select, union_all, update
 
 from storage import tables as t
-from storage.database.connection import Prepared
+from storage.database.connection import DbConnection, Prepared
 from storage.queries.deliveries import record_delivery
 from storage.queries.log import AuditLogQueries
 from storage.queries.outbox import FORGOTTEN_HASH, PENDING
@@ -40,6 +41,10 @@ _RAISE_COUNTER = Prepared(
         )
     )
 )
+_heads = t.table_of(t.Heads).c
+_SELECT_HOLDS = Prepared(
+    select(_heads.body, _heads.lost_since).where(_heads.team == bindparam("team"), _heads.lost_since.is_not(None))
+)
 _DELETE_INSTALLATION = Prepared(delete(_installations).where(_installations.c.team == bindparam("by_team")))
 
 
@@ -54,7 +59,37 @@ def _find_anywhere() -> Prepared:
     return Prepared(union_all(*queries))
 
 
+@cache
+def _find_owners() -> Prepared:
+    """Build the query for the body of whichever row has an ID. A row names its body, its decision or its meeting."""
+    bodies = t.table_of(t.Bodies).c
+    parents = {"decision": t.table_of(t.Decisions), "meeting": t.table_of(t.Meetings)}
+    queries = [select(bodies.id).where(bodies.team == bindparam("team"), bodies.id == bindparam("id"))]
+    for table in (table for table in METADATA.sorted_tables if "id" in table.c and table is not OUTBOX):
+        if "body" in table.c:
+            query = select(table.c.body)
+        elif name := next((name for name in parents if name in table.c), ""):
+            parent = parents[name].c
+            query = select(parent.body).where(and_(parent.team == table.c.team, parent.id == table.c[name]))
+        else:
+            continue
+        queries.append(query.where(table.c.team == bindparam("team"), table.c.id == bindparam("id")))
+    return Prepared(union_all(*queries))
+
+
+def read_holds(link: DbConnection, team: str) -> dict[str, datetime]:
+    """Return each body that is on hold after a restore, with the time after which its events are missing."""
+    return dict(link.rows(_SELECT_HOLDS, team=team))
+
+
 class RestoreQueries(AuditLogQueries):
+    def holds(self) -> dict[str, datetime]:
+        return read_holds(self._link, self.team)
+
+    def bodies_owning(self, ident: str) -> set[str]:
+        """Return the body that has this ID, or to which the row with this ID belongs. Messages are not searched."""
+        return {body for (body,) in self._link.rows(_find_owners(), team=self.team, id=ident) if body}
+
     def doubt_pending_messages(self) -> None:
         """Make delivery search Slack before sending each pending message, which may have been sent since the backup.
 

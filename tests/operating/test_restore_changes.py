@@ -49,15 +49,15 @@ async def test_a_lost_withdrawal_and_a_lost_correction_are_named_to_everyone_who
     await database.restore()
 
     refs = {row["id"]: row["ref"] for row in database.rows("decisions")}
-    assert f"changes to them lost: {refs[newsletter]}, {refs[boiler]}\n" in capsys.readouterr().out
+    assert f"changes to them lost: {refs[newsletter]}\n" in capsys.readouterr().out
+    assert [row["id"] for row in database.rows("decisions") if row["withdrawn_at"]] == [boiler]
     notices, lists = read_notices(database, "restore-notice"), read_notices(database, "restore-redo")
     assert set(notices) == {CHANNEL, SIGNATORY}
     for text in (*notices.values(), lists[LEAD], lists[SECRETARY]):
-        assert [ident for ident in refs if f"A later change to {refs[ident]}," in text] == [
-            ident for ident in refs if ident != roof
-        ]
+        assert [ident for ident in refs if f"A later change to {refs[ident]}," in text] == [newsletter]
+        assert [ident for ident in refs if f"{refs[ident]} is not in force." in text] == [boiler]
         assert text.count("Do not act on it") == 2
-    assert "Withdrawals or other changes to proposals and decisions were lost." in lists[LEAD]
+    assert "Changes to proposals and decisions were lost. Withdrawals still apply." in lists[LEAD]
     assert "Corrections to a meeting’s record, or objections to it, were lost." in lists[LEAD]
 
 

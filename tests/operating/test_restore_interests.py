@@ -1,4 +1,4 @@
-"""A restore keeps the stand-in and the bar that its backup has, and tells those whose later changes it lost."""
+"""A restore keeps the bar that its backup has, and tells those whose later changes it lost."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from tests.operating.helpers.restore_changes import open_world, read_notices
 from tests.support.databases import new_database
 from tests.support.operating.restoring import Database
 from tests.support.services.conflicts.lifting import defer_and_close, erase, list_barred, rule_out, sit
-from tests.support.services.corrections.correcting import LEAD, confirm, correct, get_count
+from tests.support.services.corrections.correcting import LEAD, confirm, correct
 from tests.support.services.inbox import Inbox
-from tests.support.services.meetings.proxy_world import GP, NURSE, OTHERS
+from tests.support.services.meetings.proxy_world import GP, NURSE
 from tests.support.services.secrecy.months import accepted
 
 pytestmark = pytest.mark.e2e
@@ -27,10 +27,10 @@ async def resume(world, database, body):
     accepted(await world.do(accept_loss, AcceptLoss, LEAD, body=body))
 
 
-async def test_the_earlier_stand_in_counts_and_a_lost_naming_is_reported(tmp_path):
+async def test_a_lost_naming_of_a_stand_in_is_reported(tmp_path):
     database = Database(new_database("sqlite", tmp_path), tmp_path)
     async with open_world(database) as world:
-        body = world.body = (await world.adopt()).body
+        world.body = (await world.adopt()).body
         decision = await world.opened(can_ask=True)
         accepted(await world.do(name_vote_stand_in, NameVoteStandIn, LEAD, decision=decision, person=GP))
         await database.back_up()
@@ -40,11 +40,6 @@ async def test_the_earlier_stand_in_counts_and_a_lost_naming_is_reported(tmp_pat
 
     assert "deputies" in read_notices(database, "restore-votes")[NURSE]
     assert "deputies" in read_notices(database, "restore-redo")[LEAD]
-    async with open_world(database) as world:
-        await resume(world, database, body)
-        await world.votes(decision, OTHERS)
-        await world.close(decision, (await world.brief(decision)).closes_at)
-        assert await get_count(world, decision) == ("carried", 9, 0)
 
 
 async def test_a_bar_applies_again_if_the_rulers_agreement_to_lift_it_is_lost(tmp_path):

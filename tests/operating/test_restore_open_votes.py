@@ -79,4 +79,4 @@ async def test_no_request_still_confirms_a_lost_proxy_vote(tmp_path, monkeypatch
             room.restart()
             await room.deliver()
             assert not any(await list_opened_with(room, GP, code))
-    assert any(list_with(room, GP, "Check your votes"))
+    assert any(list_with(room, GP, "Vote again if a vote is started again"))

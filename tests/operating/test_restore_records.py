@@ -81,10 +81,8 @@ async def test_only_the_workspace_that_lost_something_is_held_and_told(database,
     other = dump(database, "T2")
     await database.restore()
     assert database.held_teams() == ["T1"]
-    states = {
-        to: [row["state"] for row in data["decisions"]] for to, data in list_notices(database, "restore-votes").items()
-    }
-    assert states == {"U0GP": ["earlier"], "U0DENTAL": ["lost"]}
+    lost = {to: data["changes"] for to, data in list_notices(database, "restore-votes").items()}
+    assert lost == {"U0GP": ["votes"], "U0DENTAL": ["votes"]}
     after = dump(database, "T2")
     assert [row["key"] for row in after.pop("outbox")] == [row["key"] for row in other.pop("outbox")]
     assert after == other
@@ -93,7 +91,7 @@ async def test_only_the_workspace_that_lost_something_is_held_and_told(database,
         with pytest.raises(FrozenError):
             await vote(store, "U0DENTAL", decision)
         await accept(store)
-        await vote(store, "U0DENTAL", decision)
+        await vote(store, "U0DENTAL", (await start_vote(store, "Buy a van")).decision)
     assert await quorate("export", "--out", tmp_path / "out", "--database", database.url) == 0
     assert await quorate("verify", next(tmp_path.glob("out/T1/*-evidence.zip"))) == 0
 
@@ -243,7 +241,7 @@ async def test_a_newer_backup_can_follow_an_older_one(database, tmp_path):
     database.backup = newer
     await database.restore()
     assert len(database.rows("ballots")) == 1
-    assert list_notices(database, "restore-votes")["U0GP"]["decisions"][0]["state"] == "recorded"
+    assert list_notices(database, "restore-votes")["U0GP"]["complete"] is False
     assert database.rows("counters", team="T1")[0]["last"] >= 2
 
 

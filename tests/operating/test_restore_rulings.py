@@ -25,7 +25,8 @@ from tests.support.services.world import PEOPLE, SECRETARY, SIGNATORY
 
 pytestmark = pytest.mark.e2e
 PHARMACIST = PEOPLE["pharmacy"]
-UNDECLARED = " The interest must be declared again first."
+KEPT, LOST = " It still applies.", " Enter it again."
+UNDECLARED = " Have the interest declared again, then enter this again."
 
 
 @pytest.fixture
@@ -34,7 +35,7 @@ def database(tmp_path):
 
 
 def read_rulings(database, officer=SECRETARY):
-    starts = ("Enter these again", "The ruling that", "The interest that", "The withdrawal of")
+    starts = ("Changes to interests", "The ruling that", "The interest that", "The withdrawal of")
     return [line for line in read_notices(database, "restore-redo")[officer].splitlines() if line.startswith(starts)]
 
 
@@ -59,10 +60,10 @@ async def test_each_lost_ruling_and_declaration_on_a_vote_is_named_but_not_in_a_
 
     for officer in (LEAD, SECRETARY):
         assert read_rulings(database, officer) == [
-            "Enter these again for cluster-2026-1:",
-            f"The ruling that @{PHARMACIST} must withdraw.",
-            f"The ruling that @{GP} can speak but not vote.{UNDECLARED}",
-            f"The interest that @{DENTIST} declared. It had no ruling yet.",
+            "Changes to interests in cluster-2026-1:",
+            f"The ruling that @{PHARMACIST} must withdraw.{KEPT}",
+            f"The ruling that @{GP} can speak but not vote.{KEPT}",
+            f"The interest that @{DENTIST} declared. It had no ruling yet.{LOST}",
         ]
     assert "dressings" not in str(database.rows("outbox", kind="restore-redo"))
     assert PHARMACIST not in capsys.readouterr().out
@@ -91,8 +92,8 @@ async def test_a_changed_or_lifted_ruling_is_named_as_it_last_stood(database):
             accepted(await world.do(answer_withdrawal, AnswerWithdrawal, LEAD, conflict=declared.conflict, agree=True))
     await database.restore()
     assert read_rulings(database)[1:] == [
-        f"The ruling that @{GP} can vote.",
-        f"The withdrawal of an interest that was recorded in error for @{NURSE}.",
+        f"The ruling that @{GP} can vote.{LOST}",
+        f"The withdrawal of an interest that was recorded in error for @{NURSE}.{LOST}",
     ]
 
 
@@ -106,8 +107,8 @@ async def test_a_ruling_on_an_item_is_named_once_although_its_motion_had_it_too(
         accepted(await put(world, meeting, item=item, if_asked="different"))
     await database.restore()
     where, ruling = read_rulings(database)
-    assert where.startswith("Enter these again for item 3 at the meeting on Thu 3 Dec")
-    assert ruling == f"The ruling that @{GP} must withdraw.{UNDECLARED}"
+    assert where.startswith("Changes to interests in item 3 at the meeting on Thu 3 Dec")
+    assert ruling == f"The ruling that @{GP} must withdraw.{KEPT}"
     (title,) = database.rows("agendaitems", "title", id=item)
     assert title["title"] in read_notices(database, "restore-redo")[SECRETARY]
 
@@ -135,7 +136,7 @@ async def test_a_bar_that_a_correction_lifted_is_named(database):
         assert await correct(world, meeting, erase(item, GP))
         accepted(await confirm(world, meeting))
     await database.restore()
-    assert read_rulings(database)[1:] == [f"The withdrawal of an interest that was recorded in error for @{GP}."]
+    assert read_rulings(database)[1:] == [f"The withdrawal of an interest that was recorded in error for @{GP}.{LOST}"]
 
 
 async def test_an_officer_who_had_to_withdraw_from_a_confidential_vote_hears_only_of_their_own_ruling(database):
@@ -146,9 +147,9 @@ async def test_an_officer_who_had_to_withdraw_from_a_confidential_vote_hears_onl
         accepted(await rule(world, await declare(world, decision, "gp")))
         accepted(await rule(world, await declare(world, decision, "lead"), who=SECRETARY))
     await database.restore()
-    own = f"The ruling that @{LEAD} must withdraw.{UNDECLARED}"
-    assert read_rulings(database, LEAD) == ["Enter these again for cluster-2026-1:", own]
-    assert read_rulings(database)[1:] == [f"The ruling that @{GP} must withdraw.{UNDECLARED}", own]
+    own = f"The ruling that @{LEAD} must withdraw.{KEPT}"
+    assert read_rulings(database, LEAD) == ["Changes to interests in cluster-2026-1:", own]
+    assert read_rulings(database)[1:] == [f"The ruling that @{GP} must withdraw.{KEPT}", own]
     assert "Grievance" not in str(database.rows("outbox", kind="restore-redo"))
 
 
@@ -161,9 +162,10 @@ async def test_confidential_items_have_no_title_whether_or_not_the_backup_has_th
             accepted(await world.do(keep_confidential, KeepConfidential, LEAD, item=ident, reason="Staffing"))
             await rule_out(world, ident, GP)
     await database.restore()
-    kept, _, lost, _ = read_rulings(database)
-    assert kept.startswith("Enter these again for item ")
-    assert lost.startswith("Enter these again for an item at the meeting on ")
+    kept, applies, lost, undeclared = read_rulings(database)
+    assert (applies.endswith(KEPT), undeclared.endswith(UNDECLARED)) == (True, True)
+    assert kept.startswith("Changes to interests in item ")
+    assert lost.startswith("Changes to interests in an item at the meeting on ")
     for row in database.rows("outbox", kind="restore-redo"):
         assert [business["title"] for business in row["data"]["rulings"]] == ["", ""]
 
@@ -198,7 +200,7 @@ async def test_without_the_old_database_the_officers_are_told_to_check_rulings(d
         await world.adopt()
         await database.back_up()
     await database.restore(is_lost=True)
-    assert "Then check rulings" in read_notices(database, "restore-redo")[SECRETARY]
+    assert "Ask the members about rulings" in read_notices(database, "restore-redo")[SECRETARY]
 
 
 async def test_a_newer_backup_loses_no_ruling_to_the_older_one_that_it_replaces(database, tmp_path):

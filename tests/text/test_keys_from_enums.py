@@ -22,6 +22,7 @@ from tests.support.syntax import parse, walk
 
 ROOT = Path(bot.__file__).parent.parent
 NEVER_RENDERED = {
+    "accept-bar-{}": {"take-part"},  # That is no bar.
     "balance-{}": {"complete"},  # A complete total needs no note.
     "balances-{}": {"complete"},
     "button-casting-{}": {"abstain"},

@@ -17,7 +17,7 @@ from tests.support.views.reading import read
 MAX_WORDS = 60
 THEIRS = "Clinic"
 """Stands for whatever people wrote: those words are not ours."""
-LISTS = {"restore-notice", "restore-votes", "balances-changed"}
+LISTS = {"restore-notice", "balances-changed"}
 """These have a row for each decision, so the limit applies to the opening together with any one row."""
 _WORD = re.compile(r"[^\W_][\w’'.,:/-]*")
 

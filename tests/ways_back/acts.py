@@ -31,6 +31,7 @@ _UNDONE = {
     "add_public_copy > remove_public_copy": "minutes/test_own_minutes.py::test_a_public_copy_that_was_added_by_mistake_is_removed",
     "open_decision > withdraw_decision": "duties/test_decisions_owed.py::test_a_withdrawn_decision_is_owed_nothing",
     "take_action > withdraw_decision": "tests/stories/deciding/test_mistaken_action.py::test_a_second_action_replaces_the_first_and_is_then_withdrawn_by_command",
+    "restart_vote > withdraw_decision": "running/test_deadlines_after_restore.py::test_each_type_of_vote_starts_again_with_one_tap",
     "correct_decision > correct_decision": "running/test_correcting.py::test_the_chairs_own_vote_does_not_stop_her_and_is_not_carried_over",
     "change_vote > change_vote": "decisions/test_vote_papers.py::test_a_title_that_was_changed_by_mistake_is_changed_back",
     "ask_to_stop join > open_decision": "test_undoing.py::test_a_vote_that_members_stopped_is_started_again",
@@ -164,7 +165,8 @@ CONFIRMED: dict[str, dict[str, str | Shown | None]] = {
     "drop_correction": {"correct.drop": "The earlier record is kept"},
     "settle_doubt": {"correct.settle+": "On record: .* If corrected: "},
     "approve_minutes": {"minutes.approve": "can’t undo", "meeting.run+": "Approved as an accurate record.*can’t undo"},
-    "accept_loss": {"record.accept": "will not count"},
+    "accept_loss": {"record.accept": "will not count", "record.accept+": "can’t undo"},
+    "confirm_restored": {"restore.confirm": "can’t undo"},
     "enter_budget": {
         "budget.enter+": Shown(
             "but not the name or dates", f"{_STEPS}a_new_budget_shows_its_dates_in_full_before_it_is_added"

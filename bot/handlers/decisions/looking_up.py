@@ -17,8 +17,10 @@ from bot.handlers.core.naming import build_ephemeral, make_decision_command
 from bot.page_links import can_serve_pages
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.people.in_body import TermsQuery, find_standing
+from bot.services.restore.gate import GateQuery, pass_gate
 from bot.services.usable_commands import list_usable_commands
 from bot.services.votes.typed_votes import is_like_a_vote
+from bot.views.bodies.paused import render_pause
 from bot.views.components.blocks import Message, note
 from bot.views.components.help import first as first_help
 from bot.views.components.help import offer_command
@@ -40,8 +42,11 @@ async def open_home(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def publish_home(desk: HandlerContext, tap: Interaction) -> None:
     """Render the user's Home tab from the current facts, and publish it."""
-    brief = await desk.read(home_of, HomeQuery(act=tap.act))
-    view = home(brief, await desk.words(tap))
+    passage, words = await pass_gate(desk.store, GateQuery(act=tap.act)), await desk.words(tap)
+    if passage.pause is None:
+        view = home(await desk.read(home_of, HomeQuery(act=passage.act)), words)
+    else:
+        view = {"type": "home", "blocks": render_pause(passage.pause, words).blocks}
     await desk.client.views_publish(user_id=tap.act.person, view=view)
 
 

@@ -67,6 +67,7 @@ async def _render_task(desk: HandlerContext, tap: Interaction, *, has_acted: boo
     elif name in _REQUESTS and (has_acted if current is None else current.line.owed.act != "confirm-correction"):
         is_declined = current is not None and current.line.owed.act == "settle-signature"
         kind, field = ("signature-given", "") if is_declined else _REQUESTS[name]
+        kind = "restore-check" if current is not None and current.line.owed.act == "confirm-restored" else kind
         query = BriefQuery(act=tap.act, decision=decision, reader=tap.act.person, owed=current is not None)
         request = render(kind, await desk.read(brief, query), {field: about}, (words,), again=current is None)
     if request is not None:

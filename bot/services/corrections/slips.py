@@ -18,7 +18,7 @@ from bot.services.matters.shared_interests import has_stake
 from bot.services.people.confidence import can_read_decision
 from bot.services.people.proxy_instructions import map_instructions
 from bot.services.record.outcomes import list_versions
-from bot.services.record.restored import was_open_in_restore
+from bot.services.record.restored import was_restored_since
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState, SittingState, StepKind
 from storage.facts.record_corrections import (
@@ -153,7 +153,7 @@ def _has_response(tx: Transaction, motion: Decision) -> bool:
 
 def _is_motion_unsent(tx: Transaction, meeting: str, motion: Decision) -> bool:
     """Replacing or rescinding a decision can tell people at once, in a message about that earlier decision."""
-    if was_open_in_restore(tx, motion):  # What the backup has as held may have been sent since.
+    if was_restored_since(tx, motion.body, motion.opened_at):  # What the backup has as held may have been sent since.
         return False
     has_entry = motion.state is DecisionState.CLOSED or bool(tx.recorded_votes(motion.id))
     if has_entry and not is_batch_unsent(tx, meeting, motion.id):

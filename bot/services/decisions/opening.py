@@ -362,16 +362,17 @@ def withdraw_decision(tx: Transaction, command: WithdrawDecision) -> Withdrawn |
     )
 
 
-def take_back(tx: Transaction, decision: Decision, *, by: str, reason: str) -> None:
+def take_back(tx: Transaction, decision: Decision, *, by: str, reason: str, is_restored: bool = False) -> None:
     """Mark a decision as withdrawn, and notify the channel and the participants.
 
-    `by` is the person who withdrew it, or "" if enough members petitioned to stop it.
+    `by` is the person who withdrew it, or "" if enough members petitioned to stop it or its record `is_restored`.
     """
     tx.update_decision(decision.id, state=DecisionState.WITHDRAWN, processed_at=tx.now())
-    data = {"ref": decision.ref, "reason": tx.text(reason)}
+    cause = {"restored": True} if is_restored else {}
+    data = {"ref": decision.ref, "reason": tx.text(reason), **cause}
     tx.log(decision.body, "slack:decision:withdrawn", data, decision=decision.id)
     redraw_earlier(tx, decision)
     update_agendas(tx, decision.body)
-    announce(tx, "withdrawn", decision, {"by": by, "reason": reason})
-    tell_those_who_acted(tx, "withdrawn", decision, {"by": by, "reason": reason})
+    announce(tx, "withdrawn", decision, {"by": by, "reason": reason, **cause})
+    tell_those_who_acted(tx, "withdrawn", decision, {"by": by, "reason": reason, **cause})
     send_confidential_copies(tx, decision)

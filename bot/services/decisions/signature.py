@@ -99,16 +99,22 @@ def sign(tx: Transaction, command: Sign) -> Signed | Refusal | FieldErrors:
         reason=reason,
         at=now,
     )
+    store_signature(tx, facts, signature)
+    return Signed(decision=decision.id, ref=decision.ref, title=decision.title, signed=command.signed)
+
+
+def store_signature(tx: Transaction, facts: DecisionFacts, signature: Signature) -> None:
+    """Store, log and announce a signatory's answer. The caller has checked it, and holds the decision's lock."""
+    decision, reason = facts.decision, signature.reason
     tx.add_signature(signature)
     data = {"person": signature.person, "signed": signature.signed}
     logged_reason = tx.text(reason) if reason else None
-    action = "given" if command.signed else "declined"
+    action = "given" if signature.signed else "declined"
     tx.log(decision.body, f"slack:signature:{action}", {**data, "reason": logged_reason}, decision=decision.id)
 
-    _announce_signature(tx, facts, {**data, "reason": reason, "at": now.isoformat()}, now)
-    if not command.signed or facts.signature is not None:
+    _announce_signature(tx, facts, {**data, "reason": reason, "at": signature.at.isoformat()}, signature.at)
+    if not signature.signed or facts.signature is not None:
         _follow_refusal(tx, decision)
-    return Signed(decision=decision.id, ref=decision.ref, title=decision.title, signed=command.signed)
 
 
 def _follow_refusal(tx: Transaction, decision: Decision) -> None:

@@ -26,6 +26,7 @@ from bot.services.record.disputes import waits_for
 from bot.services.record.first_asked import find_first_asked
 from bot.services.record.outcomes import list_later_votes, list_versions
 from bot.services.record.ratification_meetings import list_free_recorders, passed_over, recorders
+from bot.services.record.restored import list_checkers
 from bot.services.record.rules_input import apply_denials, load_facts
 from bot.services.record.signatories import naming_body, naming_of
 from bot.services.record.spending import find_question_time
@@ -34,6 +35,7 @@ from bot.services.record.ties import find_casting_end, find_casting_voter, is_aw
 from bot.services.record.unchecked_rules import map_rule_confirmers
 from bot.services.record.urgency import is_signature_urgent
 from storage.facts import DecisionState, ItemKind, ItemState
+from storage.facts.record_corrections import Hold
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -54,6 +56,7 @@ _DUTY_NAMES = {
     "confirm-entry": "result-confirmation",
     "confirm-rules": "result-confirmation",
     "confirm-correction": "result-confirmation",
+    "confirm-restored": "result-confirmation",
     "rule-after-close": "rule-on-conflict",
     "were-you-there": "presence",
     "call-meeting": "ratifying-meeting",
@@ -178,7 +181,9 @@ def _build_signature_duty(here: BodyThatDay, terms: Terms, facts: DecisionFacts)
 
 def _list_confirmation_duties(here: BodyThatDay, facts: DecisionFacts) -> Iterator[Duty]:
     decision = facts.decision
-    if confirmers := list_confirmers(here.tx, facts):
+    if decision.hold is Hold.RESTORED:
+        yield _build_duty(here, decision, "confirm-restored", list_checkers(here.tx, decision), "")
+    elif confirmers := list_confirmers(here.tx, facts):
         yield _build_duty(here, decision, "confirm-entry", confirmers, "")
     elif asked := map_rule_confirmers(here.tx, decision):
         yield _build_duty(here, decision, "confirm-rules", tuple(asked), "")

@@ -14,7 +14,6 @@ from bot.rules.facts.record import Capacity, Channel, Record
 from bot.rules.forecast.early import still_to_come
 from bot.services.common.cover import is_in_force, list_cover_requests
 from bot.services.matters.interests import awaits_answer
-from bot.services.record.restored import was_open_in_restore
 from bot.services.record.rules_input import build_record
 from storage.facts import DecisionState, OfferState
 
@@ -63,8 +62,6 @@ def must_stay_open(tx: Transaction, facts: DecisionFacts, at: datetime) -> bool:
     The verifier does not ask this, because it depends on what was still unanswered at the time.
     """
     decision, terms = facts.decision, tx.terms_on(facts.decision)
-    if was_open_in_restore(tx, decision):
-        return True  # A vote on record may be one that its member had changed.
     if decision.channel is Channel.MEETING:
         return False
     record = replace(build_record(facts), closes_at=at)

@@ -2,19 +2,25 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import dataclass
+from datetime import datetime
 from typing import TYPE_CHECKING
 
-from bot.services.common.messages import notify_about_body, retire_closed_request
-from bot.services.people.places import in_charge
+from bot.services.common.messages import get_body, notify_about_body, retire_closed_request
+from bot.services.common.permissions import check_role
+from bot.services.matters.interests import list_interests
+from bot.services.people.places import in_charge, roles_in
+from bot.services.record.similar_matters import has_conflict
 from storage.facts import Act
 from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
-    from datetime import datetime
 
+    from bot.rules.facts.findings import Finding
+    from bot.rules.facts.record import Ruling
     from storage.facts import Body, Decision
     from storage.transaction import Transaction
 
@@ -36,9 +42,23 @@ class Freeze:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class LossAnswers:
+    """What an officer reports of the time since the backup. Decisions and agenda items are given by ID."""
+
+    bars: tuple[tuple[str, str, Ruling], ...] = ()
+    """The vote or item, the person and the ruling."""
+    hidden: tuple[str, ...] = ()
+    reason: str = ""
+    """Why the `hidden` items are confidential."""
+    withdrawn: tuple[str, ...] = ()
+    changed: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class AcceptLoss:
     act: Act
     body: str
+    answers: LossAnswers = LossAnswers()
 
 
 @service_result
@@ -53,8 +73,14 @@ def freeze(tx: Transaction, command: Freeze) -> datetime | None:
     if body is None:
         return None
     since = tx.freeze(body.id, command.since)
-    notify_officers(tx, body, since, {"missing": command.missing or 0})
+    notify_officers(tx, body, since, {"missing": command.missing or 0, "asks": command.missing is None})
     return since
+
+
+def check_may_accept(tx: Transaction, body: Body, person: str) -> Finding | None:
+    """Return why a person can't accept a loss, and so is not admitted during a hold, or None."""
+    terms = tx.terms(body.terms)
+    return check_role("erasure", roles_in(tx, body.id, terms, person), terms)
 
 
 def notify_officers(tx: Transaction, body: Body, since: datetime, more: Mapping[str, object]) -> None:
@@ -71,9 +97,28 @@ def notify_officers(tx: Transaction, body: Body, since: datetime, more: Mapping[
         notify_about_body(tx, "record-restored", body, person, about, data=data, anew=True)
 
 
-def was_open_in_restore(tx: Transaction, decision: Decision) -> bool:
-    """Return whether a decision that is still open started before a loss was accepted."""
-    return was_restored_since(tx, decision.body, decision.opened_at)
+def is_loss_known(tx: Transaction, body: str) -> bool:
+    """Return whether the last restore found every lost change, and applied the bars and stops among them.
+
+    Releases before 0.8.0 applied none, and their events don't have `applied`.
+    """
+    restores = tx.entries_of(body, BACKUP_RESTORED)
+    data = json.loads(restores[-1].bytes)["data"] if restores else {}
+    return bool(data.get("complete") and data.get("applied"))
+
+
+def find_last_gap(tx: Transaction, body: str) -> datetime | None:
+    """Return the time after which changes were missing when a loss was last accepted."""
+    accepted = tx.entries_of(body, RESTORED)
+    return datetime.fromisoformat(json.loads(accepted[-1].bytes)["data"]["until"]) if accepted else None
+
+
+def list_checkers(tx: Transaction, decision: Decision) -> tuple[str, ...]:
+    """Return the officers who can confirm a decision after a restore: those with no bar or unruled interest in it."""
+    body, interests = get_body(tx, decision), list_interests(tx, decision.matter)
+    chairs, secretariat = in_charge(tx, body.id, tx.terms(body.terms))
+    officers = (person for person in sorted(chairs | secretariat) if check_may_accept(tx, body, person) is None)
+    return tuple(person for person in officers if not has_conflict(interests, person))
 
 
 def was_restored_since(tx: Transaction, body: str, moment: datetime) -> bool:

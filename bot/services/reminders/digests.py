@@ -109,7 +109,8 @@ def digest(tx: Transaction, query: DigestQuery) -> DigestBrief:
     person = query.act.person
     by_body: dict[str, list[Reminder]] = {}
     for reminder in tx.reminders(person, query.first, query.day):
-        by_body.setdefault(reminder.body, []).append(reminder)
+        if reminder.body not in query.act.paused:
+            by_body.setdefault(reminder.body, []).append(reminder)
     tx.together("bodies", by_body)
     owed = _owed_in(tx, [body for ident in by_body if (body := tx.body(ident)) is not None])
     lines = [line for body, duties in owed for line in _build_lines(tx, body, duties, by_body[body.id])]

@@ -408,7 +408,7 @@ TABLE: tuple[Told, ...] = (
         who="everyone who can take the chair, and the secretary",
         when=AT_ONCE,
         weight=Weight.ALWAYS,
-        kinds=("record-restored", "restore-redo"),
+        kinds=("record-restored", "restore-redo", "restore-restart", "restore-check"),
     ),
     Told(
         what="Votes or results were lost in a restore",

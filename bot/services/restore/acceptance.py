@@ -4,12 +4,20 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.common.permissions import check_role
+from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.people.places import roles_in
-from bot.services.record.restored import RESTORED, AcceptLoss, LossAccepted, notify_officers
+from bot.services.record.restored import (
+    RESTORED,
+    AcceptLoss,
+    LossAccepted,
+    LossAnswers,
+    check_may_accept,
+    notify_officers,
+)
+from bot.services.restore.doubts import ask_to_check
 from bot.services.restore.extensions import extend_deadlines, lock_timed_decisions
-from storage.facts import DecisionState
+from bot.services.restore.questions import apply_answers, check_answers, read_questions
+from bot.services.restore.restarting import withdraw_open_votes
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Refusal
@@ -17,32 +25,40 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 
-def accept_loss(tx: Transaction, command: AcceptLoss) -> LossAccepted | Refusal:
-    """Continue with the restored record, log who accepted it, and give people time to vote again."""
+def accept_loss(tx: Transaction, command: AcceptLoss) -> LossAccepted | Refusal | FieldErrors:
+    """Continue with the restored record: apply the officer's answers, withdraw every open vote and log who did so."""
     body = tx.lock_body(command.body)
     if body is None:
         return refuse_unknown("no-such-body")
-    terms = tx.terms(body.terms)
-    if (bar := check_role("erasure", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
+    if (bar := check_may_accept(tx, body, command.act.person)) is not None:
         return refuse_in(tx, "erasure", bar, body=body.id)
-    timed = lock_timed_decisions(tx, body.id)
-    since = tx.thaw(body.id)
-    if since is not None:
-        tx.log(body.id, RESTORED, {"until": since.isoformat()})
-        notify_officers(tx, body, since, {"by": command.act.person})
-        extend_deadlines(tx, timed, since)
-        _redraw_live_messages(tx, body)
+    if tx.frozen_since(body.id) is None:
+        # Someone else was first, and these answers would otherwise seem to have been applied.
+        return LossAccepted(body=body.id) if command.answers == LossAnswers() else refuse_unknown("restore-accepted")
+    timed, asked = lock_timed_decisions(tx, body.id), None
+    if command.answers != LossAnswers():
+        asked = read_questions(tx, command)
+    if asked is not None and (errors := check_answers(tx, asked, command.answers)):
+        return FieldErrors(errors=errors)
+    since = tx.thaw(body.id) or tx.now()
+    tx.log(body.id, RESTORED, {"until": since.isoformat()})
+    notify_officers(tx, body, since, {"by": command.act.person})
+    if asked is not None:
+        apply_answers(tx, body.id, command.answers)
+    current = [decision for locked in timed if (decision := tx.decision(locked.id)) is not None]
+    withdraw_open_votes(tx, body, current)
+    extend_deadlines(tx, current, since)
+    ask_to_check(tx, body.id)
+    _redraw_live_messages(tx, body)
     return LossAccepted(body=body.id)
 
 
 def _redraw_live_messages(tx: Transaction, body: Body) -> None:
-    """Refresh the messages of open votes and meetings, which may have changed after the backup.
+    """Refresh the messages of meetings that are not over, which may have changed after the backup.
 
     If the replaced database was unreadable, they have not been refreshed yet. Doing so earlier could have put erased
     words back in Slack before the officers had a chance to erase them again.
     """
-    for decision in tx.decisions(body=body.id, state=DecisionState.OPEN):
-        tx.changed(decision=decision.id)
     for sitting in tx.sittings(body.id):
         if sitting.closed_at is None:
             tx.changed(meeting=sitting.meeting)

@@ -43,10 +43,12 @@ def map_lost_changes(
         if line := find_own_line(event):
             for person in (event["actor"]["user"], *_list_subjects(team, event["data"], holders, replaced)):
                 lines[person].add(line)
+    kinds = {row["id"]: row["kind"] for row in replaced.rows("people", "id", "kind", team=team)}
     return {
-        row["id"]: [line for line in OWN_LINES if line in lines[row["id"]]]
-        for row in replaced.rows("people", "id", "kind", team=team)
-        if row["id"] in lines and row["kind"] not in (PersonKind.DEACTIVATED, PersonKind.BOT)
+        person: [line for line in OWN_LINES if line in lines[person]]
+        for person in sorted(lines)
+        if (person in kinds or person in holders.values())
+        and kinds.get(person) not in (PersonKind.DEACTIVATED, PersonKind.BOT)
     }
 
 

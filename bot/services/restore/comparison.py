@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections import defaultdict
 from dataclasses import replace
+from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from bot.services.bodies.erasure import erase
@@ -19,8 +20,8 @@ from bot.services.restore.protections import EndSignIns, end_sign_ins, keep_prot
 from bot.services.restore.references import SkipReferences, read_used_references, skip_references
 from bot.services.restore.rulings import map_lost_rulings
 from bot.services.restore.sent_messages import CorrectMessages, compare_messages, correct_messages, name_decision
+from bot.services.restore.stops import keep_stops, read_stops
 from storage.facts import Act, DecisionState
-from storage.facts.stating import StepKind
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -31,7 +32,7 @@ if TYPE_CHECKING:
 
     Step = tuple[Callable[[Transaction, Any], object], Any]
 
-_DECISION_COLUMNS = ("id", "body", "ref", "title", "confidential", "state", "closed_at", "is_removed")
+_DECISION_COLUMNS = ("id", "body", "ref", "title", "confidential", "state", "closed_at", "is_removed", "again_of")
 
 
 def plan_restore(restored: Snapshot, replaced: Snapshot | None, *, is_damaged: bool = False) -> list[Step]:
@@ -95,11 +96,12 @@ def plan_from_earlier(restored: Snapshot, earlier: Snapshot) -> list[Step]:
         if all(history.is_complete for history in histories.values()):
             act = Act(team=team, person="", request="", via="terminal")
             # Its tokens and closed accounts may be out of date.
-            protections = replace(read_protections(act, earlier), installations=(), deactivated_people=())
+            protections = replace(read_protections(act, restored, earlier), installations=(), deactivated_people=())
             events = {body: history.events for body, history in histories.items()}
             erasures = find_erasures(act, events, restored, earlier).values()
             steps += [
                 (keep_protections, protections),
+                (keep_stops, read_stops(act, chain(*events.values()), earlier)),
                 *((erase, command) for in_body in erasures for command in in_body.commands),
                 *((erase_paper, command) for command in find_paper_erasures(act, events, earlier)),
             ]
@@ -129,13 +131,12 @@ def _plan_known_loss(
     events = [event for history in held.values() for event in history.events]
     by_body = {body: history.events for body, history in held.items()}
     erasures = find_erasures(act, by_body, restored, replaced)
-    results, votes = (
-        _find_lost_results(decisions, backed_up, list_changed_decisions(events)),
-        _find_lost_votes(act.team, decisions, backed_up, restored, replaced),
-    )
+    changed = list_changed_decisions(events) | _list_overtaken(act.team, decisions, backed_up, restored, replaced)
+    results, stops = _find_lost_results(decisions, backed_up, changed), read_stops(act, events, replaced)
 
     yield correct_messages, compare_messages(act, decisions, histories, restored, replaced)
-    yield keep_protections, read_protections(act, replaced)
+    yield keep_protections, read_protections(act, restored, replaced)
+    yield keep_stops, stops
     yield from ((erase, command) for in_body in erasures.values() for command in in_body.commands)
     yield from ((erase_paper, command) for command in find_paper_erasures(act, by_body, replaced))
     if taken_at is None or not (held or lost_bodies):
@@ -145,7 +146,7 @@ def _plan_known_loss(
     yield skip_references, SkipReferences(act=act, since=taken_at, used=used, uncertain=uncertain)
     rulings = map_lost_rulings(act.team, restored, replaced)
     for body, history in held.items():
-        lost: dict[str, Any] = {"decisions": tuple(results[body]), "votes": votes[body]}
+        lost: dict[str, Any] = {"decisions": tuple(results[body])}
         lost["membership"] = list_lost_changes(act.team, history.events, replaced)
         lost["rulings"] = tuple(rulings.get(body, ()))
         changes = map_lost_changes(act.team, body, history.events, replaced)
@@ -153,7 +154,7 @@ def _plan_known_loss(
         lost["changes"] = {person: lines for person, lines in changes.items() if person not in erased}
         yield hold_and_notify, Loss(act=act, body=body, history=history, erasures=erasures.get(body), **lost)
     for row in lost_bodies:
-        lost = {"decisions": tuple(results[row["id"]]), "votes": votes[row["id"]], "since": taken_at.isoformat()}
+        lost = {"decisions": tuple(results[row["id"]]), "since": taken_at.isoformat()}
         lost["people"] = tuple(map_lost_changes(act.team, row["id"], _read_log(row, replaced), replaced))
         yield notify_lost_body, LostBody(act=act, body=row["id"], name=row["name"], channel=row["channel"], **lost)
 
@@ -164,10 +165,28 @@ def _read_log(body: Row, database: Snapshot) -> Iterator[dict[str, Any]]:
             yield json.loads(bytes(event["bytes"]))
 
 
+def _list_overtaken(
+    team: str, decisions: Mapping[str, Row], backed_up: Mapping[str, Row], restored: Snapshot, replaced: Snapshot
+) -> set[str]:
+    """Return the decisions that a lost event about something else had stopped, such as their replacement."""
+    ended = (row for row in decisions.values() if row["state"] is DecisionState.CLOSED and not row.get("is_removed"))
+    overtaken = set()
+    for row in (row for row in ended if backed_up.get(row["id"], {}).get("state") is not DecisionState.CLOSED):
+        earlier = decisions.get(row.get("again_of") or "")
+        while earlier is not None and earlier["id"] not in overtaken:
+            overtaken.add(earlier["id"])
+            earlier = decisions.get(earlier.get("again_of") or "")
+    allowed, stopped = (
+        {row["decision"] for row in database.rows("announcedstates", "decision", team=team, allows_spending=allows)}
+        for database, allows in ((restored, True), (replaced, False))
+    )
+    return overtaken | (allowed & stopped)
+
+
 def _find_lost_results(
     decisions: Mapping[str, Row], backed_up: Mapping[str, Row], changed: set[str]
 ) -> dict[str, list[Entry]]:
-    """Return, by body, the decisions that the backup lacks, or has as open although they had ended.
+    """Return, by body, the decisions that the backup lacks, or has as open although they had closed.
 
     One that had ended before the backup is included if it is in `changed`, whatever the change was.
     """
@@ -177,45 +196,11 @@ def _find_lost_results(
             continue
         if decision["id"] not in backed_up:
             state = "result" if decision["state"] is DecisionState.CLOSED else "gone"
-        elif backed_up[decision["id"]]["state"] is DecisionState.OPEN and decision["state"] is not DecisionState.OPEN:
-            state = "reopened" if decision["state"] is DecisionState.CLOSED else "unwithdrawn"
-        elif decision["id"] in changed and decision["state"] is not DecisionState.OPEN:
+        elif backed_up[decision["id"]]["state"] is DecisionState.OPEN and decision["state"] is DecisionState.CLOSED:
+            state = "result"
+        elif decision["id"] in changed and backed_up[decision["id"]]["state"] is DecisionState.CLOSED:
             state = "changed"
         else:
             continue
-        lost[decision["body"]].append({**name_decision(decision), "state": state})
+        lost[decision["body"]].append({**name_decision(decision), "id": decision["id"], "state": state})
     return lost
-
-
-def _find_lost_votes(
-    team: str, decisions: Mapping[str, Row], backed_up: Mapping[str, Row], restored: Snapshot, replaced: Snapshot
-) -> dict[str, dict[str, list[Entry]]]:
-    """Return the decisions in which each person lost a vote, by body and person. No choice is included."""
-    before = _read_votes(team, restored)
-    counting = {(table, *vote[:2]) for (table, _), vote in before.items() if vote[2]}
-    states = {
-        (decision, person): "gone"
-        if decision not in backed_up
-        else "earlier"
-        if (key[0], decision, person) in counting
-        else "lost"
-        for key, (decision, person, _) in _read_votes(team, replaced).items()
-        if key not in before and person and not decisions[decision].get("is_removed")
-    }
-    lost: dict[str, dict[str, list[Entry]]] = defaultdict(lambda: defaultdict(list))
-    for (decision, person), state in states.items():
-        lost[decisions[decision]["body"]][person].append({**name_decision(decisions[decision]), "state": state})
-    return lost
-
-
-def _read_votes(team: str, database: Snapshot) -> dict[tuple[str, str], tuple[str, str, bool]]:
-    """Return the decision, the person and whether it counts, for each vote, proxy vote, response and casting vote."""
-    votes = {}
-    for row in database.rows("statements", "id", "decision", "person", "ended", team=team):
-        votes["statements", row["id"]] = row["decision"], row["person"], not row["ended"]
-    for table in ("ballots", "proxyvotes"):
-        for row in database.rows(table, "id", "decision", "cast_by", "live", team=team):
-            votes[table, f"{row['decision']}:{row['id']}"] = row["decision"], row["cast_by"], row["live"]
-    for row in database.rows("steps", "decision", "person", team=team, kind=StepKind.CASTING):
-        votes["steps", row["decision"]] = row["decision"], row["person"], True
-    return votes

@@ -1,25 +1,20 @@
-"""Move deadlines after a restore, so that people whose votes or answers were lost have time to give them again.
+"""Move deadlines after a restore, so that a lost casting vote or veto can be given again.
 
 A deadline at or before the backup's last event stays, because the backup has everything that was given in time.
 """
 
 from __future__ import annotations
 
-from dataclasses import replace
 from datetime import UTC
 from typing import TYPE_CHECKING
 
-from bot.rules.conduct.periods import earliest_close, open_for, put_off, veto_ends
+from bot.rules.conduct.periods import earliest_close, veto_ends
 from bot.rules.facts.findings import Waiting
-from bot.rules.facts.record import Channel
 from bot.rules.schema.period_slots import OpenFor
-from bot.services.common.crowds import is_crowd
-from bot.services.common.messages import announce, notify, send_confidential_copies
+from bot.services.common.messages import notify
 from bot.services.decisions.signature import signatories
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.record.disputes import waits_for
-from bot.services.record.owing_votes import list_asked, unused_proxies
-from bot.services.record.ratification_meetings import passed_by
 from bot.services.record.restored import DEADLINE_MOVED
 from bot.services.record.rules_input import load_facts
 from bot.services.record.ties import compute_casting_deadline, find_casting_end, find_casting_voter, is_tied_as_recorded
@@ -50,11 +45,7 @@ def lock_timed_decisions(tx: Transaction, body: str) -> list[Decision]:
 def extend_deadlines(tx: Transaction, decisions: Iterable[Decision], since: datetime) -> None:
     """Move each deadline that has passed since the backup's last event, at `since`, or is too near."""
     for decision in decisions:
-        if decision.state is DecisionState.OPEN:
-            if decision.downtime_seconds:  # The time since the backup looks like downtime, and is made up here.
-                tx.update_decision(decision.id, downtime_seconds=None)
-            _extend_vote(tx, decision, since)
-        else:
+        if decision.current_state is DecisionState.CLOSED:
             _extend_casting_vote(tx, decision, since)
             _extend_veto(tx, decision, since)
 
@@ -62,45 +53,6 @@ def extend_deadlines(tx: Transaction, decisions: Iterable[Decision], since: date
 def _compute_redo_deadline(tx: Transaction, decision: Decision) -> datetime:
     terms, now = tx.terms_on(decision), tx.now()
     return earliest_close(terms, TIME_TO_REDO, now, bank_holidays(terms.holidays, now.year)).astimezone(UTC)
-
-
-def _extend_vote(tx: Transaction, decision: Decision, since: datetime) -> None:
-    """Extend an open vote's deadline after a restore, and ask its voters again.
-
-    It leaves at least `TIME_TO_REDO`, within the terms' shortest and longest voting periods counted from now.
-    """
-    terms, now, closes_at = tx.terms_on(decision), tx.now(), decision.closes_at
-    if decision.channel is not Channel.REMOTE or closes_at is None or closes_at <= since or decision.discussed_at(now):
-        return
-    period = open_for(terms, terms.decision_class(decision.judged_as), decision.channel)
-    holidays, least = bank_holidays(terms.holidays, now.year), _compute_redo_deadline(tx, decision) - now
-    deadline = put_off(terms, period, closes_at, now, zone=decision.zone, holidays=holidays, least=least)
-    deadline = deadline.astimezone(UTC)
-    if deadline == closes_at:
-        return
-    # `extended_at` stays empty, so the terms' one extension for a missed quorum is still available.
-    extended = replace(decision, closes_at=deadline)
-    data = {**_move_deadline(tx, decision, "closes_at", deadline), **passed_by(tx, terms, decision, extended)}
-    about = f"{decision.id}:{deadline.isoformat()}"
-    announce(tx, NOTICE, extended, data, about=about)
-    _ask_again(tx, extended, about)
-    send_confidential_copies(tx, extended)
-
-
-def _ask_again(tx: Transaction, decision: Decision, about: str) -> None:
-    """Ask every voter to vote again, even those with a vote on record, because a later change may be lost.
-
-    A very large electorate is not messaged individually, and relies on the channel.
-    """
-    facts, terms = load_facts(tx, decision), tx.terms_on(decision)
-    seats = terms.voters - facts.recused - facts.lapses.voteless.keys()
-    voters = {person: seat for seat, person in facts.holders.items() if person and seat in seats}
-    voters |= {ballot.cast_by: ballot.seat for ballot in facts.ballots if ballot.seat in seats}
-    voters |= {person: seat for seat, person in list_asked(terms, facts)}
-    for person, seat in () if is_crowd(voters) else sorted(voters.items()):
-        notify(tx, "vote-asked", decision, person, about, data={"seat": seat, "restored": True})
-    for proxy in unused_proxies(facts):
-        notify(tx, "proxy-reminder", decision, proxy.holder_person, f"{proxy.id}:{about}", data={"proxy": proxy.id})
 
 
 def _extend_casting_vote(tx: Transaction, decision: Decision, since: datetime) -> None:

@@ -28,7 +28,7 @@ TO_REDO = {
         *("correction", "objection", "ballot:objected", "count:denied", "record:settled"),
         *("decision:held", "decision:recounted", "decision:released", "decision:struck-out"),
     ),
-    "approvals": ("entry", "ratification", "result", "rule", "signature", "veto"),
+    "approvals": ("entry", "ratification", "result", "rule", "signature", "veto", "restore:decision-confirmed"),
     "money": ("budget", "money", "decision:funded"),
     "meetings": ("action", "agenda", "count", "guest", "hands", "meeting", "minutes", "write-up"),
     "settings": (
@@ -44,7 +44,7 @@ ANNOUNCED = frozenset(
         *("ballot:cast", "ballot:recorded", "casting:given", "consensus:answered", "proxy:voted", "statement:made"),
     }
 )
-"""Events that need no line in that list, because the channel is told of each result and each member of their votes."""
+"""Events that need no line in that list, because the channel is told of results and each member of lost votes."""
 EXCUSED = {
     "The restore repeats it, and warns the officers if it can't.": (
         "record:erased",
@@ -58,6 +58,7 @@ EXCUSED = {
         "restore:done",
         "restore:deadline-moved",
         "restore:protection-kept",
+        "restore:decision-doubted",
     ),
     "It is about sending a message, and changes no business.": (
         "channel:back",
@@ -78,6 +79,7 @@ OWN_LINES = (VOTES, *TO_REDO)
 """The lines of the list of what one person lost."""
 _NOT_OWN = frozenset({"decision:closed", "checkpoint:witnessed", "paper:issued"})
 """These follow from something else, such as a last vote or a download, so their actor has nothing to do again."""
+_REPEATED = frozenset({"decision:made-confidential", "signature:declined"})
 _EXCUSED = frozenset(name for names in EXCUSED.values() for name in names)
 _LINE_OF = {name: line for line, names in TO_REDO.items() for name in names}
 
@@ -112,8 +114,13 @@ def find_own_line(event: Event) -> str | None:
 
 
 def list_changed_decisions(events: Iterable[Event]) -> set[str]:
-    """Return the decisions that these events changed."""
-    return {event["data"]["decision"] for event in events if event["data"].get("decision") and not is_excused(event)}
+    """Return the decisions that these events changed, apart from changes that a restore always repeats."""
+    changes = (event for event in events if not (is_excused(event) or event["type"].partition(":")[2] in _REPEATED))
+    return {event["data"]["decision"] for event in changes if event["data"].get("decision")}
+
+
+def count_votes(events: Iterable[Event]) -> int:
+    return sum(find_own_line(event) == VOTES for event in events)
 
 
 def list_redo_lines(events: Iterable[Event]) -> list[str]:

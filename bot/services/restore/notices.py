@@ -6,15 +6,16 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from bot.services.common.looking import get_viewer_roles
-from bot.services.common.messages import list_deputies, list_members
+from bot.services.common.messages import list_members
 from bot.services.common.outside_copies import copy_outside
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import in_charge
 from bot.services.people.seats import signing_under
 from bot.services.record.restored import BACKUP_RESTORED, Freeze, freeze
-from bot.services.restore.lost_events import VOTES, list_redo_lines
+from bot.services.restore.doubts import can_take_effect, doubt_decisions
+from bot.services.restore.lost_events import count_votes, list_redo_lines
 from bot.services.restore.rulings import LostRuling, describe_rulings
-from storage.facts import Act, DecisionState, PersonKind
+from storage.facts import Act, PersonKind
 from storage.facts.addresses import OUTSIDE_PREFIX
 from storage.message_keys import make_key
 
@@ -25,12 +26,11 @@ if TYPE_CHECKING:
     from bot.services.restore.erasures import Erasures
     from bot.services.restore.history import History
     from bot.services.restore.membership import Change
-    from storage.facts import Body
     from storage.transaction import Transaction
 
 Entry = dict[str, str]
-"""A decision in a notice: its `ref`, its `title` unless that is confidential, and its `state`."""
-_RESULT_STATES = frozenset({"result", "reopened", "changed"})
+"""A decision in a notice: its `id`, its `ref`, its `title` unless that is confidential, and its `state`."""
+_RESULT_STATES = frozenset({"result", "changed", "stopped"})
 """The states of an entry in which a signatory may have been told something that is no longer on record."""
 
 
@@ -42,8 +42,6 @@ class Loss:
     body: str
     history: History
     decisions: tuple[Entry, ...] = ()
-    votes: Mapping[str, list[Entry]] = field(default_factory=dict)
-    """The lost votes, by person."""
     erasures: Erasures | None = None
     membership: tuple[Change, ...] = ()
     changes: Mapping[str, list[str]] = field(default_factory=dict)
@@ -72,7 +70,6 @@ class LostBody:
     channel: str
     since: str
     decisions: tuple[Entry, ...]
-    votes: Mapping[str, list[Entry]]
     people: tuple[str, ...] = ()
     """Everyone who made a change in it, or was the subject of one."""
 
@@ -85,20 +82,19 @@ def hold_and_notify(tx: Transaction, loss: Loss) -> Held:
     missing = len(history.events) if history.is_complete else None
     freeze(tx, Freeze(act=loss.act, body=body.id, missing=missing, since=history.since))
     facts = {"until": history.since.isoformat(), "complete": history.is_complete, "events": len(history.events)}
-    tx.log(body.id, BACKUP_RESTORED, facts)
+    tx.log(body.id, BACKUP_RESTORED, {**facts, "applied": True})
+    doubt_decisions(tx, body.id, (entry["id"] for entry in loss.decisions if entry["state"] == "changed"))
+    decisions = tuple(_mark_if_stopped(tx, entry) for entry in loss.decisions)
 
     terms = tx.terms(body.terms)
     data = {"body_name": body.name, "since": facts["until"], "zone": terms.time_zone, "complete": history.is_complete}
-    notice = {**data, "decisions": list(loss.decisions)}
+    notice = {**data, "decisions": list(decisions)}
     _post(tx, "restore-notice", body.id, body.channel, notice)
-    if not history.is_complete or any(entry["state"] in _RESULT_STATES for entry in loss.decisions):
+    if not history.is_complete or any(entry["state"] in _RESULT_STATES for entry in decisions):
         # A signatory need not be in the channel, and Slack does not notify them when an earlier message is corrected.
         for person in signing_under(tx, body.id, terms):
             _post(tx, "restore-notice", body.id, person, notice)
-    votes = dict(loss.votes) if history.is_complete else _add_open_votes(tx, body, loss.votes)
     own = {person: lines for person, lines in loss.changes.items() if _can_reach(tx, person)}
-    for person in own.keys() & loss.votes.keys():  # Their votes are listed one by one.
-        own[person] = [line for line in own[person] if line != VOTES]
     titles = {row.id: str(row.shown_title) for row in terms.seats} | {row.id: str(row.title) for row in terms.attendees}
     membership = tuple({**change, "title": titles.get(change["place"], "")} for change in loss.membership)
     if to_redo := _list_to_redo(tx, loss):
@@ -110,19 +106,23 @@ def hold_and_notify(tx: Transaction, loss: Loss) -> Held:
             if loss.rulings and not _had_left_office(tx, terms, loss, person):
                 redo["rulings"] = describe_rulings(tx, loss.rulings, person)
             _post(tx, "restore-redo", body.id, person, {**notice, **redo})
-    for person in sorted({*votes, *own}):
-        lost = {"decisions": votes.get(person, []), "changes": own.get(person, [])}
-        _post(tx, "restore-votes", body.id, person, {**data, **lost})
-    count = sum(map(len, loss.votes.values()))
+    for person in sorted({*own, *(() if history.is_complete else list_members(tx, body.id))}):
+        _post(tx, "restore-votes", body.id, person, {**data, "changes": own.get(person, [])})
     return Held(
         team=tx.team,
         name=body.name,
         is_complete=history.is_complete,
-        decisions=loss.decisions,
-        votes=count,
+        decisions=tuple(entry for entry in decisions if entry["state"] != "stopped"),
+        votes=count_votes(history.events),
         to_redo=to_redo,
         membership=membership,
     )
+
+
+def _mark_if_stopped(tx: Transaction, entry: Entry) -> Entry:
+    """A changed decision needs no check if it is withdrawn, was refused or never passed."""
+    decision = tx.decision(entry["id"]) if entry["state"] == "changed" else None
+    return entry if decision is None or can_take_effect(tx, decision) else {**entry, "state": "stopped"}
 
 
 def _had_left_office(tx: Transaction, terms: Terms, loss: Loss, person: str) -> bool:
@@ -138,10 +138,8 @@ def _had_left_office(tx: Transaction, terms: Terms, loss: Loss, person: str) -> 
 def notify_lost_body(tx: Transaction, lost: LostBody) -> LostBody:
     data = {"body_name": lost.name, "since": lost.since, "complete": True, "gone": True}
     _post(tx, "restore-notice", "", lost.channel, {**data, "decisions": list(lost.decisions)}, about=lost.body)
-    for person, entries in lost.votes.items():
-        _post(tx, "restore-votes", "", person, {**data, "decisions": entries}, about=lost.body)
     for person in lost.people:
-        if person not in lost.votes and _can_reach(tx, person):
+        if _can_reach(tx, person):
             _post(tx, "restore-notice", "", person, {**data, "decisions": []}, about=lost.body)
     return lost
 
@@ -159,26 +157,6 @@ def _post(tx: Transaction, kind: str, body: str, to: str, data: Mapping[str, obj
     tx.post(kind, body=body, to=to, key=key, data=data, share=True)
     if body:
         copy_outside(tx, kind, body, f"{body}:{data['since']}", data, share=True)
-
-
-def _add_open_votes(tx: Transaction, body: Body, known: Mapping[str, list[Entry]]) -> dict[str, list[Entry]]:
-    """Return the known lost votes by person, plus what the record has for each person in each open vote.
-
-    This is used when it is not known whose votes were lost.
-    """
-    members = list_members(tx, body.id)
-    votes = {person: list(known.get(person, ())) for person in (*members, *known)}
-    for decision in tx.decisions(body=body.id, state=DecisionState.OPEN):
-        voted = {ballot.cast_by for ballot in tx.ballots(decision.id)}
-        voters = tx.terms_on(decision).voters
-        electors = {elector.person for elector in tx.electorate(decision.id) if elector.seat in voters}
-        proxy_holders = {proxy.holder_person for proxy in tx.proxies(decision.id)}
-        subject = {"ref": decision.ref, "title": decision.title if decision.confidential is None else ""}
-        for person in filter(None, {*electors, *voted, *list_deputies(tx, decision), *proxy_holders}):
-            entries = votes.setdefault(person, [])
-            if (person in voted or person in electors) and all(entry["ref"] != decision.ref for entry in entries):
-                entries.append({**subject, "state": "recorded" if person in voted else "none"})
-    return votes
 
 
 def _list_to_redo(tx: Transaction, loss: Loss) -> tuple[str, ...]:

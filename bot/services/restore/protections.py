@@ -10,6 +10,8 @@ from bot.services.interests.publication import find_publication, record_disclosu
 from bot.services.people.addresses import unlink_account
 from bot.services.people.at_meeting import load_meeting
 from bot.services.record.restored import PROTECTION_KEPT
+from bot.services.restore.bars import Bar, keep_bar
+from bot.services.restore.rulings import list_lost_bars
 from storage.facts import Act, PersonKind
 from storage.facts.around_meetings import InvitationChange, InvitationState
 from storage.facts.disclosures import DisclosureKind
@@ -34,6 +36,7 @@ class Protections:
     """The body of each interest whose details are withheld."""
     private_bodies: tuple[str, ...]
     confidential_items: tuple[Row, ...]
+    bars: tuple[Bar, ...]
     ended_contacts: tuple[Row, ...]
     ended_invitations: tuple[Row, ...]
     deactivated_people: tuple[str, ...]
@@ -48,7 +51,7 @@ class EndSignIns:
     act: Act
 
 
-def read_protections(act: Act, replaced: Snapshot) -> Protections:
+def read_protections(act: Act, restored: Snapshot, replaced: Snapshot) -> Protections:
     team = act.team
     invitations = {row["invitation"]: row for row in replaced.rows("invitationchanges", team=team)}
     people = replaced.rows("people", "id", team=team, kind=PersonKind.DEACTIVATED)
@@ -59,6 +62,7 @@ def read_protections(act: Act, replaced: Snapshot) -> Protections:
         withheld_interests=_read_withheld(team, replaced),
         private_bodies=tuple(row["id"] for row in replaced.rows("bodies", team=team) if row.get("public") is False),
         confidential_items=tuple(row for row in items if row.get("confidential")),
+        bars=tuple(list_lost_bars(team, restored, replaced)),
         ended_contacts=tuple(row for row in replaced.rows("contacts", team=team) if row["ended_at"]),
         ended_invitations=tuple(row for row in invitations.values() if row["state"] is InvitationState.TAKEN_BACK),
         deactivated_people=tuple(row["id"] for row in people),
@@ -96,7 +100,7 @@ def keep_protections(tx: Transaction, command: Protections) -> int:
         if person.kind is not PersonKind.DEACTIVATED:
             tx.put_person(replace(person, kind=PersonKind.DEACTIVATED))
     applied = [*_stop_feeds(tx, command), *_hide_from_public(tx, command), *_hide_from_outsiders(tx, command)]
-    applied += _end_ways_in(tx, command)
+    applied += [*_end_ways_in(tx, command), *_keep_bars(tx, command)]
     for body, kind, ident in applied:
         tx.log(body, PROTECTION_KEPT, {"kind": kind, "id": ident})
     return len(applied)
@@ -115,6 +119,11 @@ def _end_ways_in(tx: Transaction, command: Protections) -> list[tuple[str, str, 
     for link in links:
         unlink_account(tx, link.person)
     return [*(("", "address", address.id) for address in addresses), *(("", "account-link", link.id) for link in links)]
+
+
+def _keep_bars(tx: Transaction, command: Protections) -> list[tuple[str, str, str]]:
+    with tx.without_messages():  # The members were told at the time, and no one has to rule again.
+        return [(subject.body, "bar", subject.matter) for bar in command.bars for subject in keep_bar(tx, bar)]
 
 
 def _stop_feeds(tx: Transaction, command: Protections) -> list[tuple[str, str, str]]:

@@ -1,4 +1,4 @@
-"""List the rulings and declarations that a restore has lost, so that officers can enter each one again.
+"""Find the rulings and declarations that a restore has lost. Bars are put back, and officers enter the rest again.
 
 The two databases' records are compared, and not their events, so a ruling that was changed twice is named once.
 """
@@ -12,11 +12,12 @@ from typing import TYPE_CHECKING, Any
 from bot.rules.facts.record import Ruling
 from bot.services.matters.labels import label_items
 from bot.services.people.confidence import AWAY
+from bot.services.restore.bars import Bar, is_in_force
 from bot.services.restore.sent_messages import name_decision
 from storage.facts import InError
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Collection, Iterable, Iterator
 
     from storage.snapshot import Row, Snapshot
     from storage.transaction import Transaction
@@ -25,6 +26,7 @@ UNRULED, IN_ERROR = "unruled", "in-error"
 _STATES = (Ruling.WITHDRAW, Ruling.SEND_ALTERNATE, Ruling.SPEAK, UNRULED, Ruling.TAKE_PART, IN_ERROR)
 """From the strictest to the mildest."""
 _DECISION_COLUMNS = ("id", "body", "matter", "confidential", "ref", "title", "is_removed", "closed_at")
+_BAR_COLUMNS = ("seat", "kind", "nature", "declared_at", "raised_by")
 _ITEM_COLUMNS = ("id", "body", "matter", "confidential", "title", "meeting", "heading", "decision", "settled_at")
 
 
@@ -39,6 +41,8 @@ class LostRuling:
     lacks_declaration: bool
     occasion: str
     """The ID of the decision or agenda item."""
+    kept_on: tuple[str, ...]
+    """The votes and items in the backup that are about the same matter."""
     business: dict[str, str]
     """A decision's `ref`, or when an item's meeting is `held_at`. Its `title` is empty if it is confidential."""
     hidden_from: frozenset[str]
@@ -59,7 +63,7 @@ class _Interests:
             if row[column] in self.occasions
         }
         self.declared = {entry["interest"] for entry in self.entries.values()}
-        self.rulings = database.rows("matterrulings", "id", "matter", "interest", "ruling", team=team)
+        self.rulings = database.rows("matterrulings", "id", "matter", "interest", "ruling", "ruled_by", team=team)
         self._latest = {(row["matter"], row["interest"]): row["ruling"] for row in self.rulings}
 
     def get_matter(self, occasion: str) -> str:
@@ -69,6 +73,15 @@ class _Interests:
         """An entry stops changing once its occasion is over, but its matter's ruling does not."""
         ruling: Ruling | None = self._latest.get((self.get_matter(entry["occasion"]), entry["interest"]))
         return ruling or entry["ruling"]
+
+    def get_ruler(self, entry: Row) -> str:
+        rulers = (row["ruled_by"] for row in reversed(self.rulings) if row["interest"] == entry["interest"])
+        return str(next(rulers, entry["ruled_by"]))
+
+    def list_occasions(self, occasion: str, among: Collection[str]) -> tuple[str, ...]:
+        """Return those of `among` that are about the same matter as this vote or item."""
+        same = (other for other in self.occasions if self.get_matter(other) == self.get_matter(occasion))
+        return tuple(other for other in same if other in among)
 
     def is_confidential(self, occasion: str) -> bool:
         """An item to ratify or note a confidential decision is confidential too."""
@@ -85,6 +98,24 @@ class _Interests:
             for entry in entries
             if self.get_ruling_now(entry) in AWAY or (entry["occasion"] == occasion and entry["ruling"] in AWAY)
         }
+
+
+def list_lost_bars(team: str, restored: Snapshot, replaced: Snapshot) -> Iterator[Bar]:
+    """Yield the rulings that barred someone in the replaced database, where the backup says otherwise."""
+    backup, later = _Interests(team, restored), _Interests(team, replaced)
+    # A heading's ruling reaches its parts, so a declaration goes before its copies.
+    for entry, _ in sorted(_find_changes(backup, later), key=lambda change: change[0]["interest"] != change[0]["id"]):
+        ruling = later.get_ruling_now(entry)
+        if ruling is not None and ruling.recuses and _get_state(entry, ruling) != IN_ERROR and not entry.get("part"):
+            occasions = later.list_occasions(entry["occasion"], backup.occasions)
+            details = {name: entry[name] for name in _BAR_COLUMNS if name in entry}
+            yield Bar(
+                person=entry["declared_by"],
+                ruling=ruling,
+                ruled_by=later.get_ruler(entry),
+                occasions=occasions,
+                **details,
+            )
 
 
 def map_lost_rulings(team: str, restored: Snapshot, replaced: Snapshot) -> dict[str, list[LostRuling]]:
@@ -105,6 +136,7 @@ def map_lost_rulings(team: str, restored: Snapshot, replaced: Snapshot) -> dict[
             state=str(state),
             lacks_declaration=not (is_declared or entry.get("raised_by")),
             occasion=occasion["id"],
+            kept_on=later.list_occasions(occasion["id"], backup.occasions),
             business={**business, "title": ""} if is_confidential else business,
             hidden_from=frozenset(excluded),
         )
@@ -183,7 +215,10 @@ def describe_rulings(tx: Transaction, rulings: Iterable[LostRuling], reader: str
             # A name is stored only if the backup lacks the person, so that erasing them later leaves none behind.
             name = "" if tx.person(ruling.person) else ruling.name
             member = {"person": ruling.person, "name": name, "state": ruling.state}
-            listed[ruling.occasion]["members"].append({**member, "lacks_declaration": ruling.lacks_declaration})
+            is_bar = ruling.state in (*AWAY, Ruling.SPEAK)
+            is_kept = is_bar and any(is_in_force(tx, other, ruling.person, ruling.state) for other in ruling.kept_on)
+            facts = {"lacks_declaration": ruling.lacks_declaration and not is_kept, "is_kept": is_kept}
+            listed[ruling.occasion]["members"].append({**member, **facts})
     return list(listed.values())
 
 

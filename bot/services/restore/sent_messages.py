@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from bot.services.agenda.guests import GUEST_IN, GUEST_OUT
 from bot.services.bodies.channels import ALERTS
 from bot.services.common.files import FILE
+from bot.services.common.write_ups import SPENDING_NOTICE
 from bot.services.minutes.copies import LETTER
 from storage.facts import Act
 from storage.message_keys import make_key
@@ -25,7 +26,10 @@ LOST_MESSAGE = "message-lost"
 _NOT_EDITABLE = frozenset({FILE, LETTER, GUEST_IN, GUEST_OUT})
 _STILL_TRUE = ALERTS | {"digest", "task-reminder", "refusal", "welcome", "restore-notice", "restore-votes"}
 """Kinds that claim nothing about the record, and are left as they are."""
-_NOTICES = ("restore-notice", "restore-votes", "restore-redo", "record-restored")
+_RULINGS = frozenset({"conflict-ruled", "item-ruled", "ruling-given", "ballot-void", "earlier-ruling"})
+_STOPS = frozenset({"withdrawn", "urgent-decided", "signature-given", "not-ratified", SPENDING_NOTICE})
+"""These kinds and those above may report something that the restore keeps in force, so they are not called lost."""
+NOTICES = ("restore-notice", "restore-votes", "restore-redo", "record-restored")
 _COLUMNS = ("key", "kind", "body", "to", "decision", "reminder", "state", "version", "sent_channel", "sent_ts")
 
 
@@ -92,7 +96,7 @@ def _find_outdated_notices(team: str, histories: Mapping[str, History], replaced
     """Return the keys of the notices about an older backup. What they call lost may be in this one."""
     return {
         row["key"]
-        for kind in _NOTICES
+        for kind in NOTICES
         for row in replaced.rows("outbox", "key", "body", "data", team=team, kind=kind)
         if row["body"] in histories
         and (since := (row["data"] or {}).get("since"))
@@ -109,7 +113,9 @@ def _classify(kind: str, *, is_gone: bool) -> str:
         return "result"
     if kind in {"receipt", "proxy-receipt", "recorded-receipt"}:
         return "vote"
-    return "decision" if is_gone else "other"
+    if is_gone:
+        return "decision"
+    return "ruling" if kind in _RULINGS else "stop" if kind in _STOPS else "other"
 
 
 def correct_messages(tx: Transaction, command: CorrectMessages) -> None:

@@ -145,7 +145,7 @@ waits-ruling = dyfarniad ar fuddiant
 
 ## Incidents
 
-record-frozen = Ni chofnodwyd dim. Adferwyd Quorate o gopi wrth gefn, felly mae newidiadau ar ôl { $when } ar goll. Gofynnwyd i swyddogion y pwyllgor gadarnhau hyn cyn i’r gwaith barhau.
+record-frozen = Mae’r pwyllgor hwn wedi’i atal. Adferwyd Quorate o gopi wrth gefn, felly mae newidiadau ar ôl { $when } ar goll. Ni chofnodwyd dim. Rhowch gynnig arall arni pan fydd swyddog wedi derbyn hyn.
 
 ## Naming
 

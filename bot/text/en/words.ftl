@@ -142,7 +142,7 @@ waits-ruling = a ruling on an interest
 
 ## Incidents
 
-record-frozen = Nothing was recorded. Quorate was restored from a backup, so changes after { $when } are missing. The committee’s officers have been asked to confirm this before work continues.
+record-frozen = This committee is paused. Quorate was restored from a backup, so changes after { $when } are missing. Nothing was recorded. Try again once an officer has accepted this.
 
 ## Naming
 

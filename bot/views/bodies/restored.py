@@ -7,8 +7,9 @@ from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
 from bot.services.common.visibility import WITHHELD
+from bot.services.restore.lost_events import VOTES
 from bot.text import HOME_ZONE, own, person, strong
-from bot.views.components.blocks import Block, Message, actions, asking_first, button, context, message, note, section
+from bot.views.components.blocks import Block, Message, actions, asking_first, button, message, note, section
 from bot.views.components.message_data import text_of
 from bot.views.decisions.layout import compose_about
 from bot.views.decisions.money import passed
@@ -26,13 +27,11 @@ def restored(_brief: DecisionBrief | None, data: Mapping[str, object], words: Wo
     facts = {"body": own(text_of(data, "body_name"), 100), "when": when}
     if by := text_of(data, "by"):
         return note([words.say("record-restored-accepted", who=person(by), **facts)])
-    accept = asking_first(
-        button("record.accept", words.say("button-accept-loss"), text_of(data, "body")),
-        words.say("title-accept-loss"),
-        f"{words.say('accept-loss-sure', **facts)} {words.say('restore-deadlines')}",
-        words.say("button-accept-loss"),
-        words.say("close-form"),
-    )
+    accept = button("record.accept", words.say("button-accept-loss"), text_of(data, "body"))
+    if not data.get("asks"):  # Otherwise it opens a form.
+        sure = f"{words.say('accept-loss-sure', **facts)} {words.say('restore-deadlines')}"
+        title, yes, no = map(words.say, ("title-accept-loss", "button-accept-loss", "close-form"))
+        accept = asking_first(accept, title, sure, yes, no)
     return note([words.say("record-restored", **facts), words.say("record-restored-mend")], actions("record", accept))
 
 
@@ -41,26 +40,25 @@ def render_channel_notice(_brief: DecisionBrief | None, data: Mapping[str, Any],
     lead = [_say_restored(data, words), words.say("restore-gone" if data.get("gone") else "restore-paused")]
     if not data["complete"]:
         lead.insert(1, words.say("restore-results-unknown"))
-    return _render_list(lead, data, "restore-decision", words)
+    entries = data["decisions"]
+    rows = [(_get_title(row), words.say("restore-decision", state=row["state"], ref=row["ref"])) for row in entries]
+    blocks = [section(*lead), *(section(strong(title), line) for title, line in rows)]
+    return message([*lead, *(line for _, line in rows)], blocks, rest=words.say("restore-more"))
 
 
-def render_own_votes(_brief: DecisionBrief | None, data: Mapping[str, Any], words: Words) -> Message:
-    """Tell someone what they lost in a restore or, if that is unknown, which of their votes are still recorded.
-
-    The message never shows how they voted.
-    """
-    headline = "restore-votes-lost" if data["decisions"] else "restore-own-lost"
-    lead = [
-        words.say(headline if data["complete"] else "restore-votes-unknown"),
+def render_own_losses(_brief: DecisionBrief | None, data: Mapping[str, Any], words: Words) -> Message:
+    """Tell someone which types of change they lost in a restore. Earlier releases stored their votes as `decisions`."""
+    changes = dict.fromkeys(([VOTES] if data.get("decisions") else []) + list(data.get("changes", ())))
+    lines = [
+        words.say("restore-own-lost" if data["complete"] else "restore-own-unknown"),
         _say_restored(data, words),
-        *_list_own_changes(data, words),
+        *_list_own_changes({"changes": changes}, words),
     ]
-    closing = "" if data["complete"] else words.say("restore-own-protections")
-    return _render_list(lead, data, "restore-vote", words, closing)
+    return note(lines if data["complete"] else [*lines, words.say("restore-own-protections")])
 
 
 def render_new_deadline(brief: DecisionBrief, data: Mapping[str, Any], words: Words) -> Message:
-    """Give the new deadline of a vote to the channel, or of a casting vote or veto to the people who have it."""
+    """Give the new deadline of a casting vote or veto. Earlier releases also moved that of a vote."""
     deadline_type, until = text_of(data, "what"), datetime.fromisoformat(text_of(data, "until"))
     if deadline_type == "casting_until":
         until -= timedelta.resolution  # It lapses at the end of a day, which must not read as the next one.
@@ -96,7 +94,8 @@ def _render_lost_rulings(business: Mapping[str, Any], zone: str, words: Words) -
         who = own(member["name"], MAX_TITLE_LENGTH) or person(member["person"])
         line = words.say("restore-ruling", state=member["state"], who=who)
         is_lost_too = member["lacks_declaration"] and member["state"] != "unruled"
-        lines.append(f"{line} {words.say('restore-ruling-undeclared')}" if is_lost_too else line)
+        advice = "kept" if member.get("is_kept") else "undeclared" if is_lost_too else "lost"
+        lines.append(f"{line} {words.say(f'restore-ruling-{advice}')}")
     return section(strong(_get_title(business) or words.called(own(WITHHELD, MAX_TITLE_LENGTH))), *lines)
 
 
@@ -138,10 +137,3 @@ def _say_restored(data: Mapping[str, Any], words: Words) -> str:
 
 def _get_title(entry: Mapping[str, Any]) -> str:
     return own(entry.get("title") or "", MAX_TITLE_LENGTH)
-
-
-def _render_list(lead: list[str], data: Mapping[str, Any], key: str, words: Words, closing: str = "") -> Message:
-    rows = [(_get_title(entry), words.say(key, state=entry["state"], ref=entry["ref"])) for entry in data["decisions"]]
-    blocks = [section(*lead), *(section(strong(title), line) for title, line in rows)]
-    lines = [*lead, *(line for _, line in rows), closing]
-    return message(lines, [*blocks, *([context(closing)] if closing else [])], rest=words.say("restore-more"))

@@ -50,6 +50,7 @@ BUTTONS: dict[str, tuple[tuple[str, str], ...]] = {
     ),
     "confirm": (("result.confirm", "title-confirm-result"),),
     "confirm-rules": (("decision.explain", "button-how-decided"),),
+    "confirm-restored": (("decision.explain", "button-how-decided"),),
     "confirm-correction": (("correct.open", "button-correct-review"),),
     **dict.fromkeys(
         ("confirm-entry", "confirm-write-up"),
@@ -111,7 +112,9 @@ _OPENING_LABELS = {
     **dict.fromkeys(("rule-on-conflict", "rule-after-close", "rule-on-item"), "rule"),
     **dict.fromkeys(("declare-first", "meeting-declare"), "declare"),
     **dict.fromkeys(("confirm", "confirm-entry", "confirm-rules", "move-to-vote", "minutes-release"), "review"),
-    **dict.fromkeys(("vote-again", "agenda-bring", "confirm-write-up", "confirm-correction"), "review"),
+    **dict.fromkeys(
+        ("vote-again", "agenda-bring", "confirm-write-up", "confirm-correction", "confirm-restored"), "review"
+    ),
     **dict.fromkeys(("consent", "consent-or-block", "confirm-membership", "same-matter", "second"), "respond"),
     **dict.fromkeys(("answer-nomination", "answer-proxy", "answer-mandate", "answer-mandate-proxy"), "respond"),
     **dict.fromkeys(("meeting-alternate", "meeting-deputy", "meeting-held", "meeting-stand-down"), "respond"),

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import PLACE_LIMIT
 from bot.text import Words, linked, own, strong
+from bot.views.bodies.paused import ALL_COMMITTEES
 from bot.views.components.blocks import (
     Block,
     Message,
@@ -34,7 +35,7 @@ if TYPE_CHECKING:
 MAX_ENTRIES = 25
 """The most entries listed in Slack. The rest appear only in the calendar feed."""
 MAX_BODIES = 4
-ALL = "all"
+ALL = ALL_COMMITTEES
 """The value of a button that applies to all of the reader's committees."""
 
 

@@ -215,6 +215,7 @@ def withdrawn(brief: DecisionBrief, data: Data, words: Words) -> Message:
             lines.insert(1, words.say("amended-cost", old=words.money(old), new=words.money(new)))
         return render_notice(brief, words, lines)
     lines = [words.say("withdrawn-by", who=who), words.say("withdrawn-votes")] if who else [words.say("withdrawn")]
+    lines += [words.say("restore-withdrawn")] if data.get("restored") else []
     reason = own_lines(text_of(data, "reason"), 1000)
     summary = [*lines, reason if brief.confidential is None else ""]
     return render_notice(brief, words, lines, *([rich(quote(reason))] if reason else []), summary=summary)

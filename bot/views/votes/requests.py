@@ -83,17 +83,15 @@ def _warn_if_not_covered(brief: DecisionBrief, seat: str, words: Words) -> list[
 
 
 def vote_asked(brief: DecisionBrief, data: Data, words: Words) -> Message:
-    """Ask for the vote that follows the consensus stage or a restore, or that was called on planned spending.
+    """Ask for the vote that follows the consensus stage, or that was called on planned spending.
 
     It also tells members by email of a new proposal that their silence could carry.
     """
     if not running(brief):
         return spent(brief, {}, words)
-    if data.get("is_new"):
+    if data.get("is_new") or data.get("restored"):  # Earlier releases asked again after a restore.
         return render_request(brief, words)
     has_voted = brief.reader is not None and brief.reader.my_ballot is not None
-    if data.get("restored"):
-        return render_request(brief, words, words.say("restore-check-vote" if has_voted else "restore-answer-again"))
     had_consensus_stage = is_consensus_first(brief.terms, brief.channel)
     is_planned = brief.terms.classes[brief.opened_as or brief.decision_class].ratification_only
     why = "request-called" if is_planned and not had_consensus_stage else "request-after-consensus"

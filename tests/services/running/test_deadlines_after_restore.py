@@ -1,4 +1,4 @@
-"""When a loss is accepted, people get time to give lost votes and answers again."""
+"""When a loss is accepted, open votes are withdrawn, and people get time to give lost answers again."""
 
 from __future__ import annotations
 
@@ -9,18 +9,29 @@ import pytest
 
 from bot.evidence.bundle import BundleQuery, bundled
 from bot.evidence.verifier.main import verify
-from bot.rules.facts.findings import Result
+from bot.rules.facts.findings import Refusal, Result
 from bot.rules.facts.record import Choice
+from bot.rules.terms.titles import elsewhere_of
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
+from bot.services.decisions.opening import Opened, WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
-from bot.services.record.restored import DEADLINE_MOVED, AcceptLoss, Freeze, LossAccepted, freeze
+from bot.services.record.restored import (
+    BACKUP_RESTORED,
+    DEADLINE_MOVED,
+    RESTORED,
+    AcceptLoss,
+    Freeze,
+    LossAccepted,
+    freeze,
+)
 from bot.services.restore.acceptance import accept_loss
-from bot.services.votes.calling import CallVote, VoteCalled, call_vote
+from bot.services.restore.questions import read_questions
+from bot.services.restore.restarting import AlreadyRestarted, RestartVote, restart_vote
 from storage.facts import DecisionState
-from tests.services.running.helpers.around_votes import DAY, LEAD, PLAIN, TICK, VETO, carried, says_money
+from tests.services.running.helpers.around_votes import DAY, LEAD, PLAIN, TICK, VETO, carried
 from tests.support.services.deciding import TALKS
 from tests.support.services.running.own_terms import at, read, stored, verified, where
-from tests.support.services.world import DEADLINE, PEOPLE, SEATS, SIGNATORY
+from tests.support.services.world import DEADLINE, PEOPLE, SEATS, SIGNATORY, Query
 from tests.support.tiers import SERVICE_DATABASES
 
 world = pytest.fixture(verified, params=SERVICE_DATABASES, name="world")
@@ -42,101 +53,57 @@ async def check_evidence(world):
     assert verify(io.BytesIO(bundle), (), None, (), output) == 0, output.getvalue()
 
 
-async def test_an_overdue_vote_stays_open_and_lost_votes_can_be_cast_again(world):
+async def restart(world, decision, who=LEAD):
+    opened = await world.do(restart_vote, RestartVote, who, decision=decision)
+    assert isinstance(opened, Opened), opened
+    return await stored(world, opened.decision)
+
+
+async def test_an_overdue_vote_is_withdrawn_and_starts_again_once_with_no_votes(world):
     await where(world)
     decision = await world.opened()
-    await world.votes(decision, SEATS[:5])
+    await world.votes(decision, SEATS[:9])
     await restore(world, THURSDAY)
     await world.do(accept_loss, AcceptLoss, LEAD, body=world.body)
-    assert (await world.events()).count(DEADLINE_MOVED) == 1
 
-    (notice,) = await world.parcels("restore-deadline")
-    assert notice["to"] == TALKS
-    assert "Tue 8 Dec 2026, 5pm" in (await read(world, "restore-deadline", decision, **notice["data"])).text
-    card = (await read(world, "card", decision)).text
-    assert ("Tue 8 Dec 2026, 5pm" in card, "not quorate" in card) == (True, False)
-    asked = await world.parcels("vote-asked")
-    assert sorted(message["to"] for message in asked) == sorted(PEOPLE.values())
-    for seat, advice in (("gp", "Check your vote"), ("medicines", "give it again")):
-        text = (await read(world, "vote-asked", decision, PEOPLE[seat], **asked[0]["data"])).text
-        assert ("Tue 8 Dec 2026, 5pm" in text, advice in text) == (True, True)
+    old = await stored(world, decision)
+    assert (old.state, await world.parcels("signature-request")) == (DecisionState.WITHDRAWN, [])
+    assert {notice["to"] for notice in await world.parcels("withdrawn")} == {TALKS, *map(PEOPLE.get, SEATS[1:9])}
+    assert LEAD in [request["to"] for request in await world.parcels("restore-restart")]
+    assert isinstance(await world.do(restart_vote, RestartVote, PEOPLE["gp"], decision=decision), Refusal)
 
-    await world.votes(decision, SEATS[5:9])
-    await at(world, TUESDAY)
-    outcome = (await stored(world, decision)).outcome
-    assert (outcome.result, outcome.votes_for) == (Result.CARRIED, 9)
+    new = await restart(world, decision)
+    same = ("title", "text", "amount_pence", "decision_class", "matter")
+    assert [getattr(new, name) for name in same] == [getattr(old, name) for name in same]
+    assert timedelta() <= (new.closes_at - new.opened_at) - (old.closes_at - old.opened_at) < DAY
+    assert await world.do(restart_vote, RestartVote, LEAD, decision=decision) == AlreadyRestarted(ref=new.ref)
+    await world.votes(new.id, SEATS[:8])
+    await world.votes(new.id, SEATS[8:], Choice.AGAINST)
+    await at(world, new.closes_at)
+    assert (await stored(world, new.id)).outcome.votes_for == 8
     await check_evidence(world)
-
-
-@pytest.mark.parametrize(("off", "days"), [(-TICK, 0), (0 * TICK, 0), (TICK, 1)])
-async def test_a_deadline_moves_if_less_than_three_working_days_are_left(world, off, days):
-    await where(world)
-    decision = await world.opened()
-    await restore(world, datetime(2026, 11, 26, 17, tzinfo=UTC) + off)
-    assert (await stored(world, decision)).closes_at == DEADLINE + days * DAY
-    assert len(await world.parcels("restore-deadline")) == days
-
-
-@pytest.mark.parametrize(("off", "moves"), [(-TICK, True), (0 * TICK, False), (TICK, False)])
-async def test_a_deadline_that_the_backup_had_reached_stays(world, off, moves):
-    await where(world)
-    decision = await world.opened()
-    await world.do(freeze, Freeze, "", request="", body=world.body, missing=3, since=DEADLINE + off)
-    await restore(world, THURSDAY)
-    assert (await stored(world, decision)).state is (DecisionState.OPEN if moves else DecisionState.CLOSED)
 
 
 @pytest.mark.parametrize(
-    ("open_for", "date", "deadline"),
+    ("rules", "form"),
     [
-        ({"at_least_days": 1, "at_most_days": 2}, "2026-11-25", THURSDAY + 2 * DAY),
-        ({"at_least_days": 7}, "2026-12-01", DEADLINE + 9 * DAY),
+        ({"remote": {"open_for": {"at_least_days": 1, "at_most_days": 2}}}, {"date": "2026-11-25"}),
+        ({"remote": {"open_for": {"at_least_days": 7}}}, {"date": "2026-12-01"}),
+        ({"ordinary": {"silence": {"after_days": 7, "clause": "8"}}}, PLAIN),
+        ({}, {"decision_class": "planned", "plan_line": "IMTP 4.2"}),
+        ({}, {"confidential": "Staffing", "elsewhere": "cy", "title_there": "Gorchuddion"}),
+        ({}, {"text": "That we pay a deposit on the £90,000 van.", "money": "some"}),
     ],
 )
-async def test_the_shortest_and_longest_periods_count_from_the_acceptance(world, open_for, date, deadline):
-    await where(world, remote={"open_for": open_for})
-    decision = await world.opened(date=date)
+async def test_each_type_of_vote_starts_again_with_one_tap(world, rules, form):
+    await where(world, **rules)
+    old = await stored(world, await world.opened(**form))
     await restore(world, THURSDAY)
-    assert (await stored(world, decision)).closes_at == deadline
-    await at(world, deadline)
-    await check_evidence(world)
-
-
-async def test_silence_is_consent_only_after_its_whole_period_again(world):
-    await where(world, ordinary={"silence": {"after_days": 7, "clause": "8"}})
-    decision = await world.opened(**PLAIN)
-    await restore(world, THURSDAY)
-    assert (await stored(world, decision)).closes_at == DEADLINE + 9 * DAY
-
-
-async def test_a_lost_call_for_a_vote_on_planned_spending_can_be_made_again(world):
-    await where(world)
-    decision = await world.opened(decision_class="planned", plan_line="IMTP 4.2")
-    await restore(world, THURSDAY)
-    assert {message["to"] for message in await world.parcels("vote-asked")} == set(PEOPLE.values())
-    assert isinstance(await world.do(call_vote, CallVote, PEOPLE["gp"], decision=decision), VoteCalled)
-
-
-async def test_a_vote_said_to_commit_money_verifies_and_keeps_its_extension_for_a_missed_quorum(world):
-    await where(world, quorum={"missed": {"then": "extended", "days": 7, "clause": "6"}})
-    first, second = await world.opened(**PLAIN), await world.opened(**PLAIN | {"title": "Roof", "text": "Fix it."})
-    for decision in (first, second):
-        await says_money(world, decision)
-    await restore(world, THURSDAY)
-    await world.votes(first, SEATS)
-    await at(world, TUESDAY)
-    assert [(await stored(world, decision)).closes_at for decision in (first, second)] == [TUESDAY, TUESDAY + 7 * DAY]
-
-
-async def test_only_a_vote_started_after_the_restore_closes_early(world):
-    await where(world, remote={"early_close": {"when": "all-answered", "clause": "8"}})
-    old = await world.opened()
-    await restore(world, world.now + DAY)
-    new = await world.opened(**PLAIN | {"title": "Saturdays"})
-    for decision in (old, new):
-        await world.votes(decision, SEATS)
-    await at(world, world.now + timedelta(hours=1))
-    assert [(await stored(world, decision)).state.value for decision in (old, new)] == ["open", "closed"]
+    new = await restart(world, old.id)
+    assert (new.text_sha, new.confidential, new.plan_line) == (old.text_sha, old.confidential, old.plan_line)
+    assert elsewhere_of(new.title) == elsewhere_of(old.title)
+    await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=new.id, reason="Not needed")
+    assert (await stored(world, new.id)).state is DecisionState.WITHDRAWN
 
 
 @pytest.mark.parametrize(("off", "moves"), [(-TICK, False), (0 * TICK, False), (TICK, True), (20 * DAY, True)])
@@ -168,3 +135,31 @@ async def test_a_lost_veto_can_be_given_again(world, off, moves):
     await world.do(sign, Sign, SIGNATORY, decision=decision, signed=False, reason="Not in the plan.")
     assert (await world.brief(decision)).outcome.result is Result.VETOED
     await check_evidence(world)
+
+
+async def test_a_vote_that_an_earlier_release_continued_still_closes_reads_and_verifies(world):
+    await where(world)
+    decision = await world.opened()
+    await world.votes(decision, SEATS[:9])
+
+    def continue_as_before(tx, _):
+        tx.log(world.body, RESTORED, {"until": world.now.isoformat()})
+        tx.update_decision(decision, closes_at=TUESDAY)
+        moved = {"ref": "cluster-2026-1", "was": DEADLINE.isoformat(), "closes_at": TUESDAY.isoformat()}
+        tx.log(world.body, DEADLINE_MOVED, moved, decision=decision)
+
+    await world.do(continue_as_before, Query, LEAD)
+    notice = await read(world, "restore-deadline", decision, what="closes_at", until=TUESDAY.isoformat())
+    assert "The deadline is now Tue 8 Dec 2026, 5pm" in notice.text
+    await at(world, TUESDAY)
+    assert (await stored(world, decision)).outcome.result is Result.CARRIED
+    await check_evidence(world)
+
+
+@pytest.mark.parametrize(("more", "is_asked"), [({}, True), ({"applied": True}, False)])
+async def test_a_hold_from_an_earlier_release_gets_the_form_because_no_bar_was_kept(world, more, is_asked):
+    await where(world)
+    await world.do(freeze, Freeze, "", request="", body=world.body, missing=3)
+    facts = {"until": world.now.isoformat(), "complete": True, "events": 3, **more}
+    await world.do(lambda tx, _: tx.log(world.body, BACKUP_RESTORED, facts), Query, "")
+    assert (await world.ask(read_questions, AcceptLoss, LEAD, body=world.body) is not None) is is_asked

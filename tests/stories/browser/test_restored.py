@@ -1,12 +1,14 @@
-"""A backup took the place of a newer record: the page says so, and one tap lets the body go on."""
+"""A backup took the place of a newer record: the page says so, and an officer lets the body go on."""
 
 from __future__ import annotations
 
 import pytest
 
-from bot.services.record.restored import Freeze, freeze
-from storage.facts import Act
+from bot.rules.facts.record import Channel
+from bot.services.decisions.opening import open_decision
+from bot.services.decisions.proposal import OpenDecision
 from tests.stories.steps import MESSAGES
+from tests.support.operating.restoring import act, find_cluster, hold
 from tests.support.stories.window import PICTURES
 
 pytestmark = pytest.mark.browser
@@ -14,11 +16,14 @@ pytestmark = pytest.mark.browser
 
 async def test_an_officer_lets_a_body_go_on_that_was_put_back_to_a_backup(demo, visit):
     PICTURES.mkdir(exist_ok=True)
-    (body,) = [one for one in await demo.demo.bot.store.bodies() if one.key == "cluster"]
-    act = Act(team=body.team, person="", request="", via="terminal")
-    await demo.demo.bot.store.run(freeze, Freeze(act=act, body=body.id, missing=3))
+    store, ref = demo.demo.bot.store, demo.demo.opened
+    team = (await store.bodies())[0].team
+    form = {"title": "Boiler", "text": "That we mend it.", "decision_class": "financial", "amount": "3000"}
+    form |= {"body": await find_cluster(store, team), "channel": Channel.URGENT, "reason": "It failed."}
+    await store.run(open_decision, OpenDecision(act=act("U0LEAD", team), can_ask=False, **form))
+    await hold(store, missing=None)
     window = await visit("U0DENTAL")
-    card = await window.sees("have voted")
+    card = window.card(ref)
     await card.locator('[data-action-id="vote.for"]').click()
     await window.sees("Nothing was recorded.", "restored from a backup")
     await window.picture("restored-refused")
@@ -27,5 +32,10 @@ async def test_an_officer_lets_a_body_go_on_that_was_put_back_to_a_backup(demo, 
     held = await window.sees("is paused")
     await window.picture("restored-asked")
     await held.locator('[data-action-id="record.accept"]').click()
-    await window.page.locator("[data-role=confirm]").click()
+    await window.fill(changed=("Boiler",), checked=("Yes, I have checked",))
+    await window.send()
     await window.sees("can continue")
+    await window.tap(await window.sees("Start this vote again?"), "restore.restart")
+    await (await window.sees("Check this decision")).locator('[data-action-id="restore.confirm"]').click()
+    await window.page.locator("[data-role=confirm]").click()
+    await window.sees("no longer needs checking")

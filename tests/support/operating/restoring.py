@@ -14,7 +14,7 @@ from bot.rules.facts.record import Channel, Choice
 from bot.services.bodies.erasure import Erase, WordsErased, erase
 from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
-from bot.services.record.restored import AcceptLoss, LossAccepted
+from bot.services.record.restored import AcceptLoss, Freeze, LossAccepted, freeze
 from bot.services.restore.acceptance import accept_loss
 from bot.services.votes.ballots import BallotCast, CastBallot, cast_ballot
 from bot.text import words
@@ -107,6 +107,13 @@ async def start_vote(store, title: str, team: str = "T1", **more) -> Opened:
 async def vote(store, person: str, decision: str, team: str = "T1", choice: Choice = Choice.FOR) -> None:
     cast = await store.run(cast_ballot, CastBallot(act=act(person, team), decision=decision, choice=choice))
     assert isinstance(cast, BallotCast), cast
+
+
+async def hold(store, *, missing: int | None) -> None:
+    """Put the cluster on hold under a running Quorate, as if it had been stopped for a restore."""
+    body = next(body for body in await store.bodies() if body.key == "cluster")
+    await store.run(freeze, Freeze(act=act("", body.team), body=body.id, missing=missing))
+    store._teams_without_hold.clear()
 
 
 async def accept(store, team: str = "T1") -> None:

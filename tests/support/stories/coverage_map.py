@@ -115,7 +115,7 @@ _STORIES = {
     """,
     "test_the_secretary_records_an_emailed_interest": "conflict.record conflict.record+",
     "test_an_officer_lets_a_body_go_on_that_was_put_back_to_a_backup": """
-        record.accept
+        record.accept record.accept+ restore.restart restore.confirm
     """,
     "test_agreement_is_sought_on_the_card_and_the_lead_moves_on_to_the_vote": """
         consensus.agree consensus.concern consensus.vote

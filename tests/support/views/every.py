@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+from datetime import UTC, datetime
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Ruling
@@ -15,7 +16,11 @@ from bot.services.read_models.decision_log import DecisionLog, Search
 from bot.services.read_models.explanation import Explanation
 from bot.services.record.signatories import Naming
 from bot.services.record.withdrawn_actions import Withdrawal
+from bot.services.restore.gate import Pause
+from bot.services.restore.questions import Business, LossQuestions
 from bot.text import words
+from bot.views.bodies.accepting_loss import render_questions
+from bot.views.bodies.paused import render_pause_page
 from bot.views.components import pages as pages_views
 from bot.views.components.form import MORE
 from bot.views.console.forms import render_unsaved_notes
@@ -28,6 +33,7 @@ from bot.views.votes import explanation as pages
 from bot.views.votes.chairs_actions import render_check
 from bot.views.votes.decided import render_readings
 from storage.facts import DecisionState
+from storage.facts.record_corrections import Hold
 from tests.support.views import (
     acting_briefs,
     action_briefs,
@@ -117,8 +123,10 @@ def data(own: str) -> dict[str, dict[str, object]]:
         "matter-marked": {"title": own, "calls": "risk", "by": "U0LEAD", "body": own},
         "file": {"what": own, "body_name": own, "links": [["minutes.docx", "https://example.org/file"]]},
         "record-restored": {"body": "B1", "body_name": own, "since": "2026-12-03T14:00:00+00:00", "missing": 7},
-        "restore-notice": _restore_data(own, "result", "gone", "reopened", "unwithdrawn", "changed"),
+        "restore-notice": _restore_data(own, "result", "gone", "reopened", "unwithdrawn", "changed", "stopped"),
         "restore-votes": _restore_data(own, "lost", "earlier", "gone"),
+        "restore-restart": {},
+        "restore-check": {},
         "restore-deadline": {"what": "closes_at", "until": "2026-12-08T17:00:00+00:00"},
         "restore-redo": {"body_name": own, "redo": ["erasure", "membership"]},
         "message-lost": {"what": "vote", "ref": "cluster-2026-3", "title": own},
@@ -272,6 +280,7 @@ def messages(own: str):
         message = RENDER[kind](None, {**payloads.get(kind, {}), "body": own}, SAY)
         assert message is not None
         yield f"{kind} (no decision)", message
+    yield "restore-check (waiting)", RENDER["restore-check"](b.closed(title=own, hold=Hold.RESTORED), {}, SAY)
     yield "stand-in-request (needed)", RENDER["stand-in-request"](needing_stand_in(own), {}, SAY)
     named = b.opened(title=own, reader=b.reader(), stand_in=StandIn(is_needed=True, person=b.reader().person.id))
     yield "vote-stand-in (named)", RENDER["vote-stand-in"](named, {}, SAY)
@@ -308,6 +317,15 @@ def views(own: str):
         for noted in (True, False):
             meeting = b.asked(noted=noted)
             yield f"ratify {ratified}, {noted}", decision_forms.ratify(over, SAY, ratified=ratified, asked=meeting)
+    when = datetime(2026, 12, 3, 14, tzinfo=UTC)
+    listed = (
+        Business(id="D1", title=own, ref="cluster-2026-1"),
+        Business(id="I1", title=own, number="4", held_at=when),
+    )
+    lists = dict.fromkeys(("to_bar", "to_hide", "to_withdraw", "to_doubt"), listed)
+    questions = LossQuestions(body="B1", since=when, zone="Europe/London", **lists)
+    yield "accepting a loss", render_questions(questions, {}, SAY)
+    yield "paused", render_pause_page(Pause(since=when, zone="Europe/London", own_body="B1", feeds=("", "B1")), SAY)
     yield "stand-in", stand_ins.render_form(needing_stand_in(own), SAY)
     yield from result_briefs.views(own)
     allowed = {"may_open": Finding(code="in-order", met=True), "earliest": b.CLOSES, "zone": "Europe/London"}

@@ -58,7 +58,7 @@ SETTLED_BY: Mapping[str, tuple[str, ...]] = {
     "disputed-motion": ("meeting-run", "correct-minutes", "explain"),
     "signatory": ("appoint",),
     "casting-vote": ("casting",),
-    "result-confirmation": ("confirm", "confirm-entry", "confirm-rules", "confirm-correction"),
+    "result-confirmation": ("confirm", "confirm-entry", "confirm-rules", "confirm-correction", "confirm-restored"),
     "write-up-confirmation": ("confirm-write-up", "confirm-correction"),
     "ratification": ("ratify", "ratify-later"),
     **{name: (name,) for name in ("answer-mandate", "answer-mandate-proxy", "action")},
