@@ -22,7 +22,7 @@ from bot.services.agenda.agreement import (
 )
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.agenda.items import is_late_from, is_other_business, set_title
-from bot.services.agenda.later_business import choose_confidentiality
+from bot.services.agenda.later_business import KEPT_OPEN, choose_confidentiality
 from bot.services.agenda.numbering import keep_sent_numbers
 from bot.services.agenda.order import gather_parts, place_item
 from bot.services.agenda.other_business import can_raise, find_waiting_item, take_raised_item
@@ -192,9 +192,11 @@ def _enter_item(
     typed = {"title": command.title, "words": command.words, "papers": command.papers, "label": label or None}
     if label:
         keep_sent_numbers(tx, meeting.meeting.id, tx.items(meeting.meeting.id))
-    reason = choose_confidentiality(tx, command, links.replaces) or None
+    reason = choose_confidentiality(tx, command, links) or None
     item = add_linked_item(tx, meeting, tx.now(), links, late=late, confidential=reason, **typed)
     tx.log(meeting.body.id, "slack:agenda:item-added", {"item": item.id, "late": late, "title": tx.text(item.title)})
+    if command.is_reason_preset and item.confidential is None:
+        tx.log(meeting.body.id, KEPT_OPEN, {"item": item.id})
     store_added_heading(tx, item)
     return item
 

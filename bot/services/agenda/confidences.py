@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.services.agenda.agreement import note_edit
 from bot.services.agenda.confidential_parts import find_confidential_heading, mark_everywhere
 from bot.services.agenda.extent import list_down_to, make_parts
-from bot.services.agenda.later_business import list_following_parts, trace_business
+from bot.services.agenda.later_business import KEPT_OPEN, list_following_parts, trace_business
 from bot.services.agenda.sub_items import store_headings
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.permissions import check_role, not_met
@@ -96,6 +96,9 @@ def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refu
     kept = Kept(item=item.id, meeting=meeting.meeting.id, title=item.title, confidential=bool(reason))
     if reason:
         kept = _add_later_business(tx, kept, item)
+    elif item.confidential is not None:
+        for opened in (item, *list_following_parts(tx, item)):
+            tx.log(item.body, KEPT_OPEN, {"item": opened.id})
     set_confidentiality(tx, meeting, item, reason)
     return kept
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Protocol
@@ -16,9 +17,11 @@ from storage.facts import AgendaItem, Decision, ItemKind
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
+    from bot.services.record.matter_links import Links
     from storage.facts.petitions import Petition
     from storage.transaction import Transaction
 
+KEPT_OPEN = "slack:agenda:item-open-by-choice"
 _EVER = datetime(1970, 1, 1, tzinfo=UTC)
 _QUOTED = 40
 """How much of a title shows that it is quoted. A form that copies a long one shortens it."""
@@ -46,15 +49,23 @@ class _Form(Protocol):
     def is_reason_preset(self) -> bool: ...
 
 
-def choose_confidentiality(tx: Transaction, form: _Form, *followed: str) -> str:
-    """Return why new business that follows these decisions is confidential, or "" if it is public.
+def choose_confidentiality(tx: Transaction, form: _Form, links: Links, *followed: str) -> str:
+    """Return why new business is confidential, or "" if it is public. It has these links, and follows these decisions.
 
     An empty field is an answer only if someone cleared it. A decision may have been marked since the form was opened.
     """
     if form.is_reason_preset or clean_text(form.confidential):
         return form.confidential
-    earlier = (tx.decision(ident) for ident in dict.fromkeys(followed) if ident)
-    return next((decision.confidential for decision in earlier if decision and decision.confidential), "")
+    decisions = (tx.decision(ident) for ident in dict.fromkeys((*followed, links.replaces)) if ident)
+    earlier = (*decisions, *(matter.occasion for matter in links.same))
+    return next((business.confidential for business in earlier if business and business.confidential), "")
+
+
+def is_open_by_choice(tx: Transaction, item: AgendaItem) -> bool:
+    """Return whether someone moved an item to Part I or cleared its reason, perhaps before it was carried over."""
+    chosen = {json.loads(event.bytes)["data"]["item"] for event in tx.entries_of(item.body, KEPT_OPEN)}
+    copies = (other for other in tx.matter_items(item.matter) if not set(other.titles).isdisjoint(item.titles))
+    return any(copy.id in chosen for copy in copies)
 
 
 def follows_heading(item: AgendaItem) -> bool:

@@ -50,7 +50,7 @@ def link_form(tx: Transaction, form: OpenDecision) -> tuple[OpenDecision, Links]
     after = form.after or links.replaces or _choose_earlier(tx, form, links, text)
     rescinds = form.rescinds or links.rescinds
     after = follow_last_attempt(tx, form.after or links.replaces) if rescinds else after
-    reason = choose_confidentiality(tx, form, form.copied_from, form.after, links.replaces, after)
+    reason = choose_confidentiality(tx, form, links, form.copied_from, form.after, after)
     return replace(form, after=after, rescinds=rescinds, confidential=reason), links
 
 

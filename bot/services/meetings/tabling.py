@@ -13,6 +13,8 @@ from bot.rules.facts.record import Channel
 from bot.rules.parsing.letters import beginning
 from bot.rules.terms.by_class import as_for
 from bot.services.agenda.coming import update_agendas
+from bot.services.agenda.confidences import set_confidentiality
+from bot.services.agenda.later_business import is_open_by_choice
 from bot.services.agenda.declarations import note_asked, unasked
 from bot.services.agenda.drafts import forget_motions
 from bot.services.agenda.item_interests import apply_to_item
@@ -247,9 +249,19 @@ def _check_and_put(
     if finding is not None:
         return _refuse_motion(tx, meeting, finding)
     note_asked(tx, meeting, command.declared)
+    if draft.confidential is None and (reason := _find_inherited_reason(tx, item, command.replaces, after)):
+        set_confidentiality(tx, meeting, item, reason)
+        item, draft = replace(item, confidential=reason), replace(draft, confidential=reason)
     motion = _put(tx, meeting.at_item(item.id), item, draft, agreed=agreed, form=command)
     _record_doubts(tx, meeting, item, links, tx.decision(motion.decision))
     return motion
+
+
+def _find_inherited_reason(tx: Transaction, item: AgendaItem, *replaced: str) -> str | None:
+    """Return why a public item must move to Part II: its motion replaces or rescinds a confidential decision."""
+    decisions = filter(None, (tx.decision(ident) for ident in replaced if ident))
+    reason = next((decision.confidential for decision in decisions if decision.confidential), None)
+    return None if reason is None or is_open_by_choice(tx, item) else reason
 
 
 def _is_put_as_consensus(roll: MeetingRoll, command: PutDecision, draft: Draft) -> bool:

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from storage.facts import Act
 from tests.stories.meetings.helpers.long_agenda import open_screen
 from tests.support.stories.forms import read_store
-from tests.support.stories.meetings.console import chair, list_motions
+from tests.support.stories.meetings.console import chair, list_motions, read_item
 from tests.support.stories.meetings.running import GP, LEAD, SECRETARY, day, workspace
 from tests.support.stories.workspace import CHANNEL
 
@@ -18,7 +20,7 @@ WORD, REASON = "Pangolin", "Staffing"
 @pytest.fixture
 async def motion(workspace, chair):
     """A public motion that was carried at a meeting that is over."""
-    await chair.put(f"That Nurse {WORD} is dismissed.", "agreed")
+    await chair.put(f"That Nurse {WORD} is dismissed.", "agreed", "900")
     await chair.next_item()
     await chair.close_meeting(confirmed="yes")
     (carried,) = await list_motions(workspace)
@@ -93,3 +95,73 @@ async def test_a_members_item_to_rescind_is_public_only_if_she_cleared_the_reaso
     await screen.submit(confidential="")
     items = await read_store(workspace, lambda tx: tx.matter_items(motion.matter))
     assert [item.confidential for item in items if WORD in item.title] == [reason]
+
+
+async def call_next_meeting(workspace):
+    await (await open_screen(workspace, LEAD, "/quorate meeting new")).submit(
+        kind="additional", date=day(workspace, 30), time="14:00", matters="Car park"
+    )
+
+
+async def run_next_meeting(workspace, chair, title):
+    await workspace.move(to=f"{day(workspace, 30)}T14:00:00+00:00", settle=True)
+    await chair.start()
+    workspace.meeting = chair.view["private_metadata"]
+    await chair.open_business()
+    await chair.go_to(title)
+
+
+@pytest.mark.parametrize("answer", ["rescinds", "replaces"])
+async def test_a_motion_that_ends_a_confidential_decision_takes_its_item_to_part_two(workspace, chair, motion, answer):
+    await mark(workspace)
+    await call_next_meeting(workspace)
+    await run_next_meeting(workspace, chair, "Car park")
+    if answer == "rescinds":
+        await chair.put(f"That we rescind what we said of {WORD}.")
+        await chair.submit(**{"same.rescinds": motion.ref})
+    else:
+        await chair.put(f"That Nurse {WORD} is dismissed with notice.", amount="1000")
+        await chair.submit(**{f"same.{motion.matter}": "replaces"})
+    await workspace.move(seconds=1, settle=True)
+    assert not is_in_channel(workspace)
+    assert [(put.again_of, put.confidential) for put in await list_motions(workspace)] == [(motion.id, REASON)]
+    assert (await read_item(workspace, "Car park")).confidential == REASON
+
+
+@pytest.mark.parametrize("choice", ["cleared the reason", "moved it to Part I"])
+async def test_a_motion_stays_public_under_an_item_that_is_public_by_choice(workspace, chair, motion, choice):
+    await mark(workspace)
+    await call_next_meeting(workspace)
+    screen = await move_to_rescind(workspace, motion, SECRETARY)
+    await screen.submit(title="Second thoughts", confidential="" if choice == "cleared the reason" else REASON)
+    *_, item = await read_store(workspace, lambda tx: tx.matter_items(motion.matter))
+    if choice == "moved it to Part I":
+        act = Act(team=item.team, person=SECRETARY, request="open", via="form")
+        await workspace.demo.bot.store.run(keep_confidential, KeepConfidential(act=act, item=item.id))
+    await run_next_meeting(workspace, chair, "Second thoughts")
+    await chair.put("That we rescind it.", replaces="Rescinds")
+    assert [(put.again_of, put.confidential) for put in await list_motions(workspace)] == [(motion.id, None)]
+
+
+@pytest.mark.parametrize(("answer", "reason"), [("same", REASON), ("different", None)])
+async def test_an_item_on_the_same_matter_as_finished_confidential_business_is_confidential(
+    workspace, motion, answer, reason
+):
+    await mark(workspace)
+    await call_next_meeting(workspace)
+    screen = await open_screen(workspace, SECRETARY, "/quorate agenda")
+    await screen.fill_in("agenda.add", title=f"That Nurse {WORD} is dismissed")
+    await screen.submit(**{f"same.{motion.matter}": answer})
+    await workspace.move(seconds=1, settle=True)
+    items = await read_store(workspace, lambda tx: tx.items_since(motion.body, motion.opened_at))
+    assert [item.confidential for item in items if WORD in item.title] == [reason]
+    assert reason is None or not is_in_channel(workspace)
+
+
+async def test_a_further_vote_on_a_confidential_matter_is_confidential(workspace, motion):
+    await mark(workspace)
+    screen = await open_screen(workspace, LEAD, "/quorate open")
+    await screen.submit(title="Notice", text=f"That Nurse {WORD} is dismissed with notice.")
+    await screen.submit(**{f"same.{motion.matter}": "same"})
+    assert await list_reasons(workspace) == [REASON]
+    assert not is_in_channel(workspace)
