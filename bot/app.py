@@ -125,6 +125,7 @@ class Quorate:
         await self._slack.load_workspaces(desk)
         oauth = self._slack.door
         self.bolt = create_bolt_app(desk, None if oauth is None else oauth.flow)
+        self._on_stop(FINISH_SECONDS, desk.vote_screens.stop)
         self._on_stop(FINISH_SECONDS, desk.wait_for_background_tasks)
         delivering = asyncio.create_task(self.delivery.run())
         self._on_stop(FINISH_SECONDS, self.delivery.stop, delivering, PART_SECONDS)

@@ -185,6 +185,7 @@ async def run_handler(
 ) -> BoltResponse:
     """Run a handler, then acknowledge the request with its answer. A request with no handler is only acknowledged."""
     desk.begin()
+    desk.vote_screens.learn_hash(interaction.view)
     try:
         if handler and not interaction.act.browser:
             interaction = replace_accounts(interaction, await desk.store.linked_accounts.load(interaction.act.team))
@@ -210,8 +211,9 @@ async def run_handler(
         case str():
             return await ack(text=answer)
         case _:
+            answer = restore_slack_ids(interaction, answer)
             desk.note_answer(interaction, answer)
-            return await ack(**restore_slack_ids(interaction, answer))
+            return await ack(**answer)
 
 
 def _refresh_modal(desk: HandlerContext, interaction: Interaction) -> None:

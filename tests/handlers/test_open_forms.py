@@ -43,7 +43,7 @@ async def test_of_two_quick_choices_the_later_is_answered(order, shown):
 def submit(desk, form):
     act = Act(team="T1", person="U1", request="submission", via="form")
     tap = Interaction(act=act, name="open", view={"id": "V1", "hash": form.hash})
-    desk.note_answer(tap, {"response_action": "update"})
+    desk.note_answer(tap, {"response_action": "update", "view": {}})
     form.hash, form.shown = "next", "the next step"
 
 

@@ -19,6 +19,7 @@ from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.open_homes import OpenHomes
 from bot.handlers.core.private_answers import PrivateAnswer
 from bot.handlers.core.vote_rate import VoteRate
+from bot.handlers.core.vote_screens import VoteScreens
 from bot.oauth.accounts import Accounts
 from bot.page_links import can_serve_pages
 from bot.rules.facts.findings import Refusal
@@ -106,6 +107,7 @@ class HandlerContext:
     accounts: Accounts | None = None
     """The installations, if the app serves many workspaces."""
     open_homes: OpenHomes = field(default_factory=OpenHomes)
+    vote_screens: VoteScreens = field(default_factory=VoteScreens)
     restored_teams: dict[str, bool] = field(default_factory=dict)
     """Whether each workspace has been restored from a backup. That cannot change while Quorate runs."""
     _forms: dict[str, _OpenForm] = field(default_factory=dict)
@@ -184,9 +186,17 @@ class HandlerContext:
         """Remember a submission whose answer replaces its modal."""
         if answer.get("response_action") == "update":
             self._get_form(tap).replaced[tap.view.get("hash")] = tap.act.request
+            self.vote_screens.note(self.store, self.client, tap.act, {**answer["view"], "id": tap.view.get("id")})
+
+    def note_shown(self, tap: Interaction, view: Mapping[str, Any], response: Any) -> None:
+        """Remember a view that was sent to Slack, with Slack's response."""
+        if shown := response.get("view") if response else None:
+            known = {**view, "id": shown.get("id"), "hash": shown.get("hash")}
+            self.vote_screens.note(self.store, self.client, tap.act, known)
 
     def note_closed(self, tap: Interaction) -> None:
         self._get_form(tap).is_closed = True
+        self.vote_screens.forget(str(tap.view.get("id")))
 
     def is_modal_closed(self, tap: Interaction) -> bool:
         """Return True if Slack has already told this process that the request's modal was closed."""
@@ -244,7 +254,7 @@ class HandlerContext:
         )
         if not await _finishes_in_time(opening):
             raise SlowFormError(opening)
-        opening.result()
+        self.note_shown(tap, shown, opening.result())
 
     async def _keep_typed(self, tap: Interaction, view: Mapping[str, Any]) -> Mapping[str, Any]:
         return keep_words(view, tap.typed, await self.words(tap)) if tap.typed else view
@@ -319,6 +329,7 @@ class HandlerContext:
         except TimeoutError:
             return False  # The call continues, so the view may still appear.
         self._get_form(tap).hash = response["view"].get("hash") if response and response.get("view") else None
+        self.note_shown(tap, shown, response)
         return True
 
 

@@ -182,9 +182,10 @@ async def refresh_parent_modal(
     else:
         page = await render_current(desk, tap, done=text, meeting=brief.meeting.id, position=position)
     try:
-        await desk.call_with_deadline(desk.client.views_update(view_id=str(parent_view_id), view=dict(page)))
+        shown = await desk.call_with_deadline(desk.client.views_update(view_id=str(parent_view_id), view=dict(page)))
     except (SlackApiError, TimeoutError):
         return False
+    desk.note_shown(tap, page, shown)
     return True
 
 

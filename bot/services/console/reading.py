@@ -29,7 +29,7 @@ from bot.services.meetings.quorum import count_uncounted_proxies
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.recorded_casting import find_voter_to_record
 from bot.services.meetings.recorded_nominations import find_possible_nominee
-from bot.services.meetings.replacing import ask_if_replacing
+from bot.services.meetings.replacing import ask_if_replacing, find_returning_motion
 from bot.services.meetings.untouched import Unfinished, list_closing_parts, list_untouched_parts, sort_for_closing
 from bot.services.minutes.arising import Arising, list_arising, load_arising
 from bot.services.minutes.minutes import will_approval_wait
@@ -46,6 +46,7 @@ from bot.services.record.owing_votes import list_outstanding_votes
 from bot.services.record.ratification_roll import cast_free_proxies
 from bot.services.record.ratification_votes import judged_there
 from bot.services.record.rules_input import load_facts
+from bot.services.record.spending_reports import with_cost
 from bot.services.record.ties import is_tie_in_doubt
 from bot.services.votes.ballots import check_ballot
 from bot.services.votes.counts import CountForm, find_count_form
@@ -136,7 +137,7 @@ class Console:
     welcome_draft: str = ""
     """The notes that the reader has typed before the start."""
     motion_draft: tuple[str, str] | None = None
-    """The wording and cost of a motion that was being typed under the item."""
+    """The wording and cost of a motion that was being typed under the item, or else that was referred to it."""
     replacing: Mapping[str, Finding] = field(default_factory=dict)
     """The question of what the waiting motion replaces, by its field, if it must be answered."""
     hands_draft: TypedHands | None = None
@@ -228,6 +229,12 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
     return _add_details(tx, query, meeting, console)
 
 
+def count_entries(tx: Transaction, query: MeetingQuery) -> int:
+    """Return the length of the log of a meeting's committee. It grows with anything that could change the screen."""
+    meeting = tx.meeting(query.meeting)
+    return tx.audit_head(meeting.body)[0] if meeting else 0
+
+
 def _is_motion_hidden(tx: Transaction, step: MeetingStep, entry: ItemBrief | None, reader: str) -> bool:
     """A motion that covers a confidential part is confidential, although its heading may be public."""
     if entry is None:
@@ -289,11 +296,22 @@ def _add_details(tx: Transaction, query: MeetingQuery, meeting: MeetingFacts, co
     if step.stage is Stage.RATIFICATION:
         asked = find_ratifying_meeting(tx, AskedToRatify(act=query.act, decision=step.decision))
         return replace(console, ratification=asked, is_out_of_reach=_is_out_of_reach(tx, step.decision, asked))
-    if step.stage is Stage.DISCUSSION and (draft := find_motion_draft(tx, reader, meeting.meeting.id, step.item)):
-        return replace(console, motion_draft=(draft.motion_text or "", draft.motion_cost or ""))
+    if step.stage is Stage.DISCUSSION and entry is not None:
+        return replace(console, motion_draft=_find_wording(tx, entry, reader))
     if step.stage is Stage.MOTION and entry is not None:
         return _add_motion(tx, meeting, console, entry)
     return _add_vote_details(tx, query, meeting, console)
+
+
+def _find_wording(tx: Transaction, entry: ItemBrief, reader: str) -> tuple[str, str] | None:
+    item = entry.item
+    if (draft := find_motion_draft(tx, reader, item.meeting, item.id)) is not None:
+        return draft.motion_text or "", draft.motion_cost or ""
+    referred = None if entry.put or item.motion_text else find_returning_motion(tx, item)
+    if referred is None or not can_read_decision(tx, referred, reader if item.confidential else ""):
+        return None
+    pence = with_cost(tx, referred).amount_pence
+    return referred.text, f"{pence // 100}.{pence % 100:02}" if pence else ""
 
 
 def _add_motion(tx: Transaction, meeting: MeetingFacts, console: Console, entry: ItemBrief) -> Console:

@@ -11,12 +11,14 @@ from bot.services.common.fields import FieldErrors
 from bot.services.common.spending import is_spending
 from bot.services.decisions.replaced_spending import ask_whole_cost, check_spending_kept
 from bot.services.meetings.decided_since import is_live, was_decided_since
+from bot.services.people.confidence import can_read_decision
 from bot.services.record.disputes import is_disputed
 from bot.services.record.lost_before import bare
-from bot.services.record.matter_links import SAME, can_motion_replace
+from bot.services.record.matter_links import FIELD_PREFIX, SAME, can_motion_replace
 from bot.services.record.outcomes import ended, find_rescinded, list_motions, list_versions
-from bot.services.record.referrals import is_referred, list_related_referrals
-from bot.services.record.replaceable import build_question, is_waiting, needs_answer
+from bot.services.record.referrals import is_referred, list_referrals, list_related_referrals
+from bot.services.record.replaceable import build_question, is_waiting, list_answers, needs_answer
+from bot.services.record.similar_matters import find_occasion
 from bot.services.record.ties import needs_casting_vote
 from storage.facts import DecisionState
 
@@ -91,6 +93,34 @@ def ask_if_replacing(
         standing = _list_said_to_stand(tx, item, later)
         about = [decision for decision in about if decision not in standing]
     return build_question(tx, about, offered, later) if needs_answer(answers, about) else None
+
+
+def find_returning_motion(tx: Transaction, item: AgendaItem) -> Decision | None:
+    """Return the only referred motion on an item's matter, or on one that no one has yet said is a different matter."""
+    doubts = (row for row in tx.matter_questions(item.body, item.id) if not row.denied and row.same is None)
+    similar = filter(None, (find_occasion(tx, doubt.earlier) for doubt in doubts))
+    matters = {item.matter, *(occasion.matter for occasion in similar)}
+    referrals = [referral for matter in matters for referral in list_referrals(tx, matter)]
+    return referrals[0] if len(referrals) == 1 else None
+
+
+def ask_about_referral_first(tx: Transaction, questions: FieldErrors, answers: Mapping[str, str]) -> FieldErrors:
+    """Ask whether a motion continues a referred one, in place of whether it is the same matter. Yes answers both."""
+    (name, question), *others = questions.errors.items()
+    is_later = question.facts.get("is_later") or question.facts.get("later")
+    if others or is_later or question.facts.get("preset") != SAME or list_answers(answers):
+        return questions
+    referrals = list_referrals(tx, name.removeprefix(FIELD_PREFIX))
+    is_readable = all(can_read_decision(tx, referral) for referral in referrals)
+    return build_question(tx, referrals, referrals) if referrals and is_readable else questions
+
+
+def add_continued_matter(tx: Transaction, item: AgendaItem, answers: Mapping[str, str]) -> Mapping[str, str]:
+    """Return a form's answers, with the one that choosing another matter's referred motion implies."""
+    chosen = (tx.decision(answer) for answer in list_answers(answers))
+    elsewhere = [row for row in chosen if row and row.body == item.body and row.matter != item.matter]
+    related = list_related_referrals(tx, item) if elsewhere else ()  # Those of a heading or part stay separate matters.
+    return {**{row.matter: SAME for row in elsewhere if is_referred(tx, row) and row not in related}, **answers}
 
 
 def _is_in_question(tx: Transaction, decision: Decision, text: str, *, has_cost: bool) -> bool:

@@ -86,6 +86,7 @@ DETAILS = "papers"
 NO_CASTING_VOTE = "none"
 WAITING_FOR = "waiting-for"
 """The ID of the block that names those who have not voted. Closing the vote confirms that they were asked."""
+TURNOUT, VOTE_BUTTONS = "turnout", "vote"
 MAX_WAITING, MAX_EVIDENCE = 6, 500
 
 
@@ -370,14 +371,14 @@ def render_vote(console: Console, _entered: Entered, words: Words) -> Middle:
     )
     blocks = [
         render_quote(motion.decision.text),
-        {**lead, "block_id": WAITING_FOR if console.outstanding else "turnout"},
+        {**lead, "block_id": WAITING_FOR if console.outstanding else TURNOUT},
     ]
     refresh = button("meeting.run", words.say("button-look-again"), console.meeting.meeting.id)
     menu = [button("console.hands", words.say("console-how-hands"), key)] if console.hands else []
     people = {entry.seat: entry.person for entry in console.meeting.presences if entry.state in ("present", "acting")}
     if can_vote := any(people.get(seat) == console.reader for seat in awaited):
         votes = (button(f"vote.{choice}", words.say(f"choice-{choice}"), motion.decision.id) for choice in Choice)
-        blocks.append(actions("vote", *votes))
+        blocks.append(actions(VOTE_BUTTONS, *votes))
     details, submit = (
         _describe_reach(console, words),
         "console-close-anyway" if awaited or (unrecorded and not motion.voted) else "title-close-vote",

@@ -152,6 +152,13 @@ def is_only_saving(view: Mapping[str, Any]) -> bool:
     return _read_marker(view)[0] == _WAITING
 
 
+def stop_at_saving(view: Block, words: Words) -> Block:
+    """Return a view whose submit button only saves the notes, and shows the current step."""
+    *blocks, footer = view["blocks"]
+    footer = {**footer, "block_id": f"{_WAITING}.{footer['block_id'].partition('.')[2]}"}
+    return {**view, "blocks": [*blocks, footer], "submit": {**view["submit"], "text": words.say("button-look-again")}}
+
+
 def has_long_menu(view: Mapping[str, Any]) -> bool:
     """Return whether the view's menu is a select, which shows the last choice until the screen is redrawn."""
     return any(str(block.get("block_id")).startswith(LONG_MENU) for block in view.get("blocks") or ())
