@@ -63,3 +63,35 @@ async def test_a_motion_that_its_own_meeting_replaced_is_not_said_to_be_referred
     for screen in (minutes, explanation, summary):
         assert "Not agreed" in screen
         assert "referred" not in screen.lower(), screen
+
+
+async def refer_and_put_again(story, caller, **notice):
+    """The motion has its wording and cost, and there is one question about it."""
+    chair = await start_meeting(story, "pmg", PMG_CHAIR, PMG)
+    await chair.go_to("Flu clinics")
+    await chair.put("That we fund ten clinics.", "hands", "60000")
+    await chair.submit(**SPLIT)
+    await story.do(chair.close_meeting())
+    form = await story.type(caller, "/quorate meeting new", PMG)
+    await form.submit(**notice, date=story.get_day(28), time="10:00", place="Town hall")
+    await story.go_to_meeting("pmg")
+    await chair.start()
+    await chair.open_business()
+    await chair.go_to("Flu clinics")
+    await chair.discuss()
+    motion = await chair.submit()
+    assert ("That we fund ten clinics." in motion, "£60,000" in motion) == (True, True)
+    if not chair.field("replaces"):
+        await chair.submit(how="hands")
+    await chair.submit(how="hands", replaces=f"Continues pmg-{YEAR}-")
+    assert "dispute procedure" in await chair.submit(**SPLIT)
+
+
+@with_story
+async def test_a_referred_motion_is_not_retyped_under_the_item_that_carries_it(story):
+    await refer_and_put_again(story, SECRETARY)
+
+
+@with_story
+async def test_a_referred_motion_is_not_retyped_at_a_meeting_that_is_called_for_it(story):
+    await refer_and_put_again(story, "U0COUNCILCHIEFEXECUTIVE", kind="extraordinary", matters="Flu clinics")

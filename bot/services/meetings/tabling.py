@@ -14,10 +14,10 @@ from bot.rules.parsing.letters import beginning
 from bot.rules.terms.by_class import as_for
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.confidences import set_confidentiality
-from bot.services.agenda.later_business import is_open_by_choice
 from bot.services.agenda.declarations import note_asked, unasked
 from bot.services.agenda.drafts import forget_motions
 from bot.services.agenda.item_interests import apply_to_item
+from bot.services.agenda.later_business import is_open_by_choice
 from bot.services.agenda.next_attempts import attempt_now
 from bot.services.agenda.summons import check_business_notified, check_motion_notice
 from bot.services.alternates.applied_mandates import carry_over
@@ -49,6 +49,8 @@ from bot.services.meetings.hand_over import check_chair_is_free, check_chair_is_
 from bot.services.meetings.joined_matters import join_item, separate_item
 from bot.services.meetings.quorum import inquorate
 from bot.services.meetings.replacing import (
+    add_continued_matter,
+    ask_about_referral_first,
     ask_if_replacing,
     check_motion_keeps_spending,
     check_replaces,
@@ -171,6 +173,7 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
         return refuse_at(tx, "decision", finding, meeting)
     if command.same_matter.get(item.matter) == DIFFERENT and separate_item(tx, meeting, item):
         item = tx.item(item.id) or item  # The form was refused after it had joined them, and the answer has changed.
+    command = replace(command, same_matter=add_continued_matter(tx, item, command.same_matter))
     replaces = (command.replaces, *list_answers(command.same_matter))
     covers = choose_covered(tx, meeting.meeting, item, command.covers, replaces=replaces)
     if isinstance(covers, FieldErrors):
@@ -223,7 +226,7 @@ def _check_and_put(
         return draft
     links = _find_links(tx, item, draft, command)
     if links.questions is not None:
-        return mark_later_business(tx, meeting, links.questions)
+        return ask_about_referral_first(tx, mark_later_business(tx, meeting, links.questions), command.same_matter)
     if any(earlier.id != item.matter for earlier in links.same):
         return _link_and_put(tx, meeting, item, links, command)
     if links.replaces and not command.replaces:  # What it replaces can decide its budget.

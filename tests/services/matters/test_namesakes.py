@@ -141,11 +141,14 @@ async def test_a_referral_that_a_notice_names_is_asked_about_before_the_vote(wor
     await world.do(begin, Begin, CHIEF, meeting=extra)
     for person in (COUNCIL, FINANCE):
         await here(world, extra, person)
-    assert read_presets(await put(world, extra, CHIEF, item.id, **MOTION)) == {referred: "same"}
-    answers = {referred: answer}
-    if answer == "same":
-        (which,) = list_questions(await put(world, extra, CHIEF, item.id, **MOTION, same_matter=answers))
-        answers[which] = (await world.look(lambda tx: tx.matter_decisions(referred)))[0].id
+    (earlier,) = await world.look(lambda tx: tx.matter_decisions(referred))
+    (which,) = list_questions(await put(world, extra, CHIEF, item.id, **MOTION))
+    answers = {which: earlier.id if answer == "same" else answer}
+    if answer != "same":  # Only a motion that continues nothing is asked a second question.
+        assert read_presets(await put(world, extra, CHIEF, item.id, **MOTION, same_matter=answers)) == {
+            referred: "same"
+        }
+        answers[referred] = answer
     motion = await put(world, extra, CHIEF, item.id, **MOTION, same_matter=answers)
     await world.vote(motion.decision, COUNCIL, Choice.FOR)
     await world.vote(motion.decision, FINANCE, Choice.AGAINST)
