@@ -4,7 +4,7 @@ import pytest
 from playwright.async_api import expect
 
 from bot.slack_simulator.frontend.guide import Step
-from tests.simulator_page.conftest import NARROW
+from tests.simulator_page.conftest import NARROW, ask
 
 REFUSED = "You have no vote here. " + "People in attendance may speak, but not vote. " * 4 + "\nAsk for a deputy."
 
@@ -78,3 +78,13 @@ async def test_a_long_refusal_pops_up_whole_and_its_end_can_be_reached(visit, sl
         "p => p.scrollTop > 0 && p.scrollTop + p.clientHeight >= p.scrollHeight - 1", arg=await words.element_handle()
     )
     await expect(page.locator("#toasts").get_by_role("button", name="Open")).to_be_in_viewport()
+
+
+@pytest.mark.parametrize(("size", "count"), [(None, 1), (NARROW, 0)])
+async def test_no_message_pops_up_over_a_form_that_fills_the_screen(visit, window, slack, size, count):
+    page = await visit(size=size)
+    await window(ask("title", "Title", "plain_text_input"))
+    await expect(page.get_by_label("Title")).to_be_visible()
+    async with page.expect_response(lambda response: "state" in response.url):
+        await slack.chat_postMessage(channel="U0LEAD", text="Ask for a deputy.")
+    await expect(page.locator(".toast")).to_have_count(count)

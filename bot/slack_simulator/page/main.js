@@ -136,6 +136,9 @@ function notify({ channel, text, user }) {
   toast(`${nameOf(user)}: ${words}`, "notice", { name: "Open", does: () => go({ place: channel }) });
 }
 
+/** On a phone a form fills the screen, so a notification would cover its fields. */
+const isFormFullScreen = () => window.matchMedia("(max-width: 560px)").matches && document.querySelector("dialog.modal[open]") !== null;
+
 const ROOM_EVENTS = new Set(["message", "changed", "deleted", "ephemeral"]);
 const GUIDE_EVENTS = new Set(["message", "changed", "ephemeral", "view", "clock", "weather"]);
 
@@ -146,7 +149,7 @@ function happened(event) {
   if (ROOM_EVENTS.has(event.type) && event.channel === world.place) refreshRoom();
   else if (ROOM_EVENTS.has(event.type) || event.type === "unread" || event.type === "conversation") {
     refreshState();
-    if (event.type === "message" && event.text && event.user !== world.me && !isTouring()) notify(event);
+    if (event.type === "message" && event.text && event.user !== world.me && !isTouring() && !isFormFullScreen()) notify(event);
   }
   else if (event.type === "view") refreshView();
   else if (event.type === "home") refreshHome();
