@@ -13,7 +13,6 @@ from bot.rules.conduct.support import enough_ask, seconders
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Channel
 from bot.services.agenda.later_business import choose_confidentiality
-from bot.services.record.matter_links import NO_LINKS
 from bot.services.common.fields import FieldErrors
 from bot.services.common.messages import announce, send_confidential_copies
 from bot.services.common.permissions import check_permission
@@ -21,6 +20,7 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.decisions.opening import open_ready, ready_to_open
 from bot.services.decisions.reopening import tell_those_who_acted
 from bot.services.people.on_decision import offices
+from bot.services.record.matter_links import NO_LINKS
 from bot.services.record.rules_input import load_facts
 from bot.services.record.withdrawals import check_free_to_end
 from storage.facts import Act, DecisionState
@@ -77,7 +77,9 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
     form = replace(command.form, act=command.act, body=decision.body, after=after, matter=decision.matter)
     form = replace(form, rescinds=bool(decision.rescinds), papers_from=decision.id)
     # The vote that is corrected may be public by choice, although it follows a confidential decision.
-    form = replace(form, confidential=choose_confidentiality(tx, form, NO_LINKS, decision.id), is_reason_preset=bool(after))
+    form = replace(
+        form, confidential=choose_confidentiality(tx, form, NO_LINKS, decision.id), is_reason_preset=bool(after)
+    )
     ready = ready_to_open(tx, form, corrects=decision.id)
     if isinstance(ready, Refusal | FieldErrors):
         return ready

@@ -96,11 +96,15 @@ def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refu
     kept = Kept(item=item.id, meeting=meeting.meeting.id, title=item.title, confidential=bool(reason))
     if reason:
         kept = _add_later_business(tx, kept, item)
-    elif item.confidential is not None:
-        for opened in (item, *list_following_parts(tx, item)):
-            tx.log(item.body, KEPT_OPEN, {"item": opened.id})
+    else:
+        _log_opening(tx, item)
     set_confidentiality(tx, meeting, item, reason)
     return kept
+
+
+def _log_opening(tx: Transaction, item: AgendaItem) -> None:
+    for opened in (item, *list_following_parts(tx, item)) if item.confidential is not None else ():
+        tx.log(item.body, KEPT_OPEN, {"item": opened.id})
 
 
 def _add_later_business(tx: Transaction, kept: Kept, item: AgendaItem) -> Kept:

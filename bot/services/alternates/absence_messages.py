@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import datetime
 
 from bot.services.alternates.mandate_spans import Span, meet, span_of
-from bot.services.common.cover import is_in_force, list_current_cover
+from bot.services.common.cover import is_in_force, list_current_cover, list_meetings_left_out
 from bot.services.people.away import describe_missed_meetings, list_absences
 from storage.facts import Mandate, MandateKind, Meeting, OfferState
 from storage.facts.absences import Absence
@@ -22,6 +23,12 @@ def find_deputy(tx: Transaction, absence: Absence) -> Mandate | None:
     return min(periods, key=lambda cover: (cover.id != absence.cover, cover.begins_at), default=None)
 
 
+def list_left_out(tx: Transaction, absence: Absence) -> tuple[datetime, ...]:
+    """Return when the meetings are that an absence includes, and its deputy does not cover."""
+    deputy = find_deputy(tx, absence)
+    return tuple(filter(absence.includes, list_meetings_left_out(tx, deputy))) if deputy else ()
+
+
 def describe_deputy(tx: Transaction, absence: Absence) -> dict[str, object]:
     """Return the message data that says who deputises during an absence."""
     period = Span(begins_at=absence.begins_at, ends_at=absence.ends_at)
@@ -35,6 +42,7 @@ def describe_deputy(tx: Transaction, absence: Absence) -> dict[str, object]:
         "person": deputy.person if deputy else "",
         "name": profile.name if profile else "",
         "is_covered": deputy is not None and deputy.state is OfferState.ACCEPTED,
+        "left_out": " ".join(at.isoformat() for at in list_left_out(tx, absence)),
         "has_other_deputy": deputy is None and has_deputy,
     }
 

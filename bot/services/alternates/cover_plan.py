@@ -46,7 +46,7 @@ def plan_cover(tx: Transaction, facts: CoverFacts) -> CoverPlan:
         return plan
     periods = _plan_periods(tx, facts, plan)
     for entry in facts.meetings:
-        if entry.is_ahead:
+        if entry.is_ahead or (facts.now < entry.meeting.held_at and facts.member in entry.apologies):  # Started early.
             periods = _plan_meeting(tx, facts, plan, entry, periods)
         _plan_items(tx, facts, plan, entry, periods)
     for vote in facts.votes:

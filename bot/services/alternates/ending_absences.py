@@ -40,6 +40,15 @@ def end_leavers_absences(tx: Transaction, body_id: str, person: str) -> None:
             _end(tx, body, absence, MEMBER_LEFT)
 
 
+def retire_past_absences(tx: Transaction, body: str) -> None:
+    """Take I'm back off the messages about absences whose last day has passed. Nothing new is sent."""
+    for absence in tx.absences(body):
+        for report in filter(None, (absence.cover, absence.id)) if absence.is_over(tx.now()) else ():
+            message = tx.parcel(make_key("absence-recorded", report, absence.person))
+            if message is not None and message.data and not message.data.get("has_ended"):
+                tx.amend_message(message.key, {"has_ended": True, "has_passed": True})
+
+
 def mark_report_ended(tx: Transaction, body: Body, member: str, report: str, *, has_left: bool = False) -> None:
     """Make the member's message about an absence say that it has ended, without I'm back."""
     if (message := tx.parcel(make_key("absence-recorded", report, member))) is not None and message.data:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime, timedelta
+from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import are_deputies_voteless, get_deputy_limit
@@ -16,6 +16,7 @@ from bot.services.common.cover import (
     list_cover_requests,
     list_current_cover,
     list_failed_cover,
+    list_meetings_left_out,
     list_past_cover,
 )
 from bot.services.people.at_meeting import load_meeting
@@ -102,7 +103,7 @@ def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
         data["item_title"] = item.title
     if mandate.why == NOT_NEEDED and mandate.meeting and has_other_cover(tx, mandate):
         data["has_other_cover"] = True
-    if left_out := _list_meetings_left_out(tx, mandate):
+    if left_out := list_meetings_left_out(tx, mandate):
         data["left_out"] = " ".join(held_at.isoformat() for held_at in left_out)
     if cut_short := list_cut_short(tx, mandate):
         data["cuts_short_until"] = max(other.ends_at for other in cut_short if other.ends_at).isoformat()
@@ -119,15 +120,6 @@ def has_other_cover(tx: Transaction, mandate: Mandate) -> bool:
     current = list_current_cover(tx, mandate.body, mandate.kind) if mandate.is_for_absence else []
     others = (other for other in current if other.begins_at and other.id != mandate.id)
     return any((other.person, other.given_by) == (mandate.person, mandate.given_by) for other in others)
-
-
-def _list_meetings_left_out(tx: Transaction, mandate: Mandate) -> list[datetime]:
-    """Return when the meetings are that a period leaves out, unless the same deputy covers them separately."""
-    if not mandate.exceptions:
-        return []
-    own = (cover for cover in tx.mandates_of(mandate.person) if cover.given_by == mandate.given_by and not cover.item)
-    meetings = map(tx.meeting, mandate.exception_ids - {cover.meeting for cover in own if cover.kind is mandate.kind})
-    return sorted(meeting.held_at for meeting in meetings if meeting)
 
 
 def list_cut_short(tx: Transaction, mandate: Mandate) -> list[Mandate]:

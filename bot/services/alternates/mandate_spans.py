@@ -139,8 +139,10 @@ def _read_period(terms: Terms, form: SpanForm, now: datetime) -> Span | FieldErr
     errors = {name: day for name, day in (("first", first), ("last", last)) if isinstance(day, Finding)}
     if isinstance(first, Finding) or isinstance(last, Finding):
         return FieldErrors(errors=errors)
-    if last < max(first, today):
-        facts = {"first": max(first, today).isoformat()}
+    if last < today and first <= today:
+        return _build_error("last", code="last-day-passed")
+    if last < first:
+        facts = {"first": first.isoformat()}
         finding = Finding(code="last-day-before-first", met=False, facts=facts, reading="entry")
         return FieldErrors(errors={"last": finding})
     begins = _get_day_start(first, terms) if first > today else now

@@ -115,6 +115,15 @@ def list_failed_cover(tx: Transaction, body: str, seat: str) -> list[Mandate]:
     return [mandate for mandate in tx.mandates_ever(body) if mandate.seat == seat and mandate.state in states]
 
 
+def list_meetings_left_out(tx: Transaction, mandate: Mandate) -> list[datetime]:
+    """Return when the meetings are that a period leaves out, unless the same deputy covers them separately."""
+    if not mandate.exceptions:
+        return []
+    own = (cover for cover in tx.mandates_of(mandate.person) if cover.given_by == mandate.given_by and not cover.item)
+    meetings = map(tx.meeting, mandate.exception_ids - {cover.meeting for cover in own if cover.kind is mandate.kind})
+    return sorted(meeting.held_at for meeting in meetings if meeting)
+
+
 def list_cover_moments(tx: Transaction, body: str) -> list[datetime]:
     """Return when each period was accepted and begins, when cover in any state expires, and the bounds of absences."""
     mandates = tx.mandates_ever(body)

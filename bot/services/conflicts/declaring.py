@@ -8,6 +8,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import KINDS, UNSTATED
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.common.permissions import not_met
 from bot.services.conflicts.subjects import Entry, Subject
 from bot.services.decisions.matter_interests import apply_interests, record_ruling
 from bot.services.people.presiding import Presiding, choose_ruler
@@ -39,7 +40,16 @@ def declare(
         return entry
     if subject.terms.conflicts.members_decide:
         return store_with_own_ruling(tx, subject, entry, Ruling.TAKE_PART if votes else Ruling.WITHDRAW)
+    if any(_is_same(entry, earlier) for earlier in subject.list_entries()):
+        return subject.refuse("conflict", not_met(subject.terms, "interest-declared-already", "conflicts"))
     return store_for_ruling(tx, subject, entry)
+
+
+def _is_same(entry: Entry, earlier: Entry) -> bool:
+    """An interest that its member has called an error can be declared again."""
+    is_standing = earlier.raised_by is None and earlier.in_error in (None, InError.REFUSED)
+    is_repeat = (entry.declared_by, entry.kind) == (earlier.declared_by, earlier.kind)
+    return is_standing and is_repeat and entry.nature.casefold().rstrip(".") == earlier.nature.casefold().rstrip(".")
 
 
 def read_entry(subject: Subject[Entry], person: str, kind: str, nature: str) -> Entry | Refusal | FieldErrors:

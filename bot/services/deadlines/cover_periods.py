@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.alternates.applied_mandates import LIMIT, BeginMandates, begin_mandates
+from bot.services.alternates.ending_absences import retire_past_absences
 from bot.services.alternates.mandate_messages import retire_past_cover
 from bot.services.alternates.offers import end_nomination, end_proxy
 from bot.services.alternates.settling_cover import settle_cover
@@ -34,6 +35,7 @@ def update_cover(tx: Transaction, command: BeginMandates) -> bool:
     for decision, nominations in ended:
         _ask_members_again(tx, decision, nominations)
     retire_past_cover(tx, command.body)
+    retire_past_absences(tx, command.body)
     forward_all_requests(tx, command.body)
     warn_proposers(tx, command.body)
     return True

@@ -16,7 +16,7 @@ from bot.services.corrections.waiting import get_preview, list_waiting
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting, on_decision
 from bot.services.duties.duty import TO_RATIFY
 from bot.services.duties.owners import MEMBERS
-from bot.services.meetings.apologies import arranged, chair_is_covered
+from bot.services.meetings.apologies import chair_is_covered, has_arranged_cover
 from bot.services.meetings.ratification import find_pending_ratifications
 from bot.services.meetings.standing_down import agreed_to_stand_down
 from bot.services.minutes.copies import copying_of
@@ -192,7 +192,7 @@ def apologies_cover(here: BodyThatDay, meeting: Meeting, due: Due) -> Duty | Non
     facts = here.house(meeting)
     apologies = load_attendance_list(here.tx, meeting.id, here.holders).apologies
     away = [seat for seat in apologies if seat in here.holders]
-    open_seats = [seat for seat in away if not _is_covered(here, facts, seat)]
+    open_seats = [seat for seat in away if not has_arranged_cover(here.tx, facts, seat)]
     if not open_seats:
         return None
     fields: DutyFields = {**at_meeting(meeting), "subject": meeting.id, "due": min(here.end(due.on), meeting.held_at)}
@@ -205,11 +205,6 @@ def chair_cover(here: BodyThatDay, meeting: Meeting, due: Due) -> Duty | None:
         return None
     fields: DutyFields = {**at_meeting(meeting), "subject": meeting.id, "due": min(here.end(due.on), meeting.held_at)}
     return here.of_terms(due, meeting.id, here.who(due.owner), "meeting-cover", **fields)
-
-
-def _is_covered(here: BodyThatDay, facts: MeetingFacts, seat: str) -> bool:
-    cover = arranged(here.tx, facts, seat)
-    return bool(cover.alternates) or cover.proxy or cover.view
 
 
 def _list_unconfirmed(here: BodyThatDay, meeting: Meeting) -> tuple[str, ...]:

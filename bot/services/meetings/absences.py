@@ -14,7 +14,7 @@ from bot.services.alternates.absence_messages import describe_deputy
 from bot.services.alternates.absent_holders import warn_of_absence, warn_of_missed_vote
 from bot.services.alternates.cover_answers import choose_deputy, choose_no_one
 from bot.services.alternates.ending_mandates import end
-from bot.services.alternates.lodged_votes import can_instruct, has_begun
+from bot.services.alternates.lodged_votes import can_instruct
 from bot.services.alternates.mandate_messages import get_confirmation_kind, tell_mandate
 from bot.services.alternates.mandate_spans import MEETING, PERIOD, STANDING, UNTIL_BACK, Span, meet, read_span, span_of
 from bot.services.alternates.mandates import (
@@ -110,6 +110,8 @@ class AbsenceRecorded:
     chair_name: str = ""
     shared_views: bool = False
     apologies: tuple[datetime, ...] = ()
+    left_out: tuple[datetime, ...] = ()
+    """The meetings that the deputy does not cover, because the member has made another choice for them."""
     has_message: bool = False
     """The member gets a direct message about the request or apologies, which is updated as they change."""
     keeps_cover: bool = False
@@ -231,9 +233,10 @@ def _run_steps(
 
 def _find_meeting_ahead(tx: Transaction, span: Span, meetings: list[MeetingFacts]) -> str:
     """Return the ID of the one meeting that a member will miss, if it is not yet due to start."""
-    if span.meeting and meetings and not has_begun(tx, meetings[0]) and meetings[0].seats_of(tx.act.person):
-        return span.meeting
-    return ""
+    if not (span.meeting and meetings and meetings[0].seats_of(tx.act.person)):
+        return ""
+    is_ahead = tx.now() < meetings[0].meeting.held_at and tx.act.person not in meetings[0].there.values()
+    return span.meeting if is_ahead else ""
 
 
 def _find_named_deputy(tx: Transaction, body: Body, command: ReportAbsence) -> Mandate | None:

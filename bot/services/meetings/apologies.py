@@ -9,7 +9,7 @@ from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.decision.in_person import find_needed_in_person
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.items import too_late
-from bot.services.common.cover import lasts, list_meeting_cover
+from bot.services.common.cover import lasts, list_current_cover, list_meeting_cover
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.messages import retire_request
 from bot.services.common.refusals import refuse_unknown
@@ -78,6 +78,8 @@ class Absent:
     """Those whose free proxy this member holds."""
     absent_deputies: tuple[str, ...] = ()
     """The deputies who have sent apologies themselves. They are not among `alternates`."""
+    busy_deputies: tuple[str, ...] = ()
+    """The member's named deputies who cover this meeting for someone else."""
     has_votes: bool = False
     """The member has a proxy, and has lodged votes."""
 
@@ -108,8 +110,22 @@ def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
         view=any(view.seat == seat for view in tx.views_shared(house.meeting.id)),
         absent_holders=tuple(mandate.person for mandate in unusable),
         absent_deputies=excused,
+        busy_deputies=() if live else _list_busy_deputies(tx, house, seat, cover),
         proxy_givers=tuple(m.given_by for m in free if m.holder == seat and m.state is OfferState.ACCEPTED),
     )
+
+
+def _list_busy_deputies(tx: Transaction, meeting: MeetingFacts, seat: str, cover: Sequence[Mandate]) -> tuple[str, ...]:
+    serving = {mandate.person for mandate in cover if mandate.kind is MandateKind.ALTERNATE}
+    named = list_current_cover(tx, meeting.body.id, MandateKind.ALTERNATE) if serving else ()
+    return tuple(m.person for m in named if m.seat == seat and not m.is_for_absence and m.person in serving)
+
+
+def has_arranged_cover(tx: Transaction, meeting: MeetingFacts, seat: str) -> bool:
+    """Return whether an absent member has a deputy or proxy, has shared their views, or has named someone to chair."""
+    cover = arranged(tx, meeting, seat)
+    has_stand_in = seat == meeting.terms.chair and bool(meeting.holders.get(meeting.stand_in))
+    return bool(cover.alternates) or cover.proxy or cover.view or has_stand_in
 
 
 def load_absent(tx: Transaction, meeting: MeetingFacts) -> dict[str, Absent]:

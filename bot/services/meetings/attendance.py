@@ -501,15 +501,16 @@ def note(tx: Transaction, house: MeetingFacts, seat: str, person: str, state: Pr
 def note_reply(  # noqa: PLR0917 - as for `note`
     tx: Transaction, meeting: MeetingFacts, seat: str, person: str, state: PresenceState, now: datetime
 ) -> None:
-    """Store a change in attendance. Before the meeting, a member's apologies call their named deputy."""
-    is_ahead = meeting.sitting.state is SittingState.CALLED and tx.now() < meeting.meeting.held_at
+    """Store a change in attendance. Until the meeting is due to start, a member's apologies call their deputy."""
+    is_started = meeting.sitting.state is not SittingState.CALLED
+    is_ahead = tx.now() < meeting.meeting.held_at and (not is_started or state is PresenceState.APOLOGIES)
     is_member_ahead = is_ahead and meeting.holders.get(seat) == person
     if is_member_ahead and state is PresenceState.APOLOGIES and not sent_apologies(tx, meeting, person):
         record_choice(tx, meeting.body.id, person, meeting.meeting.id, CoverAnswer.AWAY)
     note(tx, meeting, seat, person, state, now)
     if is_member_ahead:
         is_confirmed = person != tx.act.person or not has_apologies_message(tx, meeting.meeting.id, person)
-        settle_cover(tx, meeting.body.id, confirmed=person if is_confirmed else "")
+        settle_cover(tx, meeting.body.id, confirmed=person if is_confirmed and not is_started else "")
 
 
 def _is_member_and_deputy(meeting: MeetingFacts, person: str) -> bool:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.parts import Terms
-from bot.services.alternates.absence_messages import describe_deputy, find_deputy
+from bot.services.alternates.absence_messages import describe_deputy, find_deputy, list_left_out
 from bot.services.alternates.absent_holders import warn_of_absence
 from bot.services.alternates.cover_answers import record_ending
 from bot.services.alternates.ending_mandates import end, list_ending_with
@@ -118,6 +118,7 @@ def record_absence(tx: Transaction, command: RecordAbsence) -> AbsenceRecorded |
         asked=facts["person"],
         is_covered=deputy is not None and deputy.state is OfferState.ACCEPTED,
         apologies=tuple(meeting.meeting.held_at for meeting in meetings),
+        left_out=list_left_out(tx, absence),
         has_warned_givers=has_warned,
     )
 

@@ -97,6 +97,7 @@ def _describe_parts(tx: Transaction, entry: ItemConflict) -> dict[str, object]:
 def describe_interest(meeting: MeetingFacts, item: AgendaItem, entry: ItemConflict) -> dict[str, object]:
     """Return the data of a message about an interest in an item."""
     terms = meeting.terms
+    has_vote = not terms.voters.isdisjoint((entry.seat, *meeting.seats_of(entry.declared_by)))
     return {
         "conflict": entry.id,
         "meeting_id": meeting.meeting.id,
@@ -110,7 +111,8 @@ def describe_interest(meeting: MeetingFacts, item: AgendaItem, entry: ItemConfli
         "nature": entry.nature,
         "clause": terms.conflicts.clause,
         "words": dict(terms.words),
-        "alternates": can_deputies_vote(terms) and bool(meeting.seats_of(entry.declared_by)),
+        "alternates": has_vote and can_deputies_vote(terms) and bool(meeting.seats_of(entry.declared_by)),
+        **({} if has_vote else {"no_vote": True}),
         **({"directors": True} if terms.is_left_to_directors(entry.seat) else {}),
         **({} if entry.in_error is None else {"in_error": entry.in_error.value}),
         **({} if entry.ruling is None else {"ruling": entry.ruling.value, "by": entry.ruled_by}),

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.services.common.spending import is_spending
+from bot.services.people.at_meeting import load_meeting
 from bot.services.people.confidence import can_read_item
 from bot.services.people.meeting_dates import date_decision, read_dates
 from bot.services.record.budgets import BudgetBrief, list_spending_decisions, load_briefs
@@ -95,7 +96,7 @@ class MeetingLog:
 
     If its log was confirmed, the figures are those of that moment, and `lines` has what has changed since.
 
-    `added` is the note written in the meeting's log at its close, or None if no one confirmed a log.
+    `added` is the note written in the meeting's log at its close, or None if it had to confirm one and did not.
     """
 
     day: date | None
@@ -306,6 +307,8 @@ def _summarise_meetings(
         if sitting.financial_log is not None:
             on = asked.day(sitting.closed_at) if sitting.closed_at else None
             log = replace(log, by=by.get(sitting.meeting, ""), on=on, added=_read_note(tx, asked, sitting))
+        elif (held := load_meeting(tx, sitting.meeting, lock=False)) and not held.terms.meetings.closing.financial_log:
+            log = replace(log, added="")
         yield log
         listed |= meeting.reported
     unlisted = set(dated) - listed

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Literal
 
 from bot.rules.terms.interests import NOTHING
@@ -30,6 +30,8 @@ class InterestLine:
 
     person: str
     seats: tuple[str, ...]
+    is_deputy: bool = False
+    """They only deputise in `seats`."""
     interest: Interest | None = None
     nothing: bool = False
     declared: bool = True
@@ -82,21 +84,19 @@ def _build_lines(declarant: DeclaredBy, asked: Asked, *, has_details: bool) -> I
         for interest in declarant.interests
         if asked.until is None or asked.day(interest.declared_at) <= asked.until
     ]
-    seats = declarant.seats or declarant.acting_for
-    first = InterestLine(
-        person=declarant.person,
-        seats=seats,
+    blank = InterestLine(
+        person=declarant.person, seats=declarant.seats or declarant.acting_for, is_deputy=not declarant.seats
+    )
+    first = replace(
+        blank,
         interest=interests[0] if interests else None,
         nothing=not interests and declarant.nothing is not None,
         declared=bool(interests) or declarant.nothing is not None or not declarant.seats,
         by=declarant,
     )
-    others = (
-        InterestLine(person=declarant.person, seats=seats, interest=interest, by=declarant)
-        for interest in interests[1:]
-    )
+    others = (replace(blank, interest=interest, by=declarant) for interest in interests[1:])
     on_matters = (
-        InterestLine(person=declarant.person, seats=seats, rulings=(ruled,), on_matter=ruled if has_details else None)
+        replace(blank, rulings=(ruled,), on_matter=ruled if has_details else None)
         for ruled in _list_ruled(declarant, asked)
     )
     return (first, *others, *on_matters)

@@ -10,7 +10,7 @@ from bot.rules.schema.duty_slots import CALENDAR_DUTIES, OWN
 from bot.services.agenda.agenda import agenda_waits_for
 from bot.services.duties.around_meetings import ACCURACY, CALL_FOR_ITEMS, MINUTES, PAPERS
 from bot.services.matters.interests import awaits_answer, find_entry
-from bot.services.meetings.apologies import arranged, chair_is_covered
+from bot.services.meetings.apologies import chair_is_covered, has_arranged_cover
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.recusals import list_declared_at
 from bot.services.record.owing_votes import unused_proxies
@@ -180,7 +180,7 @@ _MEETING_OUTCOMES: Mapping[str, Callable[[Transaction, MeetingFacts, str], Ended
     "agenda": lambda tx, facts, _: _done_if(facts.sitting.agenda_agreed_at or not agenda_waits_for(tx, facts)),
     "declarations": lambda tx, facts, person: _done_if(_has_declared(tx, facts, person)),
     "apologies-cover": lambda tx, facts, person: _done_if(
-        all(way.alternates or way.proxy or way.view for way in (arranged(tx, facts, s) for s in facts.seats_of(person)))
+        all(has_arranged_cover(tx, facts, seat) for seat in facts.seats_of(person))
     ),
     "chair-cover": lambda tx, facts, _: _done_if(chair_is_covered(tx, facts)),
     "begin": lambda _tx, facts, _: _done_if(facts.sitting.began_at, CLOSED),

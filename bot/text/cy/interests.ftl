@@ -86,7 +86,9 @@ item-ruling-asked = { $kind ->
    *[indirect] Mae { $who } wedi datgan buddiant anuniongyrchol:
  }
 item-ruling-effect = Caiff { $who } bleidleisio nes i chi ddyfarnu. Bydd eich dyfarniad hefyd yn berthnasol os daw’r eitem yn ôl.
+    .no-vote = Nid oes gan { $who } bleidlais, ond caiff gymryd rhan nes i chi ddyfarnu. Bydd eich dyfarniad hefyd yn berthnasol os daw’r eitem yn ôl.
 item-ruled-take-part = Mae { $who } wedi dyfarnu y cewch bleidleisio ar yr eitem hon.
+    .no-vote = Mae { $who } wedi dyfarnu y cewch gymryd rhan yn yr eitem hon.
 item-ruled-speak = Mae { $who } wedi dyfarnu y cewch siarad ar yr eitem hon ond nid pleidleisio.
 item-ruled-withdraw = Mae { $who } wedi dyfarnu bod rhaid i chi ymneilltuo o’r eitem hon.
 item-ruled-send-alternate = Mae { $who } wedi dyfarnu na chewch bleidleisio, ond caiff { $alternate } sydd heb y buddiant hwn.

@@ -57,6 +57,7 @@ directors-ask = Beth benderfynodd y cyfarwyddwyr eraill?
        *[yes] fuddiant unrhyw gyfarwyddwr
      }. Cofnodwch eu penderfyniad.
     .effect = Caiff { $who } bleidleisio nes i chi ei gofnodi. Bydd yn berthnasol hefyd os daw’r eitem yn ôl.
+    .no-vote = Nid oes gan { $who } bleidlais, ond caiff gymryd rhan nes i chi ei gofnodi. Bydd hefyd yn berthnasol os daw’r eitem yn ôl.
 directors-will = Y cyfarwyddwyr eraill fydd yn penderfynu a gewch gymryd rhan
     .asked = Y cyfarwyddwyr eraill fydd yn penderfynu a gewch gymryd rhan. Gofynnwyd i { $who } gofnodi eu penderfyniad.
     .step = { $who } i gofnodi dyfarniad y cyfarwyddwyr eraill ar fuddiant { $member }

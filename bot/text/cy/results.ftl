@@ -357,6 +357,7 @@ ruling-effect-quorum-stand-in = Os na chaiff { $name } bleidleisio, bydd { Y($ch
 ruling-after-close = Mae’r bleidlais wedi cau, ac mae’r canlyniad yn dibynnu ar eich dyfarniad.
 ruling-for-ratification = Mae’r cadarnhau ({ $date }) yn dibynnu ar eich dyfarniad.
 button-take-part = Caiff bleidleisio
+    .no-vote = Caiff gymryd rhan
 button-speak = Caiff siarad yn unig
 button-withdraw-member = Rhaid ymneilltuo
 button-send-alternate = Caiff { $alternate } bleidleisio
@@ -366,6 +367,7 @@ ruling-sure-count-in = Bydd { $who } yn cyfrif ({ $ref }), gydag unrhyw bleidlai
 ruling-sure-count-out = Ni fydd { $who } yn cyfrif ({ $ref }), nac unrhyw bleidlais. Ni allwch newid hyn wedyn.
 ruling-given-by-you = Rydych wedi dyfarnu { $ruling ->
     [take-part] bod { $name } yn cael pleidleisio
+    [no-vote] bod { $name } yn cael cymryd rhan
     [in-error] bod { $name } wedi datgan hyn ar gam, felly mae wedi’i dynnu’n ôl
     [speak] bod { $name } yn cael siarad ond nid pleidleisio
     [send-alternate] bod { $alternate } yn cael pleidleisio yn lle { $name }
@@ -375,6 +377,7 @@ ruling-given-by-you = Rydych wedi dyfarnu { $ruling ->
  }.
 ruling-given-by = Mae { $who } wedi dyfarnu { $ruling ->
     [take-part] bod { $name } yn cael pleidleisio
+    [no-vote] bod { $name } yn cael cymryd rhan
     [in-error] bod { $name } wedi datgan hyn ar gam, felly mae wedi’i dynnu’n ôl
     [speak] bod { $name } yn cael siarad ond nid pleidleisio
     [send-alternate] bod { $alternate } yn cael pleidleisio yn lle { $name }

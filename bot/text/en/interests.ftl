@@ -80,7 +80,9 @@ item-ruling-asked = { $kind ->
    *[indirect] { $who } has declared an indirect interest:
  }
 item-ruling-effect = { $who } can vote until you rule. Your ruling also applies if the item comes back.
+    .no-vote = { $who } has no vote, but can take part until you rule. Your ruling also applies if the item comes back.
 item-ruled-take-part = { CAP($who) } ruled that you can vote on this item.
+    .no-vote = { CAP($who) } ruled that you can take part in this item.
 item-ruled-speak = { CAP($who) } ruled that you can speak on this item but not vote.
 item-ruled-withdraw = { CAP($who) } ruled that you must withdraw from this item.
 item-ruled-send-alternate = { CAP($who) } ruled that you cannot vote, but { A($alternate) } without this interest can.

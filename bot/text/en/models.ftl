@@ -57,6 +57,7 @@ directors-ask = What did the other directors decide?
        *[yes] any director’s interest
      }. Record what they decided.
     .effect = { $who } can vote until you record it. It also applies if the item comes back.
+    .no-vote = { $who } has no vote, but can take part until you record it. It also applies if the item comes back.
 directors-will = The other directors will decide whether you can take part
     .asked = The other directors will decide whether you can take part. { $who } has been asked to record their decision.
     .step = { $who } to record the other directors’ ruling on { $member }’s interest

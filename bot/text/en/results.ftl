@@ -388,6 +388,7 @@ ruling-effect-quorum-stand-in = If { $name } can’t vote, the { CAP($chair) } w
 ruling-after-close = Voting has closed, and the result depends on your ruling.
 ruling-for-ratification = The ratification on { $date } depends on your ruling.
 button-take-part = Can vote
+    .no-vote = Can take part
 button-speak = Can speak only
 button-withdraw-member = Must withdraw
 button-send-alternate = Let { $alternate } vote
@@ -397,6 +398,7 @@ ruling-sure-count-in = { $who } and any vote they cast will count in { $ref }. Y
 ruling-sure-count-out = { $who } and any vote they cast will not count in { $ref }. You can’t change this afterwards.
 ruling-given-by-you = You ruled that { $ruling ->
     [take-part] { $name } can vote
+    [no-vote] { $name } can take part
     [in-error] { $name } declared this in error, so it is withdrawn
     [speak] { $name } can speak but not vote
     [send-alternate] { A($alternate) } can vote instead of { $name }
@@ -406,6 +408,7 @@ ruling-given-by-you = You ruled that { $ruling ->
  }.
 ruling-given-by = { CAP($who) } ruled that { $ruling ->
     [take-part] { $name } can vote
+    [no-vote] { $name } can take part
     [in-error] { $name } declared this in error, so it is withdrawn
     [speak] { $name } can speak but not vote
     [send-alternate] { A($alternate) } can vote instead of { $name }

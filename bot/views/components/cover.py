@@ -11,7 +11,7 @@ from storage.facts import Mandate, OfferState
 from storage.facts.absences import Absence
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Iterable, Mapping, Sequence
 
     from bot.rules.terms.parts import Terms
     from bot.services.meetings.apologies import Absent
@@ -51,6 +51,12 @@ def describe_when_away(member: str, words: Words, *, is_own: bool) -> str:
     if is_own:
         return words.say("span-named-own")
     return words.say("span-named-member", member=member) if member else words.say("span-named")
+
+
+def describe_left_out(meetings: Iterable[datetime], zone: str, words: Words) -> list[str]:
+    """Say which meetings, by their times, a deputy's period leaves out."""
+    days = [words.due(held_at, zone) for held_at in meetings]
+    return [words.say("cover-leaves-out", count=len(days), days=words.listing(days))] if days else []
 
 
 def back_button(mandate: str, words: Words) -> Block:

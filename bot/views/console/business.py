@@ -260,7 +260,9 @@ def render_ruling(console: Console, _entered: Entered, words: Words) -> Middle:
     is_open = not isinstance(conflict, Conflict) or bool(console.meeting.open_votes)
     labels = _RULING_LABELS if is_open else _LATE_RULING_LABELS
     can_deputise = can_deputies_vote(terms)
-    if is_open and can_deputise and (not isinstance(conflict, Conflict) or conflict.bars_seat):
+    if is_open and conflict.seat not in terms.voters:
+        labels = labels | {Ruling.TAKE_PART: "button-take-part.no-vote"}
+    elif is_open and can_deputise and (not isinstance(conflict, Conflict) or conflict.bars_seat):
         labels = labels | {Ruling.SEND_ALTERNATE: "ruling-let-alternate"}
     choices = [(ruling.value, words.say(key, **body_words(terms)), "") for ruling, key in labels.items()]
     name = name_person(console, conflict.declared_by, words)

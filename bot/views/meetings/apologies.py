@@ -92,6 +92,7 @@ def render_apologies(brief: MeetingBrief, seat: str, words: Words) -> tuple[list
     if warning := _warn_if_needed(brief, seat, words):
         notes.append(warning)
     elif brief.terms.alternates is not None and not (absent.alternates or absent.proxy or has_stand_in):
+        notes += [words.say("absent-deputy-busy", who=person(deputy)) for deputy in absent.busy_deputies]
         notes.append(_describe_deputy_deadline(brief, words))
     can_be_covered = brief.terms.alternates is not None or brief.terms.proxies is not None
     row = actions(

@@ -41,6 +41,9 @@ def ruling_asked(about: object, data: Data, words: Words) -> Message:
     recorded = _describe_recording(queued, recording, words) if queued.get("ruling") == ruling else ""
     member, own_words, meeting = _name_person(data, "person", words), _get_titles(data), _name_meeting(data, words)
     choices = (*RULINGS, SEND_ALTERNATE) if data.get("alternates") is True else RULINGS
+    if data.get("no_vote"):
+        effect = "directors-ask.no-vote" if is_for_directors else "item-ruling-effect.no-vote"
+        choices = ((RULINGS[0][0], "button-take-part.no-vote"), *RULINGS[1:])
     parts = _describe_parts(data, words)
     request = Request(
         conflict=conflict,
@@ -67,6 +70,7 @@ def ruling_asked(about: object, data: Data, words: Words) -> Message:
         change_for_part=button("ruling.change-part", words.say("ruling-for-part"), conflict) if parts else None,
         extent=_render_extent(current.extent, conflict, words) if current and current.extent else (),
         is_for_directors=is_for_directors,
+        has_vote=not data.get("no_vote"),
     )
     return render_request(request, words)
 
@@ -100,7 +104,8 @@ def ruled(about: object, data: Data, words: Words) -> Message | None:
         outcome, effect = describe_withdrawal(withdrawal, who, words)
     elif ruling:
         who = name_directors(who, words) if data.get("directors") is True else who
-        outcome = words.say(f"item-ruled-{ruling}", who=who, **_get_titles(data))
+        variant = ".no-vote" if data.get("no_vote") and ruling == "take-part" else ""
+        outcome = words.say(f"item-ruled-{ruling}{variant}", who=who, **_get_titles(data))
         effect = {"take-part": "", "send-alternate": words.say("item-not-counted.yet")}.get(
             ruling, words.say("item-not-counted")
         )

@@ -234,7 +234,7 @@ def _build_budgets_sheet(log: FinancialLog, words: Words) -> Sheet:
 
 def _build_meetings_sheet(log: FinancialLog, words: Words) -> Sheet:
     description = words.say("meetings-said")
-    has_unconfirmed = any(codes.classify_note(meeting) == "unconfirmed" for meeting in log.meetings)
+    has_unconfirmed = any(meeting.day and not meeting.on for meeting in log.meetings)
     if has_unconfirmed and not log.asked.terms.meetings.closing.financial_log:
         description += f" {words.say('meetings-no-confirmation')}"
     return sheet(

@@ -262,7 +262,7 @@ def _make_interest_row(line: InterestLine, data: Registers, words: Words) -> dic
     rulings = "; ".join(_describe_ruling(on, data, words) for on in line.rulings)
     row: dict[str, Value] = {
         "name": _get_name(line.person, data, words),
-        "seat": _join_seats(line.seats, data, words),
+        "seat": _describe_role(line, data, words),
         "kind": kind,
         "declared-on": query.day(declared) if declared is not None else None,
         "confirmed-on": query.day(confirmed) if confirmed is not None else None,
@@ -276,6 +276,13 @@ def _make_interest_row(line: InterestLine, data: Registers, words: Words) -> dic
     return row
 
 
+def _describe_role(line: InterestLine, data: Registers, words: Words) -> Value:
+    roles = _join_seats(line.seats, data, words)
+    if roles and line.is_deputy:
+        return words.say("interest-deputy-role", roles=roles, **body_words(data.asked.terms))
+    return roles
+
+
 def _describe_kind(line: InterestLine, words: Words) -> str | None:
     code = codes.classify_interest(line)
     return words.say(_KIND_KEYS.get(code, f"conflict-kind-{code}")) if code else None
@@ -286,7 +293,7 @@ def _make_conflict_row(line: InterestLine, matter: DeclaredOn, data: Registers, 
     ruling = _describe_ruling(matter, data, words)
     return {
         "name": _get_name(line.person, data, words),
-        "seat": _join_seats(line.seats, data, words),
+        "seat": _describe_role(line, data, words),
         "kind": _describe_kind(line, words),
         "interest": own(words.called(matter.made.nature), REASON),
         "declared-on": data.asked.day(matter.declared_at),
@@ -298,6 +305,8 @@ def _describe_ruling(on: DeclaredOn, data: Registers, words: Words) -> str:
     """Describe a ruling with its occasion, such as "cluster-2026-7: may speak, but not vote"."""
     where = on.ref or words.say("ruling-at-meeting", day=words.plain_day(data.asked.day(on.held_at or data.asked.now)))
     key = "declared-in-error" if on.made.in_error is InError.AGREED else f"declared-{on.made.ruling}"
+    if key == "declared-take-part" and on.made.seat in set(data.asked.terms.seat_ids) - data.asked.terms.voters:
+        key = "declared-take-part-no-vote"
     ruling = words.say(key, **body_words(data.asked.terms))
     return words.say("colon", label=where, said=ruling)
 

@@ -13,6 +13,7 @@ from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components.blocks import Block, Message, actions, button, message, quote, rich, section
 from bot.views.components.cover import (
     back_button,
+    describe_left_out,
     describe_when_away,
     end_button,
     end_label,
@@ -84,9 +85,8 @@ def _describe_limits(data: Data, words: Words) -> list[str]:
     if data.get("item"):
         title = own(text_of(data, "item_title"), MAX_ITEM_TITLE)
         return [words.say("cover-for-item", title=title) if title else words.say("cover-for-item.confidential")]
-    zone = text_of(data, "zone") or HOME_ZONE
-    days = [words.due(datetime.fromisoformat(held_at), zone) for held_at in text_of(data, "left_out").split()]
-    return [words.say("cover-leaves-out", count=len(days), days=words.listing(days))] if days else []
+    meetings = map(datetime.fromisoformat, text_of(data, "left_out").split())
+    return describe_left_out(meetings, text_of(data, "zone") or HOME_ZONE, words)
 
 
 def render_changed_cover(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:

@@ -12,7 +12,7 @@ from bot.services.read_models.typed_cover import TypedCover
 from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, context, message, note, quote, rich, section
-from bot.views.components.cover import back_button, describe_scope, identify_absence, span
+from bot.views.components.cover import back_button, describe_left_out, describe_scope, identify_absence, span
 from bot.views.components.form import question
 from bot.views.components.message_data import Data, text_of
 from bot.views.people.cover_requests import describe_apologies
@@ -62,6 +62,7 @@ def render_absence_confirmation(outcome: AbsenceRecorded, words: Words) -> Messa
     lines = [words.say("absence-done"), _describe_deputy(person(outcome.asked) if outcome.asked else "", words)]
     if outcome.asked and not outcome.is_covered:
         lines[1] = words.say("away-requested", who=person(outcome.asked))
+    lines += describe_left_out(outcome.left_out, outcome.zone, words)
     if outcome.apologies:
         days = words.listing(words.due(held_at, outcome.zone) for held_at in outcome.apologies)
         lines.append(words.say("away-apologies-sent", days=days))
@@ -85,16 +86,16 @@ def absence_recorded(_brief: DecisionBrief | None, data: Data, words: Words) -> 
     begins, ends = (
         datetime.fromisoformat(at) if (at := text_of(data, key)) else None for key in ("begins_at", "ends_at")
     )
-    mandate = text_of(data, "mandate")
+    mandate, zone = text_of(data, "mandate"), text_of(data, "zone") or HOME_ZONE
     notes = [
-        span(words, text_of(data, "zone") or HOME_ZONE, None, begins, ends),
+        span(words, zone, None, begins, ends),
         *([] if data.get("has_other_deputy") else [_describe_cover(data, words)]),
+        *describe_left_out(map(datetime.fromisoformat, text_of(data, "left_out").split()), zone, words),
         *describe_apologies(data, words),
     ]
     if data.get("has_ended"):
-        ended = words.say(
-            "absence-left" if data.get("has_left") else "absence-cover-ended" if mandate else "absence-ended"
-        )
+        key = "absence-left" if data.get("has_left") else "absence-cover-ended" if mandate else "absence-ended"
+        ended = words.say("absence-passed" if data.get("has_passed") else key)
         return _render_report("absence-recorded", data, words, [notes[0], ended], None)
     body, report, meetings = (text_of(data, key) for key in ("body_id", "report", "meetings"))
     absence = mandate or (identify_absence(body, report, meetings) if body and report else "")

@@ -72,6 +72,7 @@ class Request:
     """Someone entered what happened in the room, which has the effect of the ruling."""
     is_for_directors: bool = False
     """The other directors decide, and the reader only records that."""
+    has_vote: bool = True
     entered_by: str = ""
     """Who entered the ruling as what happened or as a correction, if it was not given in Quorate."""
 
@@ -124,6 +125,7 @@ def _describe_answer(request: Request, words: Words) -> str:
         return words.say("minute-happened", who=request.short_name, ruling=ruling)
     if request.entered_by:
         return words.say("interest-account", who=request.entered_by, name=request.short_name, ruling=ruling)
+    ruling = "no-vote" if ruling == "take-part" and not request.has_vote else ruling
     if request.is_for_directors and request.in_error != InError.AGREED:
         who = name_directors(request.ruled_by, words)
         return words.say("ruling-given-by", ruling=ruling, who=who, name=request.short_name, **request.vocabulary)

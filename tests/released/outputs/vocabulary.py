@@ -217,7 +217,7 @@ def _vary_interests(registers):
         yield "interests", "kind", case, {"interests": (varied,)}
     yield "interests", "name", "unknown", {"interests": (replace(line, person="?"),)}
     made = SimpleNamespace(
-        kind=KINDS[0], nature="A shop", declared_at=NOW, raised_by="", ruling=Ruling.SPEAK, in_error=None
+        kind=KINDS[0], nature="A shop", declared_at=NOW, raised_by="", ruling=Ruling.SPEAK, in_error=None, seat=""
     )
     matter = SimpleNamespace(made=made, title="Buy a scanner", ref="cluster-2026-1", held_at=NOW, declared_at=NOW)
     matter.is_confidential = False

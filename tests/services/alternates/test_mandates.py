@@ -114,7 +114,7 @@ async def test_an_alternate_for_a_meeting_acts_on_no_decision_outside_it(world):
         ({"scope": "period"}, "last", "last-day-missing"),
         ({"scope": "period", "first": "soon", "last": "2026-12-01"}, "first", "day-unreadable"),
         ({"scope": "period", "first": "2026-12-02", "last": "2026-12-01"}, "last", "last-day-before-first"),
-        ({"scope": "period", "last": "2026-11-23"}, "last", "last-day-before-first"),
+        ({"scope": "period", "last": "2026-11-23"}, "last", "last-day-passed"),
     ],
 )
 async def test_a_wrong_time_is_answered_at_its_field_and_nothing_is_written(world, facts, field, code):

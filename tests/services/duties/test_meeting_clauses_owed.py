@@ -35,6 +35,8 @@ async def test_c54_items_are_called_for_and_c21_c322_apologies_are_covered(world
     assert found[f"chair-cover:{meeting}"].due == held
     await world.do(share_view, ShareView, PEOPLE["gp"], meeting=meeting, words="Open on Saturdays")
     assert (await owed(world, held))[f"apologies-cover:{meeting}"].owners == (LEAD,)
+    await world.do(name_stand_in, NameStandIn, LEAD, meeting=meeting, person=PEOPLE["dental"])
+    assert f"apologies-cover:{meeting}" not in await owed(world, held)
 
 
 async def test_p5f_p5g_items_close_two_weeks_before_and_papers_go_out_on_the_friday(planning):
