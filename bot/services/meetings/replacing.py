@@ -104,15 +104,16 @@ def find_returning_motion(tx: Transaction, item: AgendaItem) -> Decision | None:
     return referrals[0] if len(referrals) == 1 else None
 
 
-def ask_about_referral_first(tx: Transaction, questions: FieldErrors, answers: Mapping[str, str]) -> FieldErrors:
+def ask_about_referral_first(
+    tx: Transaction, meeting: MeetingFacts, questions: FieldErrors, answers: Mapping[str, str]
+) -> FieldErrors:
     """Ask whether a motion continues a referred one, in place of whether it is the same matter. Yes answers both."""
     (name, question), *others = questions.errors.items()
-    is_later = question.facts.get("is_later") or question.facts.get("later")
-    if others or is_later or question.facts.get("preset") != SAME or list_answers(answers):
+    if others or question.facts.get("preset") != SAME or list_answers(answers):
         return questions
     referrals = list_referrals(tx, name.removeprefix(FIELD_PREFIX))
-    is_readable = all(can_read_decision(tx, referral) for referral in referrals)
-    return build_question(tx, referrals, referrals) if referrals and is_readable else questions
+    can_continue = all(can_read_decision(tx, row) and not was_decided_since(tx, meeting, row) for row in referrals)
+    return build_question(tx, referrals, referrals) if referrals and can_continue else questions
 
 
 def add_continued_matter(tx: Transaction, item: AgendaItem, answers: Mapping[str, str]) -> Mapping[str, str]:

@@ -226,7 +226,8 @@ def _check_and_put(
         return draft
     links = _find_links(tx, item, draft, command)
     if links.questions is not None:
-        return ask_about_referral_first(tx, mark_later_business(tx, meeting, links.questions), command.same_matter)
+        questions = mark_later_business(tx, meeting, links.questions)
+        return ask_about_referral_first(tx, meeting, questions, command.same_matter)
     if any(earlier.id != item.matter for earlier in links.same):
         return _link_and_put(tx, meeting, item, links, command)
     if links.replaces and not command.replaces:  # What it replaces can decide its budget.
