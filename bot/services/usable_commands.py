@@ -16,8 +16,8 @@ from bot.services.common.permissions import PERMISSIONS
 from bot.services.common.roles import Role
 from bot.services.common.visibility import Shown, can_see
 from bot.services.meetings.calling import list_draft_recipients, may_call
+from bot.services.people.chairs_deputy import list_arranging_actors
 from bot.services.people.in_body import roles_in
-from bot.services.people.on_decision import actors
 from bot.services.petitions.meeting_requests import find_extra_meeting_kind
 from bot.services.read_models.register import may_open_in
 from bot.services.record.signatories import names_for
@@ -82,7 +82,7 @@ def _list_allowed_by_terms(tx: Transaction, body: Body, roles: frozenset[Role]) 
     can_act_urgently = may_open_in(tx, body, person, Channel.URGENT).met
     can_chair = bool(roles & {Role.CHAIR, Role.VICE_CHAIR})
     is_ratified = any(rule.allowed and rule.needs_ratification for rule in terms.channels.values())
-    is_agenda_setter = not set(sets_agenda(terms)).isdisjoint(actors(tx, body.id, terms, person))
+    is_agenda_setter = not set(sets_agenda(terms)).isdisjoint(list_arranging_actors(tx, body.id, terms, person))
     meeting_kinds = [
         kind
         for kind in terms.meetings.kinds

@@ -83,6 +83,11 @@ readings:
     clause: "3.1.1"
     words: The Lead’s deputy must not be a member.
     setting: stand_in
+  - name: deputy-carries-on
+    number: 30
+    clause: "2.1"
+    words: A deputy who covers the Lead for a period can start votes, arrange meetings and agree agendas. If an absent Lead has none, more than half of the members can name one.
+    setting: chairs_deputy
   - name: vacant-seats-leave-the-base
     number: 20
     clause: "3.1.1"
@@ -413,6 +418,7 @@ alternates:
   reading: alternate-is-notified
   must_be_notified: true
 stand_in: {clause: "3.1.1", reading: a-member-stands-in}
+chairs_deputy: {clause: "2.1", reading: deputy-carries-on, named_by_members: true}
 proxies: {clause: "3.2.2", words: A proxy vote may be given., reading: proxy-is-no-presence, per_holder: 1}
 consensus:
   clause: "3.2.1"

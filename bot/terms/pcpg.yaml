@@ -92,6 +92,11 @@ readings:
     number: 31
     words: No clause says who calls a meeting, or sets a notice period. The Chair, Vice-Chair or secretary can call one.
     setting: meetings.kinds.additional.called_by
+  - name: alternate-carries-on
+    number: 31
+    clause: "3"
+    words: An alternate who covers the Chair or Vice-Chair for a period can arrange meetings and agree agendas in their place.
+    setting: chairs_deputy
   - name: every-second-month
     number: 8
     clause: "5"
@@ -313,6 +318,7 @@ alternates:
   words: each member is required to nominate an alternate to attend in their absence
   reading: alternate-is-notified
   must_be_notified: true
+chairs_deputy: {clause: "3", reading: alternate-carries-on}
 consensus:
   clause: "6"
   words: Where a decision is required the group should try to reach a consensus through discussion.

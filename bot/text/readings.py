@@ -80,6 +80,7 @@ STATED = frozenset(
 INFERRED = frozenset(
     {
         *("acts-for-another", "alternate-of-an-alternate", "already-a-member", "deputy-may-not-open"),
+        "deputy-may-not-act-alone",
         *("ruled-to-leave", "holder-recused", "signatory-recused", "recused-on-matter", "recused-on-agenda-item"),
         *("item-unruled", "declarations-unasked", "signed-by-decider", "signatory-voted", "signatory-named-elsewhere"),
         *("reason-needed", "plan-line-empty", "plan-not-alone", "consensus-unsaid", "partner-wrote"),

@@ -24,7 +24,7 @@ _KINDS_BY_TOPIC = {
     "deputy": (
         *("alternate-answered", "alternate-ended", "alternate-noted", "alternate-confirmed", "deputy-voted"),
         *("deputy-away", "cover-requested", "cover-ended-by-officer", "mandate-answered", "mandate-ended"),
-        *("cover-changed", "cover-held"),
+        *("cover-changed", "cover-held", "deputy-proposed", "deputy-proposal-sent", "proposed-deputy-answered"),
         *("return-noted", "return-answered", "address-check-news"),
         *("proxy-answered", "proxy-void", "proxy-at-risk", "proxy-period-at-risk", "proxy-holder-away"),
         *("proxy-votes", "proxy-votes-disowned"),

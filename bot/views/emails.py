@@ -66,7 +66,7 @@ IN_FULL = frozenset({
     "paper-not-in-pack", "vote-changed", "stand-in-request", "vote-stand-in",
     "deputy-voted", "absence-recorded", "absence-ended", "cover-ended-by-officer", "standing-question",
     "mandate-offer", "mandate-answered", "mandate-ended", "return-asked", "return-noted", "return-answered",
-    "cover-changed", "cover-held",
+    "cover-changed", "cover-held", "deputy-proposed", "deputy-proposal-sent", "proposed-deputy-answered",
     "alternate-noted", "alternate-confirmed", "meeting-notice", "meeting-moved", "meeting-stood-down",
     "meeting-tomorrow", "meeting-over", "stand-down-asked", "stand-in-named", "chair-absent", "chair-handed",
     "absent-asked", "agenda", "agenda-asked", "declare-asked", "invited", "invited-to-all", "invitation-ended",

@@ -61,11 +61,16 @@ class CoverAnswer(StrEnum):
     """A deputy declined, gave up the cover or left."""
     ATTENDING = "attending"
     """The member will attend a meeting after all."""
+    PROPOSED = "proposed"
+    """The secretary asked the members to name this deputy for the Chair. The rest are about that request."""
+    AGREED = "agreed"
+    NOT_AGREED = "not-agreed"
+    CLOSED = "closed"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CoverChoice:
-    """One entry about a member's cover. `subject` is the ID of an absence, a meeting, a vote or an interest."""
+    """One entry about a member's cover. `subject` is the ID of an absence, meeting, vote, interest or committee."""
 
     team: str
     id: str

@@ -82,6 +82,8 @@ class Mandate:
     """The IDs of the meetings and votes that a period leaves out, separated by commas."""
     takes_over: bool | None = None
     """Whether a newly named deputy is to cover the member's present absences. None if the member was not asked."""
+    by_members: bool | None = None
+    """The members named this deputy, because the Chair, who is `given_by`, was away and had none."""
     keeps_votes: bool | None = None
     """Set once it is ended or declined. Before 0.8.0 it was not, and the member was told that their votes had gone."""
 

@@ -7,6 +7,8 @@ from dataclasses import dataclass
 from datetime import datetime
 
 BY_URGENT_VOTE, BY_MEETING = "urgent-vote", "meeting"
+PART_TWO, PUBLIC = "part_two", "public"
+"""The question about which lines of an agenda are confidential, and the answer that none is."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -36,6 +38,11 @@ class Proposal:
     """The ID of the budget that the member chose, "-" if they chose none, or None if they were not asked."""
     form: Mapping[str, object] | None = None
     """The other answers needed to start the vote or call the meeting, by field name. None if it has none."""
+
+    @property
+    def has_confidential_lines(self) -> bool:
+        """Whether it drafts a meeting whose agenda has a Part II."""
+        return self.get_answer(PART_TWO) not in ("", PUBLIC)
 
     def get_answer(self, name: str) -> str:
         return str((self.form or {}).get(name, ""))

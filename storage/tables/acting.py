@@ -46,6 +46,7 @@ class Mandates(Row, table=True):
     item: str | None
     exceptions: str | None
     takes_over: bool | None
+    by_members: bool | None
     keeps_votes: bool | None
     __table_args__ = (
         UniqueConstraint("team", "id"),

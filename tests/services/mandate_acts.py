@@ -4,6 +4,12 @@ from __future__ import annotations
 
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
+from bot.services.alternates.members_choice import (
+    AnswerProposedDeputy,
+    ProposeDeputy,
+    answer_proposed_deputy,
+    propose_deputy,
+)
 from bot.services.alternates.returns import AnswerReturn, AskToReturn, answer_return, ask_to_return
 from bot.services.corrections.sending_answers import answer_sending_and_release
 from bot.services.meetings.alternate_confirmations import AnswerSending
@@ -19,6 +25,8 @@ ALLOWED = {
     "mandate-answer": {SIGNATORY},
     "mandate-end": {PEOPLE["dental"], COLLEAGUE},
     "absence-recording": {PEOPLE["lead"], SECRETARY},
+    "deputy-proposal": {SECRETARY},
+    "deputy-agreement": MEMBERS,
     "cover-ending": {SECRETARY},  # The Lead has a vote at the meeting.
     "alternate-confirmation": {PEOPLE["ahp"]},
     "return": {PEOPLE["dental"]},
@@ -41,7 +49,16 @@ async def acts(world):
     sending = (await world.parcels("alternate-noted"))[-1]
     await world.do(ask_to_return, AskToReturn, PEOPLE["dental"], mandate=named.mandate)
     lodged = {"body": body, "holder_person": PEOPLE["nursing"], "scope": "period", "last": "2027-03-01"}
+    leaderless = (await world.adopt(key="leaderless", channel="C0LEADERLESS")).body
+    await world.do(record_absence, RecordAbsence, SECRETARY, body=leaderless, member=PEOPLE["lead"], reason="Unwell")
+    proposed = await world.do(propose_deputy, ProposeDeputy, SECRETARY, body=leaderless, person=OTHER)
     return {
+        "deputy-proposal": (propose_deputy, ProposeDeputy, {"body": leaderless, "person": OTHER}),
+        "deputy-agreement": (
+            answer_proposed_deputy,
+            AnswerProposedDeputy,
+            {"body": leaderless, "proposal": proposed.request, "agrees": True},
+        ),
         "alternate-naming": (name_alternate, NameAlternate, {**standing, "person": OTHER}),
         "proxy-for-a-time": (give_standing_proxy, GiveStandingProxy, {**lodged, "instruction": None}),
         "mandate-answer": (answer_mandate, AnswerMandate, {"mandate": pending.mandate, "accept": True}),

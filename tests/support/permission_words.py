@@ -74,6 +74,8 @@ ACTS = {
     "alternate-naming": "name a deputy",
     "proxy-for-a-time": "give a proxy for a meeting or period",
     "mandate-answer": "accept or decline to cover a meeting or period",
+    "deputy-proposal": "ask the members to name an absent Chair's deputy",
+    "deputy-agreement": "agree to a deputy for an absent Chair",
     "absence-recording": "record another member's absence",
     "cover-ending": "end another member's cover, with a reason",
     "mandate-end": "end the cover",

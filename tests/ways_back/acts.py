@@ -210,7 +210,7 @@ OTHERS = {
         fill_blanks seat_people take_list name_officers set_first_days submit_draft discard_draft record_attempt
         tick_voters
         check_action change_rule date_change keep_document draft_meeting withdraw_proposal
-        withdraw_request record_nomination
+        withdraw_request record_nomination propose_deputy answer_proposed_deputy
     """,
     "Statements that are never counted": """
         confirm_yearly declare_nothing nobody_declares state_position declare_interest

@@ -10,7 +10,6 @@ from bot.services.common.fields import FieldErrors
 from bot.services.meetings.agenda_check import (
     ITEM,
     PART,
-    PART_TWO,
     PART_TWO_REASON,
     ROLE_PREFIX,
     ROW_PREFIX,
@@ -21,6 +20,7 @@ from bot.services.meetings.agenda_editing import AddItems
 from bot.services.meetings.drafts import DraftMeeting
 from bot.services.read_models.agenda_check import describe_check
 from bot.views.meetings.agenda_check import PAGES, START, add_check
+from storage.facts.proposals import PART_TWO
 
 if TYPE_CHECKING:
     from bot.handlers.core.context import Answer, HandlerContext

@@ -7,7 +7,13 @@ from typing import TYPE_CHECKING
 
 from bot.handlers.personal.committees import render_screen, render_tasks
 from bot.services.duties.lists import DutiesQuery, duties_of
-from bot.services.duties.single_task import RemindOwners, TaskQuery, find_request, find_task, remind_owners
+from bot.services.duties.single_task import (
+    RemindOwners,
+    TaskQuery,
+    find_request,
+    find_task,
+    remind_owners,
+)
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.read_models.ruling_request import RequestQuery, read_ruling_request
@@ -24,7 +30,10 @@ if TYPE_CHECKING:
     from bot.views.components.blocks import Block
 
 _LIST = "page.duties"
-_COVER_TASKS = frozenset({"answer-mandate", "answer-mandate-proxy"})
+_COVER_TASKS = {
+    **dict.fromkeys(("answer-mandate", "answer-mandate-proxy"), "mandate-offer"),
+    "agree-deputy": "deputy-proposed",
+}
 _RULING_TASKS = {"rule-on-conflict": "conflict-ruling", "rule-on-item": "item-ruling"}
 _REQUESTS = {
     "vote": ("reminder", "seat"),
@@ -56,7 +65,7 @@ async def _render_task(desk: HandlerContext, tap: Interaction, *, has_acted: boo
     elif current is not None and current.proposal:
         request = render("proposal-made" if name == "proposal" else "petition-due", None, current.proposal, (words,))
     elif name in _COVER_TASKS and (data := await desk.read(find_request, task_query)):
-        request = render("mandate-offer", None, data, (words,))
+        request = render(_COVER_TASKS[name], None, data, (words,))
     elif name in _RULING_TASKS and (current is not None or has_acted):
         asked = RequestQuery(act=tap.act, conflict=key.rpartition(":")[2], owed=current is not None)
         if (subject := await desk.read(read_ruling_request, asked)) is not None:

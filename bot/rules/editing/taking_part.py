@@ -17,6 +17,7 @@ _DEPUTIES: dict[str, Data] = {
     "counted": {"votes": False, "counts_as_present": True},
     "observes": {"votes": False, "counts_as_present": False},
 }
+_NAMED_BY_MEMBERS = "members"
 ANY_NUMBER = 1000
 """The limit on proxies that stands for no limit."""
 _PROXIES = {"one": 1, "two": 2, "any": ANY_NUMBER}
@@ -37,6 +38,11 @@ def _ask_cover(source: Source) -> Iterator[Question]:
     power = next((name for name, keys in _DEPUTIES.items() if keys == powers), None) if deputies else NO
     most = next((name for name, count in _PROXIES.items() if count == proxies.per_holder), None) if proxies else NO
     yield choose("deputies", power, (NO, *_DEPUTIES))
+    if deputies and source.terms.may_preside:
+        rule = source.terms.chairs_deputy
+        passes = NO if rule is None else _NAMED_BY_MEMBERS if rule.named_by_members else YES
+        can_name = source.terms.chair is not None or passes == _NAMED_BY_MEMBERS
+        yield choose("chair-away", passes, (NO, YES, *([_NAMED_BY_MEMBERS] if can_name else ())))
     yield choose("proxies", most, (NO, *_PROXIES))
 
 
@@ -47,6 +53,10 @@ def _write_cover(source: Source, answers: Answers) -> None:
         data |= {} if answers["deputies"] == NO else {"alternates": answers.cite(old, **_DEPUTIES[answers["deputies"]])}
         if old is None:  # Terms without a word of their own say "alternate", which is not what the form asked about.
             data["words"] = {"alternate": "deputy", **data.get("words", {})}
+    if answers.has_changed("chair-away") or answers["deputies"] == NO:
+        old = data.pop("chairs_deputy", None)
+        if NO not in (answers["deputies"], answers["chair-away"]):
+            data["chairs_deputy"] = answers.cite(old, named_by_members=answers["chair-away"] == _NAMED_BY_MEMBERS)
     if answers.has_changed("proxies"):
         old = data.pop("proxies", None)
         data |= (

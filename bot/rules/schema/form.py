@@ -16,6 +16,7 @@ from bot.rules.schema.meeting_slots import MeetingsForm
 from bot.rules.schema.people_slots import (
     AlternatesForm,
     BallotsForm,
+    ChairsDeputyForm,
     ConflictsForm,
     ContractorForm,
     ProxiesForm,
@@ -82,6 +83,7 @@ class TermsForm(Slot):
     vacancies: VacanciesForm = VacanciesForm()
     alternates: AlternatesForm | None = None
     stand_in: Said | None = None
+    chairs_deputy: ChairsDeputyForm | None = None
     proxies: ProxiesForm | None = None
     consensus: ConsensusForm | None = None
     classes: Annotated[tuple[ClassForm, ...], Field(min_length=1)]

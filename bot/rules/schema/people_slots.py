@@ -86,6 +86,15 @@ class AlternatesForm(Said):
         return self
 
 
+class ChairsDeputyForm(Said):
+    """A deputy who covers the Chair or Vice Chair for a period starts votes, arranges meetings and agrees agendas.
+
+    With `named_by_members`, more than half of the members in post can name a deputy for an absent Chair who has none.
+    """
+
+    named_by_members: bool = False
+
+
 class ProxiesForm(Said):
     """The rules for proxy votes. `per_holder` limits how many each member may hold, and `at_most` the total.
 

@@ -18,6 +18,7 @@ from bot.rules.schema.meeting_slots import MeetingsForm
 from bot.rules.schema.people_slots import (
     AlternatesForm,
     BallotsForm,
+    ChairsDeputyForm,
     ConflictsForm,
     ContractorForm,
     ProxiesForm,
@@ -190,6 +191,7 @@ class Terms:
     counts_first: tuple[str, ...] = ()
     """The seats that count if their holder also has another that casts an organisation's vote."""
     contractors: tuple[ContractorForm, ...] = ()
+    chairs_deputy: ChairsDeputyForm | None = None
     seat_ids: frozenset[str] = field(init=False)
     unit_ids: frozenset[str] = field(init=False)
     told_apart: frozenset[str] = field(init=False)

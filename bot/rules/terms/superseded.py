@@ -24,7 +24,7 @@ _SECTIONS = {
     "quorum": ("quorum.to_meet", "quorum.to_decide", "quorum.without"),
     "spending": ("signature",),
     "interests": ("conflicts",),
-    "deputies": ("alternates", "proxies", "stand_in", "duties.apologies-cover"),
+    "deputies": ("alternates", "proxies", "stand_in", "chairs_deputy", "duties.apologies-cover"),
     "remote": ("channels.remote", "ratification", "duties.ratification"),
     "urgent": ("channels.urgent",),
     "notice": ("meetings.kinds",),

@@ -53,6 +53,7 @@ from bot.services.people.at_meeting import (
     tell_at,
     unfit_at,
 )
+from bot.services.people.chairs_deputy import list_agreeing_seats, list_covered_offices
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.proxy_vote_receipts import tell_proxy_voters
@@ -237,7 +238,7 @@ def agree_agenda(tx: Transaction, command: AgreeAgenda) -> AgendaAgreed | Refusa
     if meeting.sitting.agenda_agreed_at is not None and not missing_before and not has_unagreed_changes(tx, meeting):
         return refuse_at(tx, "agenda-agreement", not_met(meeting.terms, "agenda-already-set", "meeting"), meeting)
 
-    seat = next(iter(meeting.rights_of(person)), "")
+    seat = next(iter(list_agreeing_seats(tx, meeting, person)), "")
     fact = Agreement(
         team=meeting.meeting.team,
         id=tx.new_id(),
@@ -252,8 +253,8 @@ def agree_agenda(tx: Transaction, command: AgreeAgenda) -> AgendaAgreed | Refusa
     missing = agenda_waits_for(tx, meeting)
 
     if missing:
-        for setter in setters(meeting):
-            is_awaited = setter != person and not set(meeting.rights_of(setter)).isdisjoint(missing)
+        for setter in setters(tx, meeting):
+            is_awaited = setter != person and not set(list_agreeing_seats(tx, meeting, setter)).isdisjoint(missing)
             if is_awaited and not has_unanswered_request(tx, meeting, setter):
                 tell_at(tx, "agenda-asked", meeting, setter, name_agenda(meeting.meeting.id, now))
     else:
@@ -283,10 +284,11 @@ def _finalise_agenda(tx: Transaction, meeting: MeetingFacts, now: datetime) -> N
 
 def check_may_agree(tx: Transaction, house: MeetingFacts, person: str) -> Finding | None:
     """Return why the person has no part in setting the agenda, or None. Everyone named in the terms has a part."""
-    if not set(sets_agenda(house.terms)).isdisjoint(house.rights_of(person)):
+    if not set(sets_agenda(house.terms)).isdisjoint(list_agreeing_seats(tx, house, person)):
         return None
     kind = house.meeting.kind
-    findings = [may_set_agenda(house.terms, by=actor, kind=kind) for actor in actors_at(tx, house, person)]
+    capacities = (*list_covered_offices(tx, house.body.id, house.terms, person), *actors_at(tx, house, person))
+    findings = [may_set_agenda(house.terms, by=actor, kind=kind) for actor in capacities]
     finding = first_met(findings)
     return None if finding.met else finding
 

@@ -9,6 +9,7 @@ from bot.rules.conduct.meetings import may_set_agenda, sets_agenda
 from bot.services.agenda.items import is_other_business
 from bot.services.agenda.paper_dates import list_links
 from bot.services.people.at_meeting import change, retell_at, tell_at
+from bot.services.people.chairs_deputy import add_deputies
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import Consent, ItemKind, ItemState
 from storage.message_keys import make_key, name_agenda, name_late_item
@@ -25,7 +26,7 @@ def ask_setters(tx: Transaction, house: MeetingFacts, about: str) -> None:
 
     While one late item awaits their answer, the next brings a message that lists them all, which is then updated.
     """
-    for person in setters(house):
+    for person in setters(tx, house):
         ask_setter(tx, house, about, person)
 
 
@@ -70,8 +71,8 @@ def has_late_request(tx: Transaction, meeting: MeetingFacts, person: str) -> boo
     return any(tx.has_message(make_key("agenda-asked", about, person)) for about in unanswered)
 
 
-def setters(house: MeetingFacts) -> tuple[str, ...]:
-    """Return the people who set the agenda: those named in the terms, or else the Chair.
+def setters(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:
+    """Return the people who set the agenda: those named in the terms, or else the Chair, with officers' deputies.
 
     A vacant chair passes to the next who may preside. If they may not set this agenda, return the members who may.
     """
@@ -81,7 +82,7 @@ def setters(house: MeetingFacts) -> tuple[str, ...]:
         chair = tuple(seat for seat in terms.may_preside if house.in_post.get(seat))[:1]
         allowed = tuple(seat.id for seat in terms.seats if may_set_agenda(terms, by=seat.id, kind=kind).met)
         seats = allowed if allowed and set(chair).isdisjoint(allowed) else chair
-    return tuple(dict.fromkeys(person for seat in seats if (person := house.in_post.get(seat)) is not None))
+    return add_deputies(tx, house.body.id, terms, filter(None, map(house.in_post.get, seats)))
 
 
 def list_up_to_date(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:

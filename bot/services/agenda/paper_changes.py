@@ -57,7 +57,7 @@ def note_paper_change(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, 
 
 def _choose_senders(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> list[str]:
     """Return who is offered the update: the user if they can send it, then the secretary, then the agenda's setters."""
-    for people in ((tx.act.person,), tx.officers(meeting.body.id, SECRETARIAT), setters(meeting)):
+    for people in ((tx.act.person,), tx.officers(meeting.body.id, SECRETARIAT), setters(tx, meeting)):
         editors = (person for person in people if person and unfit_at(tx, "agenda-edit", meeting, person) is None)
         if senders := [person for person in editors if not is_item_hidden(tx, item.id, person)]:
             return senders

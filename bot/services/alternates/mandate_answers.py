@@ -110,7 +110,10 @@ def _record_answer(tx: Transaction, body: Body, mandate: Mandate, command: Answe
     mandate = replace(mandate, state=state, answered_at=now)
     data = {"mandate": mandate.id, "accepted": command.accept}
     tx.log(body.id, f"slack:{mandate.kind.value}:answered", data | {"of_seat": mandate.seat})
-    tell_mandate(tx, "mandate-answered", body, mandate, mandate.given_by)
+    if command.accept or not mandate.by_members:
+        tell_mandate(tx, "mandate-answered", body, mandate, mandate.given_by)
+    if mandate.by_members and mandate.recorded_by:
+        tell_mandate(tx, "proposed-deputy-answered", body, mandate, mandate.recorded_by)
     tell_mandate(tx, "mandate-offer", body, mandate, mandate.person, anew=True)
     refresh_mandate_messages(tx, body, mandate)
     if mandate.only_when_away:

@@ -27,6 +27,7 @@ from storage.facts import MandateKind, OfferState
 from storage.message_keys import make_key
 
 if TYPE_CHECKING:
+    from bot.rules.terms.parts import Terms
     from storage.facts import Body, Mandate, OutboxMessage
     from storage.transaction import Transaction
 
@@ -59,6 +60,7 @@ def on_record(tx: Transaction, mandate: Mandate) -> dict[str, object]:
 def _describe_origin(mandate: Mandate) -> dict[str, object]:
     facts = {"only_when_away": mandate.only_when_away, "presumed": mandate.presumed, "recorded_by": mandate.recorded_by}
     facts |= {"called_for": mandate.called_for, "item": mandate.item, "takes_over": mandate.takes_over}
+    facts |= {"by_members": mandate.by_members}
     return {name: value for name, value in facts.items() if value}
 
 
@@ -84,6 +86,7 @@ def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
         "clause": rule.clause if rule else "",
         "free": mandate.kind is MandateKind.PROXY and mandate.instruction is None,
         **_describe_origin(mandate),
+        **({"has_powers": True} if _gives_powers(terms, mandate) else {}),
     }
     if mandate.kind is MandateKind.ALTERNATE and are_deputies_voteless(terms):
         data["authority"] = False
@@ -113,6 +116,11 @@ def told_of(tx: Transaction, body: Body, mandate: Mandate) -> dict[str, object]:
         "ends_at": mandate.ends_at,
     }
     return data | {name: at.isoformat() for name, at in moments.items() if at is not None}
+
+
+def _gives_powers(terms: Terms, mandate: Mandate) -> bool:
+    is_period = mandate.kind is MandateKind.ALTERNATE and mandate.begins_at is not None
+    return is_period and terms.chairs_deputy is not None and mandate.seat in terms.may_preside
 
 
 def has_other_cover(tx: Transaction, mandate: Mandate) -> bool:

@@ -11,6 +11,7 @@ from bot.rules.terms.counting_seats import list_own_seats
 from bot.services.alternates.candidates import People, candidates
 from bot.services.alternates.mandate_spans import MeetingLine, meetings_ahead
 from bot.services.alternates.mandates import seat_in
+from bot.services.alternates.members_choice import can_propose_deputy
 from bot.services.common.cover import is_in_force, list_current_cover
 from bot.services.common.looking import LIVE_OFFER_STATES, can_see_in_body
 from bot.services.common.permissions import check_role, check_timing, not_met
@@ -116,6 +117,8 @@ class ActingBrief:
     """The cover for single votes that the reader has accepted from others."""
     can_record: bool = False
     """The reader may record another member's absence."""
+    can_propose_deputy: bool = False
+    """The reader may ask the members to name a deputy for the absent Chair."""
     endable: tuple[MandateLine | VoteCoverLine, ...] = ()
     """Other members' cover, if the reader is an officer."""
     committees: tuple[tuple[str, str], ...] = ()
@@ -178,6 +181,7 @@ def read_cover_list(tx: Transaction, query: ActingQuery) -> ActingBrief | None:
         for_votes=tuple(own),
         held_for_votes=tuple(line for line in for_votes if (line.person, line.state) == (person, OfferState.ACCEPTED)),
         can_record=check_role("absence-recording", roles, brief.terms) is None,
+        can_propose_deputy=can_propose_deputy(tx, brief.body),
         endable=(*(_build_line(tx, replace(m, instruction=None)) for m in mandates), *deputies),
         names={**brief.names, **dict(brief.members), **{who: user.name for who, user in people.items()}},
         committees=tuple((body.id, body.name) for body in bodies_of(tx, person) if body.id != brief.body.id),

@@ -125,7 +125,7 @@ def list_meetings_left_out(tx: Transaction, mandate: Mandate) -> list[datetime]:
 
 
 def list_cover_moments(tx: Transaction, body: str) -> list[datetime]:
-    """Return when each period was accepted and begins, when cover in any state expires, and the bounds of absences."""
+    """Return when each period was accepted, begins or was ended, when any cover expires, and absences' bounds."""
     mandates = tx.mandates_ever(body)
     covered = {mandate.meeting for mandate in mandates if mandate.meeting}
     meetings = tx.meetings_ever(body) if covered else ()
@@ -134,6 +134,7 @@ def list_cover_moments(tx: Transaction, body: str) -> list[datetime]:
         *(moment for mandate in periods for moment in (mandate.begins_at, mandate.answered_at) if moment),
         *(moment for absence in tx.absences(body) for moment in (absence.begins_at, absence.ends_at) if moment),
         *(mandate.ends_at for mandate in mandates if mandate.ends_at),
+        *(mandate.ended_at for mandate in mandates if mandate.begins_at and mandate.ended_at),
         *(meeting.held_at + MEETING_LENGTH for meeting in meetings if meeting.id in covered),
     ]
 

@@ -104,6 +104,8 @@ PERMISSIONS: Mapping[str, Authority] = {
         When.ALWAYS, "not-the-mandate", "alternates", Role.GRANTOR, Role.NOMINEE, matter=Matter.OFFER
     ),
     "absence-recording": _permit(When.ALWAYS, "not-recording-absence", "alternates", Role.CHAIR, Role.SECRETARIAT),
+    "deputy-proposal": _permit(When.ALWAYS, "not-proposing-a-deputy", "alternates", Role.SECRETARIAT),
+    "deputy-agreement": _permit(When.ALWAYS, "not-a-member-here", "membership", Role.HOLDER),
     "cover-ending": _permit(
         When.ALWAYS,
         "not-ending-cover",

@@ -61,6 +61,7 @@ _PUBLIC_FIELDS = {
     # Read models.
     "DecisionBrief": """
         id ref body decision_class class_title opened_as channel opened_by opened_at closes_at zone state closed_at
+        opened_for
         terms outlook outcome announced seats conflicts nominations proxies signature ratification next_meeting
         asked_meeting answered reader attendees votes_received free_proxies chosen names consenting steps recorded
         taken_down presiding dispute unsigned signatories room in_place_of approvals confidential check periods

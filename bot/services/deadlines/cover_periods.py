@@ -1,4 +1,4 @@
-"""Give an open vote back to the member when the period of their deputy or proxy is over."""
+"""Move open votes and requests between a member and their deputy or proxy, as a period begins or ends."""
 
 from __future__ import annotations
 
@@ -7,11 +7,15 @@ from typing import TYPE_CHECKING
 from bot.services.alternates.applied_mandates import LIMIT, BeginMandates, begin_mandates
 from bot.services.alternates.ending_absences import retire_past_absences
 from bot.services.alternates.mandate_messages import retire_past_cover
+from bot.services.alternates.members_choice import close_needless_request
 from bot.services.alternates.offers import end_nomination, end_proxy
 from bot.services.alternates.settling_cover import settle_cover
 from bot.services.common.messages import notify
-from bot.services.decisions.proposals import warn_proposers
+from bot.services.decisions.proposals import reassign_proposals, warn_proposers
+from bot.services.meetings.agreement_requests import ask_those_awaited
+from bot.services.people.chairs_deputy import list_periods_ever
 from bot.services.people.on_decision import find_expired_mandate
+from bot.services.petitions.single_requests import reassign_requests
 from bot.services.record.awaited_rulings import forward_all_requests
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
@@ -37,8 +41,24 @@ def update_cover(tx: Transaction, command: BeginMandates) -> bool:
     retire_past_cover(tx, command.body)
     retire_past_absences(tx, command.body)
     forward_all_requests(tx, command.body)
+    _pass_on_officers_requests(tx, command.body)
     warn_proposers(tx, command.body)
     return True
+
+
+def _pass_on_officers_requests(tx: Transaction, body_id: str) -> None:
+    """Send an absent officer's unanswered requests to their deputy, and take them back once the cover is over."""
+    if (body := tx.body(body_id)) is None:
+        return
+    close_needless_request(tx, body)
+    terms, holders = tx.terms(body.terms), tx.holders(body_id)
+    officers = set(map(holders.get, terms.may_preside))
+    deputies = sorted({cover.person for cover in list_periods_ever(tx, body_id, terms) if cover.given_by in officers})
+    for deputy in deputies:
+        reassign_proposals(tx, body_id, deputy)
+        reassign_requests(tx, body_id, leaver=deputy)
+    if deputies:
+        ask_those_awaited(tx, body_id, deputies)
 
 
 def _end_expired(tx: Transaction, decision: Decision) -> list[Nomination]:

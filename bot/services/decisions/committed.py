@@ -12,6 +12,7 @@ from bot.services.common.messages import get_body, notify
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.decisions.funding import sum_written
+from bot.services.people.away import find_away
 from bot.services.people.in_body import those_presiding
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import roles_in
@@ -55,7 +56,10 @@ def ask_committed(tx: Transaction, decision: Decision) -> None:
 
 
 def list_asked(tx: Transaction, decision: Decision) -> tuple[str, ...]:
-    return those_presiding(tx, get_body(tx, decision)) or tx.officers(decision.body, SECRETARIAT)
+    """Return the Chair and, while they are away, the secretaries. A deputy has no power over budgets."""
+    chairs = those_presiding(tx, get_body(tx, decision))
+    is_away = find_away(tx, decision.body).issuperset(chairs)
+    return tuple(dict.fromkeys((*chairs, *(tx.officers(decision.body, SECRETARIAT) if is_away else ()))))
 
 
 def record_committed(tx: Transaction, command: RecordCommitted) -> CommittedRecorded | Refusal | FieldErrors:

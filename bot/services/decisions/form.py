@@ -45,8 +45,8 @@ from bot.services.decisions.reopening import find_reopened
 from bot.services.decisions.replaced_spending import ask_whole_cost, check_spending_kept
 from bot.services.decisions.rescinding import check_no_cost, with_original_class
 from bot.services.people.away import can_vice_chair_act
+from bot.services.people.chairs_deputy import list_covered_offices, list_opening_actors
 from bot.services.people.clocks import clocks_of
-from bot.services.people.on_decision import actors
 from bot.services.record.lost_before import not_its_turn
 from bot.terms.bank_holidays import bank_holidays
 from storage.facts import MandateKind
@@ -258,7 +258,7 @@ def permitted(
             holidays=() if now is None else bank_holidays(terms.holidays, now.year),
             chair_away=can_vice_chair_act(tx, body.id, terms),
         )
-        for actor in actors(tx, body.id, terms, draft.opened_by or tx.act.person)
+        for actor in list_opening_actors(tx, body.id, terms, draft.opened_by or tx.act.person, draft.channel)
     ]
     finding = next((finding for finding in findings if finding.met), findings[0])
     return explain_to_deputy(tx, body, draft.opened_by or tx.act.person, draft.channel, finding)
@@ -266,11 +266,20 @@ def permitted(
 
 def explain_to_deputy(tx: Transaction, body: Body, person: str, way: Channel, finding: Finding) -> Finding:
     """Tell a deputy who may open a decision, instead of that they are not a member. Return any other finding as is."""
+    terms = tx.terms(body.terms)
+    rule = terms.channels[way]
+    is_refused_action = way is Channel.URGENT and finding.code in ("no-seat", "may-not-open")
+    if (
+        is_refused_action
+        and terms.channels[Channel.REMOTE].allowed
+        and list_covered_offices(tx, body.id, terms, person)
+    ):
+        code = "deputy-may-not-act-alone"
+        return not_met(code, rule, who=named(rule.opened_by))
     if finding.code != "no-seat":
         return finding
     if all(cover.person != person for cover in list_current_cover(tx, body.id, MandateKind.ALTERNATE)):
         return finding
-    rule = tx.terms(body.terms).channels[way]
     code = "deputy-may-not-open"
     return not_met(code, rule, channel=way.value, who=named(rule.opened_by))
 

@@ -16,7 +16,8 @@ from bot.services.decisions.proposals import may_open_some
 from bot.services.matters.headings import list_governed_motions
 from bot.services.matters.interests import get_interest_id, has_interest
 from bot.services.matters.shared_interests import list_current_interests, list_heading_matters, list_part_matters
-from bot.services.people.on_decision import SECRETARIAT, actors
+from bot.services.people.chairs_deputy import list_arranging_actors
+from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.recusals import has_declared, list_declared_on
 from bot.services.record.disputes import list_successors
 from bot.services.record.participants import list_participants
@@ -143,7 +144,7 @@ def _choose_offer(tx: Transaction, body_id: str, person: str) -> str:
     """Offer a vote between meetings to someone who may start one, and the next agenda to anyone else."""
     body = tx.body(body_id)
     terms = tx.terms(body.terms) if body else None
-    capacities = actors(tx, body_id, terms, person) if terms else ()
+    capacities = list_arranging_actors(tx, body_id, terms, person) if terms else ()
     return (
         "vote" if terms and any(may_open_some(terms, actor, Channel.REMOTE).met for actor in capacities) else "agenda"
     )

@@ -42,6 +42,7 @@ from bot.services.decisions.urgent import declare_registered_interests, told_bef
 from bot.services.decisions.withdrawing_actions import withdraw_action
 from bot.services.interests.suggestions import suggest_on
 from bot.services.matters.shared_interests import list_heading_matters
+from bot.services.people.chairs_deputy import find_covered_officer
 from bot.services.people.on_decision import offices
 from bot.services.record.dispute_stage import still_in_dispute
 from bot.services.record.entries import hold_action_if_unchecked
@@ -259,8 +260,12 @@ def enter(
     decision = replace(decision, attempt=attempt, again_of=earlier.id if earlier else None, matter=matter)
     decision = with_discussion(tx, with_original_report(tx, decision))
     tx.add_decision(decision, electorate)
-    reopens = {"after": earlier.id} if earlier else {}
-    tx.log(body.id, "slack:decision:opened", {**build_opening_log_entry(tx, decision), **reopens}, decision=decision.id)
+    origin = {"after": earlier.id} if earlier else {}
+    if decision.channel is Channel.REMOTE and (
+        officer := find_covered_officer(tx, body.id, tx.terms(body.terms), decision.opened_by, now)
+    ):
+        origin["deputy_for"] = officer
+    tx.log(body.id, "slack:decision:opened", {**build_opening_log_entry(tx, decision), **origin}, decision=decision.id)
     tx.checkpoint(body.id)
     keep_funding(tx, decision, draft)
     decision = carry_spending(tx, decision)

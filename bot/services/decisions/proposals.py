@@ -9,6 +9,7 @@ from bot.rules.conduct.votes import may_open
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.currencies import STERLING
+from bot.services.alternates.members_choice import can_members_name_deputy
 from bot.services.common.currency import describe_currency, get_currency
 from bot.services.common.fields import (
     REASON_LIMIT,
@@ -30,6 +31,7 @@ from bot.services.decisions.form import FIELD_OF, permitted, read_draft
 from bot.services.decisions.papers import check_room, store_files
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.people.away import find_away
+from bot.services.people.chairs_deputy import add_deputies
 from bot.services.people.in_body import roles_in
 from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT
 from bot.services.record.chosen_budget import NO_BUDGET, list_offered_budgets
@@ -99,11 +101,11 @@ class ProposalDeclined:
 
 
 def openers(tx: Transaction, body: Body) -> tuple[str, ...]:
-    """Return the members and secretaries whom the terms allow to start a vote between meetings."""
+    """Return the members, secretaries and deputies whom the terms allow to start a vote between meetings."""
     terms = tx.terms(body.terms)
     people = (person for seat, person in tx.holders(body.id).items() if person and may_open_some(terms, seat).met)
     secretaries = tx.officers(body.id, SECRETARIAT) if may_open_some(terms, ROLE_SECRETARIAT).met else ()
-    return tuple(dict.fromkeys((*people, *secretaries)))
+    return tuple(dict.fromkeys((*add_deputies(tx, body.id, terms, people), *secretaries)))
 
 
 def may_open_some(terms: Terms, by: str | None, way: Channel = Channel.REMOTE, *, chair_away: bool = False) -> Finding:
@@ -220,16 +222,14 @@ def _send_receipt(tx: Transaction, body: Body, proposal: Proposal, asked: Sequen
         **describe_proposal(body, proposal, currency=get_currency(tx, body.id)),
         "asked": " ".join(asked),
         "away": are_away,
+        **({"can_name_deputy": True} if are_away and can_members_name_deputy(tx, body) else {}),
     }
     about = name_sent_proposal(proposal.id, are_away=are_away)
     notify_about_body(tx, "proposal-sent", body, proposal.proposed_by, about, data=receipt)
 
 
 def warn_proposers(tx: Transaction, body_id: str) -> None:
-    """Tell those with an unanswered proposal if everyone who could start its vote is now away.
-
-    The power to start a vote does not pass to a deputy.
-    """
+    """Tell those with an unanswered proposal if everyone who could start its vote is now away."""
     proposals = [proposal for proposal in tx.proposals_open(body_id) if proposal.route != BY_MEETING]
     if not proposals or (body := tx.body(body_id)) is None:
         return

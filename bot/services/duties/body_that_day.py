@@ -14,6 +14,7 @@ from bot.services.duties.duty import NO_DAY, Duty
 from bot.services.duties.owners import BodyPeople
 from bot.services.duties.reading_ahead import meetings_that_matter
 from bot.services.people.at_meeting import load_meeting
+from bot.services.people.chairs_deputy import add_deputies
 from bot.services.people.confidence import to_everybody
 from bot.services.people.held_meetings import is_held
 from bot.services.people.looking_at_meetings import find_expected_chair
@@ -33,6 +34,8 @@ if TYPE_CHECKING:
 
 DUTY_DONE = "duty-done"
 """The `act` of a duty that is complete only when someone marks it as done."""
+_ARRANGING = frozenset({"call-meeting", "meeting-agenda", "meeting-stand-down"})
+"""The acts of the duties that an absent officer's deputy shares."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -127,7 +130,10 @@ class BodyThatDay(BodyPeople):
             "words": self.terms.words,
         }
         fields.update(more)
-        return Duty(on=on, owners=owners or self.presiding or self.secretariat, act=act, **fields)
+        owners = owners or self.presiding or self.secretariat
+        if act in _ARRANGING:
+            owners = add_deputies(self.tx, self.body.id, self.terms, owners)
+        return Duty(on=on, owners=owners, act=act, **fields)
 
     def about(
         self, meeting: Meeting, name: str, /, on: date, owners: tuple[str, ...], act: str, **more: Unpack[DutyFields]

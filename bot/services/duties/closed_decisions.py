@@ -10,6 +10,7 @@ from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
 from bot.rules.schema.basics import Actor
 from bot.services.corrections.confirmers import find_waiting, list_awaited
+from bot.services.decisions import committed
 from bot.services.decisions.casting_vote import awaits_chair
 from bot.services.decisions.signature import signatories
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting, on_decision
@@ -129,7 +130,9 @@ def _list_decision_duties(here: BodyThatDay, terms: Terms, facts: DecisionFacts)
 
 def _list_spent_duty(here: BodyThatDay, decision: Decision) -> Iterator[Duty]:
     if (asked_at := find_question_time(here.tx, decision)) is not None:
-        yield _build_duty(here, decision, "record-committed", here.presiding or here.secretariat, "", asked=asked_at)
+        yield _build_duty(
+            here, decision, "record-committed", committed.list_asked(here.tx, decision), "", asked=asked_at
+        )
 
 
 def _is_followed_up(tx: Transaction, facts: DecisionFacts) -> bool:

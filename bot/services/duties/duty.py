@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 OF_THE_TERMS = frozenset(
     {
         *(OWN, "alternate", "vacancy", "missed-meetings", "member-absent", "member-taken-up"),
-        *("answer-mandate", "answer-mandate-proxy"),
+        *("answer-mandate", "answer-mandate-proxy", "agree-deputy"),
     }
 )
 """The duties whose title comes from the terms, or is a person's name. Any other duty's title was typed by a user."""

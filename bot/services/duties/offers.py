@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
-from datetime import datetime
+from datetime import date, datetime
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import asks_for_authority
 from bot.rules.days.dates import DAY
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel
+from bot.services.alternates.members_choice import find_awaited_answers
 from bot.services.bodies.appointing_rights import has_lapsed
 from bot.services.bodies.handover_requests import seconders
 from bot.services.common.cover import list_cover_requests
@@ -45,6 +46,7 @@ OPEN = frozenset({SittingState.CALLED, SittingState.SITTING})
 def on_offers(here: BodyThatDay) -> Iterator[Duty]:
     """Yield the duties to answer requests and proposals, rule on agenda items and approve pending changes."""
     yield from _list_cover_requests(here)
+    yield from _list_proposed_deputy(here)
     yield from _list_proposal_duties(here)
     for meeting in here.meetings:
         sitting = here.sittings.get(meeting.id)
@@ -135,6 +137,17 @@ def _list_proposal_duties(here: BodyThatDay) -> Iterator[Duty]:
 def _has_begun(here: BodyThatDay, meeting: Meeting) -> bool:
     sitting = here.sittings.get(meeting.id)
     return sitting is not None and (sitting.began_at is not None or meeting.held_at <= here.now)
+
+
+def _list_proposed_deputy(here: BodyThatDay) -> Iterator[Duty]:
+    """Yield the members' task of agreeing to the Chair's deputy. It has no date, because they need not agree."""
+    if (awaited := find_awaited_answers(here.tx, here.body)) is None or not awaited[1]:
+        return
+    request, members = awaited
+    deputy = here.tx.person(request.deputy or "")
+    fields: DutyFields = {"subject": f"{here.body.id} {request.id}", "since": request.at}
+    fields["title"] = deputy.name if deputy else ""
+    yield here.owed("agree-deputy", request.id, date.max, members, "agree-deputy", **fields)
 
 
 def _list_cover_requests(here: BodyThatDay) -> Iterator[Duty]:

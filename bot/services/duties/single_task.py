@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
 from bot.services.alternates.mandate_messages import told_of
+from bot.services.alternates.members_choice import describe_own_request
 from bot.services.common.messages import notify_about_body
 from bot.services.common.visibility import Shown, can_see
 from bot.services.decisions.proposals import describe_proposal
@@ -88,7 +89,10 @@ def find_task(tx: Transaction, query: TaskQuery) -> TaskBrief | None:
 
 def find_request(tx: Transaction, query: TaskQuery) -> Mapping[str, object]:
     """Return the data of the request for cover that a task is about, also once the reader has answered it."""
-    mandate, body = tx.mandate(query.key.partition(":")[2]), tx.body(query.body)
+    (name, _, subject), body = query.key.partition(":"), tx.body(query.body)
+    if body is not None and name == "agree-deputy":
+        return describe_own_request(tx, body, subject)
+    mandate = tx.mandate(subject)
     if mandate is None or body is None or (mandate.body, mandate.person) != (body.id, query.act.person):
         return {}
     return {**told_of(tx, body, mandate), "to": mandate.person}

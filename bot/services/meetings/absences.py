@@ -116,6 +116,8 @@ class AbsenceRecorded:
     """The member gets a direct message about the request or apologies, which is updated as they change."""
     keeps_cover: bool = False
     """No cover was chosen, but a deputy or proxy was already in place for the meeting."""
+    needs_deputy: str = ""
+    """The committee's ID, if its secretary can now ask the members to name the Chair's deputy."""
     has_warned_givers: bool = False
     """Members whose free proxy this person holds between meetings were told of the absence."""
     is_period: bool = False

@@ -32,6 +32,7 @@ from bot.services.people.proxy_instructions import list_voted_items
 from bot.services.people.proxy_items import list_with_headings
 from bot.services.people.recusals import list_declared_at
 from storage.facts import ItemKind
+from storage.facts.proposals import PART_TWO, PUBLIC
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -44,9 +45,7 @@ KEEP = "keep"
 LEAVE_OFF = "off"
 ROW_PREFIX = "line."
 """A row's key follows this in the name of its field."""
-PART_TWO = "part_two"
 PART_TWO_REASON = "part_two_reason"
-PUBLIC = "public"
 ITEM = "to-item"
 PART = "to-part"
 """The roles that a line can be given, which are also the names of the fields that give them."""

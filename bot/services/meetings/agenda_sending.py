@@ -20,6 +20,7 @@ from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.common.permissions import not_met
 from bot.services.meetings.agenda_editing import EDIT, load_editable
 from bot.services.people.at_meeting import load_meeting, post_agenda, refuse_at, tell_at
+from bot.services.people.chairs_deputy import list_agreeing_seats
 from bot.services.people.meeting_hours import is_agenda_past
 from storage.facts import Act
 from storage.message_keys import make_key, name_agenda
@@ -74,7 +75,7 @@ def send_agenda(tx: Transaction, command: SendAgenda) -> AgendaSent | Refusal:
 
 
 def _can_agree(tx: Transaction, meeting: MeetingFacts, missing: tuple[str, ...], person: str) -> bool:
-    is_awaited = not missing or not set(missing).isdisjoint(meeting.rights_of(person))
+    is_awaited = not missing or not set(missing).isdisjoint(list_agreeing_seats(tx, meeting, person))
     return is_awaited and check_may_agree(tx, meeting, person) is None
 
 
@@ -83,7 +84,7 @@ def is_with_others(tx: Transaction, query: MeetingQuery) -> bool:
     meeting = load_meeting(tx, query.meeting, lock=False)
     if meeting is None or _can_agree(tx, meeting, agenda_waits_for(tx, meeting), query.act.person):
         return False
-    if any(_is_already_asked(tx, meeting, person) for person in setters(meeting)):
+    if any(_is_already_asked(tx, meeting, person) for person in setters(tx, meeting)):
         return True
     changed_at = find_last_change(tx, meeting)
     moments = {
@@ -94,7 +95,7 @@ def is_with_others(tx: Transaction, query: MeetingQuery) -> bool:
         tx.posted_at(make_key("agenda-asked", name_agenda(query.meeting, moment), person)) is not None
         for moment in moments
         if changed_at is None or moment >= changed_at
-        for person in setters(meeting)
+        for person in setters(tx, meeting)
     )
 
 
@@ -115,8 +116,8 @@ def _send_update(tx: Transaction, meeting: MeetingFacts) -> AgendaSent | Refusal
 def _ask_for_agreement(tx: Transaction, meeting: MeetingFacts, missing: tuple[str, ...]) -> None:
     """Ask each person whose agreement is needed. They are asked again only if an item has been added or renamed."""
     changed_at = max(map(get_change_time, tx.items(meeting.meeting.id)))
-    for person in setters(meeting):
-        is_awaited = not missing or not set(missing).isdisjoint(meeting.rights_of(person))
+    for person in setters(tx, meeting):
+        is_awaited = not missing or not set(missing).isdisjoint(list_agreeing_seats(tx, meeting, person))
         if is_awaited and not _is_already_asked(tx, meeting, person):
             tell_at(tx, "agenda-asked", meeting, person, name_agenda(meeting.meeting.id, changed_at))
     tx.log(meeting.body.id, "slack:agenda:agreement-asked", {"meeting": meeting.meeting.id})

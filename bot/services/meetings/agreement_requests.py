@@ -1,6 +1,8 @@
-"""Pass requests to agree an agenda or a cancellation to those who can answer, when a seat changes hands."""
+"""Pass requests to agree an agenda or a cancellation to those who can answer, after a change of member or deputy."""
 
 from __future__ import annotations
+
+from collections.abc import Collection
 
 from bot.rules.conduct.meetings import sets_agenda, stands_down
 from bot.services.agenda.agenda import agenda_waits_for
@@ -13,8 +15,9 @@ from bot.services.agenda.agreement import (
     setters,
 )
 from bot.services.common.cover import MEETING_LENGTH
-from bot.services.meetings.standing_down import agreed_to_stand_down
+from bot.services.meetings.standing_down import agreed_to_stand_down, ask_to_stand_down
 from bot.services.people.at_meeting import load_meeting, tell_at
+from bot.services.people.chairs_deputy import list_agreeing_seats
 from bot.services.people.meeting_facts import MeetingFacts
 from storage.facts import Appointment, PlaceKind, SittingState
 from storage.message_keys import make_key, name_agenda
@@ -23,27 +26,31 @@ from storage.transaction import Transaction
 
 def forward_agreement_requests(tx: Transaction, changed: Appointment, *, has_successor: bool = False) -> None:
     """Update the requests already sent, and ask whoever is now awaited. A successor is asked on taking the seat."""
-    for sitting in tx.sittings_at_hand(changed.body) if changed.kind is PlaceKind.SEAT else ():
+    if changed.kind is PlaceKind.SEAT and not has_successor:
+        holders = {post.person for post in tx.appointments(changed.body) if post.place == changed.place}
+        ask_those_awaited(tx, changed.body, holders)
+
+
+def ask_those_awaited(tx: Transaction, body: str, earlier: Collection[str]) -> None:
+    """Send the requests about coming meetings to anyone who lacks them. `earlier` may have been asked instead."""
+    for sitting in tx.sittings_at_hand(body):
         is_open = sitting.state in (SittingState.CALLED, SittingState.SITTING)
         if not is_open or (meeting := load_meeting(tx, sitting.meeting, lock=False)) is None:
             continue
-        asked = _list_asked_about_agenda(tx, meeting, changed)
-        if has_successor or meeting.meeting.held_at + MEETING_LENGTH <= tx.now():
+        if meeting.meeting.held_at + MEETING_LENGTH <= tx.now():
             continue
+        asked = _list_asked_about_agenda(tx, meeting, earlier)
         if has_unagreed_changes(tx, meeting) or (asked and sitting.agenda_agreed_at is None):
             _ask_about_agenda(tx, meeting, asked)
         if sitting.state is SittingState.CALLED and (agreed := agreed_to_stand_down(tx, meeting)):
-            for seat in stands_down(meeting.terms):
-                if seat not in agreed and (person := meeting.in_post.get(seat)):
-                    tell_at(tx, "stand-down-asked", meeting, person)
+            ask_to_stand_down(tx, meeting, (seat for seat in stands_down(meeting.terms) if seat not in agreed))
 
 
-def _list_asked_about_agenda(tx: Transaction, meeting: MeetingFacts, changed: Appointment) -> set[str]:
-    """Return who has a request to agree the agenda, among those who set it or have held the seat."""
-    people = {post.person for post in tx.appointments(changed.body) if post.place == changed.place}
+def _list_asked_about_agenda(tx: Transaction, meeting: MeetingFacts, people: Collection[str]) -> set[str]:
+    """Return who has a request to agree the agenda, among those who set it and these people."""
     asked = set()
     for about in asked_about(tx, meeting):
-        for person in sorted({*people, *setters(meeting)}):
+        for person in sorted({*people, *setters(tx, meeting)}):
             if tx.posted_at(make_key("agenda-asked", about, person)) is not None:
                 asked.add(person)
     return asked
@@ -54,8 +61,8 @@ def _ask_about_agenda(tx: Transaction, meeting: MeetingFacts, already_asked: set
     missing, late = agenda_waits_for(tx, meeting), [item for item in proposed(tx, meeting) if item.late]
     must_confirm = not missing and bool(sets_agenda(meeting.terms))
     changed_at = max(map(get_change_time, tx.items(meeting.meeting.id)))
-    for person in setters(meeting):
-        if missing and set(missing).isdisjoint(meeting.rights_of(person)):
+    for person in setters(tx, meeting):
+        if missing and set(missing).isdisjoint(list_agreeing_seats(tx, meeting, person)):
             continue
         if late and not must_confirm:
             ask_setter(tx, meeting, late[-1].id, person)

@@ -37,9 +37,10 @@ from bot.services.meetings.past_meetings import (
     preview_notice,
 )
 from bot.services.people.at_meeting import announce_at, change, days_off, first_met, load_meeting, tell_at
+from bot.services.people.chairs_deputy import find_covered_officer, list_arranging_actors
 from bot.services.people.in_body import bodies_for
 from bot.services.people.meeting_notices import noticed, send_notices_to_appointee
-from bot.services.people.on_decision import SECRETARIAT, actors
+from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.short_notice import map_members
 from bot.services.petitions.meeting_requests import answer_with, asked_for, list_callers
 from bot.services.petitions.single_requests import grant_requests, lock_requests
@@ -235,7 +236,7 @@ def choose_refusal(terms: Terms, findings: dict[str, Finding]) -> Finding | None
 
 def may_call(tx: Transaction, body: Body, terms: Terms, kind: str, matters: str) -> Finding:
     """Return a finding on whether the acting user may call this type of meeting, in any of their roles."""
-    roles = actors(tx, body.id, terms, tx.act.person)
+    roles = list_arranging_actors(tx, body.id, terms, tx.act.person)
     requesters, lines = asked_for(tx, body, terms), matters_of(matters)
     return first_met([may_call_meeting(terms, by=role, kind=kind, matters=lines, asked=requesters) for role in roles])
 
@@ -429,6 +430,8 @@ def _give_notice(
     facts = _start_agenda(tx, meeting, command, called_at=now, lasts=lasts, consent=consent)
     matters = facts.sitting.matters
     data = {"meeting": meeting.id, "kind": meeting.kind, "held_at": meeting.held_at.isoformat(), "lasts": lasts}
+    if officer := find_covered_officer(tx, facts.body.id, facts.terms, tx.act.person, now):
+        data["deputy_for"] = officer
     tx.log(facts.body.id, "slack:meeting:called", {**data, "matters": tx.text(matters) if matters else None})
     announce_at(tx, "meeting-notice", facts)
     for person in noticed(tx, facts):

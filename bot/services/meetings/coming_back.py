@@ -10,6 +10,7 @@ from bot.rules.facts.record import Channel
 from bot.services.alternates.ending_absences import end_absences, mark_report_ended
 from bot.services.alternates.ending_mandates import end
 from bot.services.alternates.mandate_answers import MandateEnded, found_mandate
+from bot.services.alternates.members_choice import close_needless_request
 from bot.services.alternates.returns import AskToReturn, ReturnAsked, ask_to_return
 from bot.services.alternates.settling_cover import settle_cover
 from bot.services.common.cover import ENDED_ON_REQUEST, is_current, is_in_force, list_cover_at, list_meeting_cover
@@ -84,6 +85,7 @@ def end_uncovered_absence(
         return come_back(tx, ComeBack(act=command.act, mandate=in_force[0].id))
     absences = _list_present_absences(tx, body.id, member) if is_present else _list_same_absences(tx, absence)
     end_absences(tx, body, absences)
+    close_needless_request(tx, body)
     _withdraw_apologies(tx, meetings, [ident for away in absences for ident in away.meeting_ids], absences)
     settle_cover(tx, body.id)
     return None if is_present else AbsenceCancelled(absence=absence.id)

@@ -13,7 +13,7 @@ from bot.services.agenda.pasted import clean_agenda
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.meetings.agenda_check import PART_TWO, PART_TWO_REASON, PUBLIC, LineAnswers
+from bot.services.meetings.agenda_check import PART_TWO_REASON, LineAnswers
 from bot.services.meetings.calling import (
     CallMeeting,
     MeetingCalled,
@@ -25,6 +25,7 @@ from bot.services.meetings.calling import (
 )
 from bot.services.petitions.meeting_requests import MeetingAsked
 from bot.services.petitions.single_requests import RequestQuery, find_request, store_request
+from storage.facts.proposals import PART_TWO, PUBLIC
 
 if TYPE_CHECKING:
     from storage.facts.proposals import Proposal
@@ -85,10 +86,6 @@ def get_drafted_answers(request: Proposal) -> LineAnswers:
         part_two=tuple(request.get_answer(PART_TWO).split()),
         part_two_reason=request.get_answer(PART_TWO_REASON),
     )
-
-
-def has_confidential_lines(request: Proposal) -> bool:
-    return request.get_answer(PART_TWO) not in ("", PUBLIC)
 
 
 def call_drafted_meeting(tx: Transaction, command: RequestQuery) -> MeetingCalled | FieldErrors | Refusal:

@@ -14,6 +14,7 @@ from bot.services.alternates.ending_mandates import end, list_ending_with
 from bot.services.alternates.mandate_answers import MandateEnded
 from bot.services.alternates.mandate_spans import PERIOD, UNTIL_BACK, Span, meet, read_span
 from bot.services.alternates.mandates import seat_in
+from bot.services.alternates.members_choice import can_propose_deputy
 from bot.services.alternates.offers import end_nomination
 from bot.services.alternates.overview import list_officer_roles
 from bot.services.alternates.settling_cover import settle_cover
@@ -120,6 +121,7 @@ def record_absence(tx: Transaction, command: RecordAbsence) -> AbsenceRecorded |
         apologies=tuple(meeting.meeting.held_at for meeting in meetings),
         left_out=list_left_out(tx, absence),
         has_warned_givers=has_warned,
+        needs_deputy=body.id if seat == terms.chair and can_propose_deputy(tx, body) else "",
     )
 
 

@@ -23,6 +23,7 @@ from bot.services.people.at_meeting import (
     tell_at,
     unfit_at,
 )
+from bot.services.people.chairs_deputy import add_deputies, list_agreeing_seats
 from bot.services.people.meeting_hours import has_day_passed
 from bot.services.people.meeting_notices import list_told_of_changes
 from bot.services.record.ratification_meetings import has_answered, name_next_meeting
@@ -30,6 +31,7 @@ from storage.facts import Act, Agreement, Consent, SittingState
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
     from datetime import datetime
 
     from bot.services.people.meeting_facts import MeetingFacts
@@ -71,7 +73,7 @@ def stand_down(tx: Transaction, command: StandDown) -> StoodDown | Refusal | Fie
     if can_record_not_held(tx, meeting, command.act.person):
         _cancel_meeting(tx, change(tx, meeting, reason=reason), required)
         return StoodDown(meeting=meeting.meeting.id, missing=())
-    own_seats = [seat for seat in meeting.rights_of(command.act.person) if seat in required]
+    own_seats = [seat for seat in list_agreeing_seats(tx, meeting, command.act.person) if seat in required]
     agreed = agreed_to_stand_down(tx, meeting) | set(own_seats)
     finding = may_stand_down(meeting.terms, by=own_seats[0] if own_seats else None, agreed_by=agreed)
     if not own_seats:
@@ -80,12 +82,20 @@ def stand_down(tx: Transaction, command: StandDown) -> StoodDown | Refusal | Fie
     _record_agreement(tx, meeting, own_seats[0], now)
     if not finding.met:
         missing = tuple(seat for seat in required if seat not in agreed)
-        for seat in missing:
-            if (person := meeting.in_post.get(seat)) is not None:
-                tell_at(tx, "stand-down-asked", meeting, person)
+        ask_to_stand_down(tx, meeting, missing)
         return StoodDown(meeting=meeting.meeting.id, missing=missing)
     _cancel_meeting(tx, meeting, required)
     return StoodDown(meeting=meeting.meeting.id, missing=())
+
+
+def ask_to_stand_down(tx: Transaction, meeting: MeetingFacts, seats: Iterable[str]) -> None:
+    """Ask those who answer for these seats whether they agree to cancel the meeting."""
+    for person in _list_people(tx, meeting, seats):
+        tell_at(tx, "stand-down-asked", meeting, person)
+
+
+def _list_people(tx: Transaction, meeting: MeetingFacts, seats: Iterable[str]) -> tuple[str, ...]:
+    return add_deputies(tx, meeting.body.id, meeting.terms, filter(None, map(meeting.in_post.get, seats)))
 
 
 def can_record_not_held(tx: Transaction, meeting: MeetingFacts, person: str) -> bool:
@@ -102,9 +112,8 @@ def _cancel_meeting(tx: Transaction, meeting: MeetingFacts, required: tuple[str,
     retire_past_cover(tx, meeting.body.id, meeting=meeting.meeting.id)
     for person in list_told_of_changes(tx, meeting):
         tell_at(tx, "meeting-stood-down", meeting, person)
-    for seat in required if len(required) > 1 else ():
-        if (holder := meeting.in_post.get(seat)) is not None:
-            retell_at(tx, "stand-down-asked", meeting, holder)
+    for person in _list_people(tx, meeting, required) if len(required) > 1 else ():
+        retell_at(tx, "stand-down-asked", meeting, person)
     update_agendas(tx, meeting.body.id)
     announce_carried_rulings(tx, meeting.meeting.id)
     name_next_meeting(tx, meeting.body.id)

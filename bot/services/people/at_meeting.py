@@ -17,6 +17,7 @@ from bot.services.common.permissions import PERMISSIONS, check_role, not_met
 from bot.services.common.refusals import refuse_in
 from bot.services.common.roles import Phase, Role
 from bot.services.people.came import begun_for, sent_enough
+from bot.services.people.chairs_deputy import list_covered_offices
 from bot.services.people.elected_officers import list_elected
 from bot.services.people.meeting_cover import list_ended_since
 from bot.services.people.meeting_facts import MeetingFacts
@@ -113,15 +114,16 @@ def roles_at(tx: Transaction, house: MeetingFacts, person: str) -> frozenset[Rol
     acting = [seat for seat in sat_in if seat not in held and not has_changed_hands(tx, house, seat)]
     registered = {mandate.seat for mandate in list_register(tx, house.body.id) if mandate.person == person}
     named += tuple(registered.intersection(acting))
+    covered = list_covered_offices(tx, house.body.id, house.terms, person)
     has_role = {
         Role.HOLDER: bool(held),
         Role.CHAIR: bool(chairs[:1]) and chairs[0] in held,
         Role.VICE_CHAIR: any(seat in held for seat in chairs[1:]),
         Role.CHAIRS_ALTERNATE: house.stand_in in held or any(house.holders.get(seat) in officers for seat in named),
         Role.PRESIDING: bool(person) and house.presider == person and house.chair_seat in (*held, *acting),
-        Role.ALTERNATE: bool(acting or named or registered),
+        Role.ALTERNATE: bool(acting or named or registered or covered),
         Role.ATTENDEE: person in (*tx.attendees(house.body.id).values(), *tx.guests(house.meeting.id)),
-        Role.AGENDA_SETTER: not set(sets_agenda(house.terms)).isdisjoint(held),
+        Role.AGENDA_SETTER: not set(sets_agenda(house.terms)).isdisjoint((*held, *covered)),
         Role.INVITED: any(guest.person == person for guest in tx.invitations(house.meeting.id)),
         Role.SECRETARIAT: person in tx.officers(house.body.id, SECRETARIAT),
     }

@@ -405,10 +405,22 @@ def offices(tx: Transaction, decision: Decision, terms: Terms, person: str) -> f
 
 
 def _is_opener_in_post(tx: Transaction, decision: Decision, holders: Mapping[str, str | None]) -> bool:
-    """Return whether the opener is secretary or keeps their seat. One who had no seat needs some part today."""
+    """Return whether the opener is secretary or keeps their seat. One who had no seat needs some part today.
+
+    Someone who could only have started a vote as an officer's deputy needs to be covering still.
+    """
     person = decision.opened_by
     if seats := [elector.seat for elector in tx.electorate(decision.id) if elector.person == person]:
         seats = [find_seat(tx, decision.body, holders, seat, person) for seat in seats]
         return person in (*map(holders.get, seats), *tx.officers(decision.body, SECRETARIAT))
+    terms = tx.terms_on(decision)
+    if decision.channel is Channel.REMOTE and not is_one_of(
+        terms, ROLE_SECRETARIAT, terms.channels[Channel.REMOTE].opened_by
+    ):
+        officers = {holders.get(seat) for seat in terms.may_preside}
+        periods = (
+            cover for cover in list_cover_at(tx, decision.body, tx.now(), MandateKind.ALTERNATE) if cover.begins_at
+        )
+        return any(cover.person == person and cover.given_by in officers for cover in periods)
     is_deputising = decision.state is DecisionState.OPEN and bool(acting_for(tx, decision, person))
     return is_deputising or bool(get_viewer_roles(tx, decision.body, person))

@@ -20,6 +20,7 @@ from bot.services.common.messages import notify_about_body
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.at_meeting import days_off
+from bot.services.people.chairs_deputy import add_deputies
 from bot.services.people.in_body import bodies_for, body_asked, roles_in, those_presiding
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import seated_under
@@ -140,9 +141,9 @@ def list_callers(tx: Transaction, body: Body, terms: Terms, kind: str) -> tuple[
     """Return the people whose role lets them call this kind of meeting, in the order of the terms."""
     by = terms.meetings.kinds[kind].called_by if kind in terms.meetings.kinds else ()
     holders = seated_under(tx, body.id, terms)
-    people = [holders.get(seat.id) for seat in terms.seats if is_one_of(terms, seat.id, by)]
-    people += tx.officers(body.id, SECRETARIAT) if Actor.SECRETARIAT in by else ()
-    return tuple(dict.fromkeys(filter(None, people)))
+    members = filter(None, (holders.get(seat.id) for seat in terms.seats if is_one_of(terms, seat.id, by)))
+    secretaries = tx.officers(body.id, SECRETARIAT) if Actor.SECRETARIAT in by else ()
+    return tuple(dict.fromkeys((*add_deputies(tx, body.id, terms, members), *secretaries)))
 
 
 def find_extra_meeting_kind(terms: Terms) -> str:

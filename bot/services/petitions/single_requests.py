@@ -7,15 +7,19 @@ It is stored as a proposal whose route is a meeting.
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from datetime import datetime
 from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_call_meeting
 from bot.rules.facts.findings import Finding, Refusal
+from bot.services.common.cover import is_in_force
 from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import notify_about_body, retire_closed_request
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.proposals import ProposalDeclined, check_can_withdraw, store_answer
+from bot.services.people.chairs_deputy import list_officers_cover
+from bot.services.people.confidence import privy
 from bot.services.people.in_body import roles_in, those_presiding
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.petitions.meeting_requests import AskForMeeting, MeetingAsked, find_extra_meeting_kind, list_callers
@@ -99,7 +103,14 @@ def list_answerers(tx: Transaction, body: Body, request: Proposal | None = None)
 
 
 def _list_callers(tx: Transaction, body: Body, request: Proposal | None = None) -> tuple[str, ...]:
-    return list_callers(tx, body, tx.terms(body.terms), _find_kind(tx, body, request))
+    """A draft with confidential lines goes to a deputy only if they will cover that meeting, and so may read them."""
+    terms = tx.terms(body.terms)
+    callers = list_callers(tx, body, terms, _find_kind(tx, body, request))
+    if request is None or not request.has_confidential_lines:
+        return callers
+    starts_at = datetime.fromisoformat(request.get_answer("starts_at"))
+    covering = {cover.person for _, cover in list_officers_cover(tx, body.id, terms) if is_in_force(cover, starts_at)}
+    return tuple(person for person in callers if person in covering or privy(tx, body.id, person))
 
 
 def _find_kind(tx: Transaction, body: Body, request: Proposal | None) -> str:

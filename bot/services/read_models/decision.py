@@ -236,6 +236,8 @@ class DecisionBrief:
     """The person in the chair for this decision now, or None if no one is eligible."""
     stand_in: StandIn | None = None
     """It is read with the names, for an open vote on which a member can stand in for the Chair."""
+    opened_for: str = ""
+    """The name of the absent officer whose deputy started the vote."""
     opened_as: str = ""
     """The class that it was opened under. `decision_class` differs if it was later found to involve spending."""
     dispute: Dispute | None = None

@@ -21,6 +21,7 @@ from bot.services.decisions.money import money_brief
 from bot.services.decisions.paper_changes import check_may_change_papers
 from bot.services.decisions.signature import signatories
 from bot.services.matters.ruling_sources import find_recorder, is_mistaken_entry
+from bot.services.people.chairs_deputy import find_covered_officer
 from bot.services.people.confidence import to_everybody
 from bot.services.people.meeting_dates import date_decision, date_ratification
 from bot.services.people.presiding import Presider, presider, presiding_over
@@ -449,6 +450,7 @@ def _describe_opening(tx: Transaction, decision: Decision, terms: Terms) -> dict
         "corrected_as": decision.corrected_as,
         "approvals": approvals_missing(tx, decision),
         "opened_by": decision.opened_by,
+        "opened_for": _name_covered_officer(tx, decision),
         "opened_at": decision.opened_at,
         "closes_at": decision.closes_at,
         "zone": decision.zone,
@@ -464,6 +466,13 @@ def _describe_opening(tx: Transaction, decision: Decision, terms: Terms) -> dict
         "rejected_as": find_rejection(tx, decision),
         "denied_links": list_denied_links(tx, decision),
     }
+
+
+def _name_covered_officer(tx: Transaction, decision: Decision) -> str:
+    if decision.channel is not Channel.REMOTE or tx.elector_seats(decision.id, decision.opened_by):
+        return ""
+    officer = find_covered_officer(tx, decision.body, tx.terms_on(decision), decision.opened_by, decision.opened_at)
+    return user.name if officer and (user := tx.person(officer)) else ""
 
 
 def _find_corrected(tx: Transaction, decision: Decision) -> str:

@@ -20,6 +20,7 @@ from bot.services.meetings.standing_down import agreed_to_stand_down
 from bot.services.people.at_meeting import days_off, load_meeting
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.away import find_away
+from bot.services.people.chairs_deputy import find_covered_officer
 from bot.services.people.confidence import decision_told
 from bot.services.people.departures import find_left_out
 from bot.services.people.elected_officers import list_elected
@@ -177,6 +178,8 @@ class MeetingBrief:
     """A correction since the close has changed spending that `budgets` counts."""
     reader_budgets: tuple[BudgetBrief, ...] = ()
     """The same with the confidential spending that the reader may read. Empty if `budgets` leaves nothing out."""
+    called_for: str = ""
+    """The name of the absent officer whose deputy called the meeting."""
     names: Mapping[str, str] = field(default_factory=dict)
     """The names of those in the seats, of those who came and of those on the agenda, by person."""
     minuted: Minuted = field(default_factory=Minuted)
@@ -459,6 +462,7 @@ def _load_common(tx: Transaction, house: MeetingFacts, *, has_reader: bool, with
         budgets=budgets,
         are_budgets_restated=bool(budgets) and closed_at is not None and is_restated(tx, house.body.id, closed_at),
         names=_map_names(tx, named),
+        called_for=_name_covered_officer(tx, house),
         minuted=account,
         named_until=house.named_until,
         short_notice=short_notice,
@@ -479,6 +483,14 @@ def _load_minuted(tx: Transaction, meeting: MeetingFacts, *, has_reader: bool) -
     """The channel's panel is rendered again after each vote, and does not need the account of attendance."""
     is_running = meeting.sitting.state is SittingState.SITTING
     return record_attendance(tx, meeting) if is_running and has_reader else minuted(tx, meeting)
+
+
+def _name_covered_officer(tx: Transaction, meeting: MeetingFacts) -> str:
+    caller = meeting.sitting.called_by
+    if not caller or caller in meeting.holders.values():
+        return ""
+    officer = find_covered_officer(tx, meeting.body.id, meeting.terms, caller, meeting.sitting.called_at)
+    return user.name if officer and (user := tx.person(officer)) else ""
 
 
 def _list_named_in_items(items: Iterable[ItemBrief]) -> Iterator[str]:

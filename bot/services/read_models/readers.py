@@ -20,6 +20,7 @@ from bot.services.decisions.titles import check_title_editable
 from bot.services.interests.undeclared import RegisterMatch, list_undeclared_on_vote
 from bot.services.meetings.standing_down import can_record_not_held
 from bot.services.people.at_meeting import load_meeting, roles_at, unfit_at
+from bot.services.people.chairs_deputy import list_agreeing_seats
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import (
     check_cover_applies,
@@ -299,7 +300,7 @@ def reader_of(
     `waits` has the seats that have yet to agree to the agenda, and `agreed` those that have agreed to cancel.
     """
     roles, ahead = roles_at(tx, house, person), house.sitting.state is SittingState.CALLED
-    seats, in_post = house.seats_of(person), house.rights_of(person)
+    seats, in_post = house.seats_of(person), list_agreeing_seats(tx, house, person)
     mine = [seat for seat in in_post if seat in stands_down(house.terms)]
     records_not_held = can_record_not_held(tx, house, person)
     may_run = not roles.isdisjoint(PERMISSIONS["beginning" if ahead else "item"].roles)

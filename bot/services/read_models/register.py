@@ -15,8 +15,9 @@ from bot.services.decisions.proposal import OpeningBrief
 from bot.services.decisions.proposals import may_open_some, openers
 from bot.services.decisions.vote_reminders import reminder_times
 from bot.services.people.away import can_vice_chair_act
+from bot.services.people.chairs_deputy import list_opening_actors
 from bot.services.people.in_body import bodies_of, body_asked
-from bot.services.people.on_decision import SECRETARIAT, actors
+from bot.services.people.on_decision import SECRETARIAT
 from bot.services.read_models.decision import DecisionBrief, RegisterLine
 from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.read_models.register_lines import build_lines
@@ -157,7 +158,8 @@ def may_open_in(tx: Transaction, body: Body, person: str, way: Channel) -> Findi
     """Return a finding on whether the terms let a person open a decision in any of their capacities."""
     terms = tx.terms(body.terms)
     is_away = can_vice_chair_act(tx, body.id, terms)
-    findings = [may_open_some(terms, actor, way, chair_away=is_away) for actor in actors(tx, body.id, terms, person)]
+    capacities = list_opening_actors(tx, body.id, terms, person, way)
+    findings = [may_open_some(terms, actor, way, chair_away=is_away) for actor in capacities]
     finding = next((finding for finding in findings if finding.met), findings[0])
     return explain_to_deputy(tx, body, person, way, finding)
 

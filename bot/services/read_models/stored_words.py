@@ -9,8 +9,8 @@ from bot.services.agenda.returned_words import RETURNED, is_any_hidden
 from bot.services.common.visibility import WITHHELD
 from bot.services.decisions.proposals import openers
 from bot.services.matters.interests import find_entry
-from bot.services.meetings.drafts import has_confidential_lines
 from bot.services.people.confidence import can_read_decision, is_item_hidden, marks_told, privy
+from bot.services.petitions.single_requests import list_answerers
 from bot.services.record.matter_questions import describe_question
 from bot.services.record.similar_matters import Occasion, can_read, find_occasion, show_occasion
 from storage.facts import Act, Decision, ItemConflict, OutboxMessage
@@ -129,10 +129,12 @@ def _read_petition(tx: Transaction, message: OutboxMessage, person: str) -> Data
 
 
 def _read_meeting_draft(tx: Transaction, message: OutboxMessage, person: str) -> Data:
-    """It goes only to its sender and to those who can call the meeting, who must be able to read all of it."""
-    draft = tx.proposal(_get_text(message.data, "request"))
-    is_confidential = draft is not None and has_confidential_lines(draft)
-    return {**message.data, "matters": ""} if is_confidential and not person else message.data
+    """Those who can call the meeting must be able to read all of it. A deputy no longer can once their cover ends."""
+    draft, body = tx.proposal(_get_text(message.data, "request")), tx.body(message.body)
+    if draft is None or body is None or not draft.has_confidential_lines:
+        return message.data
+    is_readable = bool(person) and (privy(tx, body.id, person) or person in list_answerers(tx, body, draft))
+    return message.data if is_readable else {**message.data, "matters": ""}
 
 
 def _read_mark(tx: Transaction, message: OutboxMessage, person: str) -> Data:

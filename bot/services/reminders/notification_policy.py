@@ -87,6 +87,7 @@ TABLE: tuple[Told, ...] = (
             *("office-over", "not-appointed", "check-members"),
             *("invitation-ended", "earlier-ruling", "rules-left", "proxy-at-risk", "proxy-period-at-risk"),
             *("proxy-votes", "proxy-votes-disowned", "cover-changed", "cover-held"),
+            *("deputy-proposed", "deputy-proposal-sent", "proposed-deputy-answered"),
             *("invitation-recorded", "vote-restored"),
         ),
     ),

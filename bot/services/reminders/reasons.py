@@ -55,8 +55,10 @@ KINDS: Mapping[str, tuple[str, str]] = {
         ("conflict-ruled", "ballot-void", "vote-restored", "item-ruled", "interest-suggestion"), (ACTED, "conflicts")
     ),
     **dict.fromkeys(
-        ("alternate-offer", "mandate-offer", "return-asked", "alternate-noted", "cover-held"), (OWED, "alternates")
+        ("alternate-offer", "mandate-offer", "return-asked", "alternate-noted", "cover-held", "deputy-proposed"),
+        (OWED, "alternates"),
     ),
+    **dict.fromkeys(("deputy-proposal-sent", "proposed-deputy-answered"), (ACTED, "alternates")),
     **dict.fromkeys(("alternate-answered", "alternate-ended", "mandate-answered"), (ACTED, "alternates")),
     **dict.fromkeys(
         ("deputy-voted", "absence-recorded", "absence-ended", "cover-ended-by-officer", "standing-question"),

@@ -452,6 +452,14 @@ finding-deputy-may-not-open = Dim ond { $who } all { $channel ->
    *[other] roi cynnig gerbron
  }
     .next = Nid yw dirprwyo’n cynnwys hyn. Gall { $who } wneud hyn, neu gofynnwch i’r ysgrifennydd ei roi gerbron cyfarfod.
+finding-deputy-may-not-act-alone = Dim ond { $who } all wneud penderfyniad brys
+    .next = Dechreuwch bleidlais frys yn lle hynny.
+finding-not-proposing-a-deputy = Dim ond yr ysgrifennydd all ofyn i’r aelodau enwi dirprwy
+    .next = Gofynnwch i’r ysgrifennydd.
+finding-no-deputy-needed = Ni all yr aelodau enwi dirprwy nawr
+    .next = Rhaid i’ch rheolau ganiatáu hynny, a rhaid bod { Y($chair) } wedi’i gofnodi’n absennol heb ddirprwy.
+finding-request-closed = Mae’r cais hwn wedi cau
+    .next = Nid oes angen i chi wneud dim.
 finding-channel-not-allowed = Nid yw’r rheolau’n caniatáu { $channel ->
     [remote] pleidleisio rhwng cyfarfodydd
     [urgent] penderfyniad brys y cadeirydd

@@ -407,6 +407,8 @@ rule-deputy-limit = { $deputies }: dim ond { $count } all weithredu ar yr un pry
 rule-deputies-no-vote = { $deputies }: dim pleidlais
 rule-deputies-counted = { $deputies }: yn cyfrif tuag at y cworwm
 rule-deputies-not-counted = { $deputies }: ddim yn cyfrif tuag at y cworwm
+rule-chairs-deputy = Pan fo { Y($chair) } yn absennol, mae gan { $alternate } yr un pwerau dros bleidleisiau, cyfarfodydd ac agendâu
+    .members = Pan fo { Y($chair) } yn absennol, mae gan { $alternate } yr un pwerau dros bleidleisiau, cyfarfodydd ac agendâu. Os nad oes un, gall yr aelodau enwi un
 
 ## A quorum or majority in the list of rules
 
@@ -576,6 +578,7 @@ terms-part-contractors = rhybuddion am wariant ar gontractwyr, fel practisau med
 terms-part-vacancies = swyddi gwag
 terms-part-alternates = dirprwyon
 terms-part-stand_in = cadeirio yn lle’r Cadeirydd
+terms-part-chairs_deputy = pwerau dirprwy swyddog absennol
 terms-part-proxies = procsïau
 terms-part-consensus = ceisio consensws cyn pleidlais
 terms-part-classes = mwyafrifoedd

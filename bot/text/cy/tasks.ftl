@@ -67,6 +67,7 @@ duty-member-absent = Holi am absenoldeb cyson aelod
 duty-member-taken-up = Rhoi absenoldeb aelod ar yr agenda
 duty-sub-group-end = Dod ag is-grŵp i ben neu ei ymestyn
 duty-check-address = Cadarnhau cyfeiriad e-bost
+duty-agree-deputy = Cytuno i ddirprwy ar ran { Y($chair) }
 duty-second-person = Cymeradwyo newid i’r aelodaeth
 duty-activate = Cymeradwyo’r rheolau newydd
 duty-activate-new = Cymeradwyo pwyllgor newydd

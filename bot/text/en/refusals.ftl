@@ -453,6 +453,14 @@ finding-deputy-may-not-open = Only { $who } can { $channel ->
    *[other] put a motion
  }
     .next = Deputising doesn’t include this. Ask { $who } to do it, or ask the secretary to put it to a meeting.
+finding-deputy-may-not-act-alone = Only { $who } can take chair’s action
+    .next = Start an urgent vote instead.
+finding-not-proposing-a-deputy = Only the secretary can ask the members to name a deputy
+    .next = Ask the secretary.
+finding-no-deputy-needed = The members can’t name a deputy now
+    .next = They can only if your rules allow it, and the { CAP($chair) } is recorded as away and has none.
+finding-request-closed = This request is closed
+    .next = You don’t need to do anything.
 finding-channel-not-allowed = The rules do not allow { $channel ->
     [remote] votes between meetings
     [urgent] chair’s action

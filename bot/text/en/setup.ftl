@@ -417,6 +417,8 @@ rule-deputy-limit = { $deputies }: only { $count } can act at once, in the order
 rule-deputies-no-vote = { $deputies } can’t vote
 rule-deputies-counted = { $deputies } count towards the quorum
 rule-deputies-not-counted = { $deputies } don’t count towards the quorum
+rule-chairs-deputy = An absent { CAP($chair) }’s { $alternate } has their powers over votes, meetings and agendas
+    .members = An absent { CAP($chair) }’s { $alternate } has their powers over votes, meetings and agendas. If there is none, the members can name one
 
 ## A quorum or majority in the list of rules
 
@@ -586,6 +588,7 @@ terms-part-contractors = warnings about spending on contractors, such as GP prac
 terms-part-vacancies = vacancies
 terms-part-alternates = deputies
 terms-part-stand_in = cover for the Chair
+terms-part-chairs_deputy = the powers of an absent officer’s deputy
 terms-part-proxies = proxies
 terms-part-consensus = seeking consensus before a vote
 terms-part-classes = majorities

@@ -67,6 +67,7 @@ duty-member-absent = Follow up a member’s repeated absence
 duty-member-taken-up = Put a member’s absence on the agenda
 duty-sub-group-end = End or extend a sub-group
 duty-check-address = Confirm an email address
+duty-agree-deputy = Agree to a deputy for the absent { CAP($chair) }
 duty-second-person = Approve a change of membership
 duty-activate = Approve the new rules
 duty-activate-new = Approve a new committee

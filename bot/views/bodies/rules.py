@@ -449,3 +449,6 @@ class _Writer:
             yield self._say("rule-deputies-not-counted", deputies=deputies)
         elif are_deputies_voteless(self.terms):
             yield self._say("rule-deputies-counted", deputies=deputies)
+        if (passing := self.terms.chairs_deputy) is not None:
+            key = "rule-chairs-deputy.members" if passing.named_by_members else "rule-chairs-deputy"
+            yield self._cite(self._say(key), passing.clause, is_reading=passing.reading in self.terms.readings)

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.parsing.motion_titles import repeats_title
 from bot.text import Words, own, own_lines, strong
 from bot.views.components.blocks import Block, Message, message, paragraph, quote, rich, section
+from bot.views.components.callers import add_capacity
 from bot.views.decisions.buttons import offer_papers
 from bot.views.decisions.consensus import to_answer
 from bot.views.decisions.details import by_when, kept, to_read, warn_of_replacing
@@ -115,6 +116,7 @@ def name_proposer(brief: DecisionBrief, words: Words) -> str:
         return ""
     if is_motion:
         return words.say("card-proposed", who=name)
+    name = add_capacity(name, brief.opened_for, brief.terms, words)
     is_free = brief.amount_pence == 0 and not brief.terms.classes[brief.decision_class].financial
     key = "card-proposed-free" if is_free else "card-proposed"
     if member := own(brief.names.get(brief.proposed_by, ""), MAX_NAME_LENGTH):

@@ -15,15 +15,7 @@ from bot.services.agenda.outline import add_parts, list_headings
 from bot.services.agenda.shared_lines import can_share_line
 from bot.services.common.fields import ITEM_TITLE_LIMIT, REASON_LIMIT
 from bot.services.matters.labels import label_in_order
-from bot.services.meetings.agenda_check import (
-    ITEM,
-    PART,
-    PART_TWO,
-    PART_TWO_REASON,
-    PUBLIC,
-    ROW_PREFIX,
-    LineAnswers,
-)
+from bot.services.meetings.agenda_check import ITEM, PART, PART_TWO_REASON, ROW_PREFIX, LineAnswers
 from bot.text import cut, own
 from bot.views.components import form
 from bot.views.components.blocks import (
@@ -45,6 +37,7 @@ from bot.views.decisions.layout import join_facts
 from bot.views.meetings.agenda_rows import list_reason
 from bot.views.meetings.items import TITLE, find_proposer, item_title, listed_title
 from storage.facts import ItemKind
+from storage.facts.proposals import PART_TWO, PUBLIC
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping

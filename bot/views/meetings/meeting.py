@@ -26,6 +26,7 @@ from bot.views.components.blocks import (
     spaced,
     top_text,
 )
+from bot.views.components.callers import add_capacity
 from bot.views.components.clock_fields import length
 from bot.views.components.shortened import split_text
 from bot.views.decisions.one_line import put_line
@@ -153,7 +154,11 @@ def notice(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     if confidential:
         blocks += _render_matters(words.say("agenda-part-two"), confidential)
     caller = brief.sitting.called_by if brief.reader is None else ""
-    footer = words.say("notice-by", who=who(brief, caller)) if caller in brief.names else ""
+    footer = (
+        words.say("notice-by", who=add_capacity(who(brief, caller), brief.called_for, brief.terms, words))
+        if caller in brief.names
+        else ""
+    )
     blocks += before(brief, words, is_repeated=REPEATED in _data)
     return message(text, blocks, rest=words.say("cut-agenda"), footer=footer)
 

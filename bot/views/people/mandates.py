@@ -62,7 +62,12 @@ def offer(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     else:
         effect = "cover-effect-attend" if data.get("authority") is False else "cover-effect-deputy"
     if state == "offered":
-        effects = [words.say(effect, **facts), *_warn_of_gap("cover-effect-cuts-short", data, words)]
+        effects = [
+            *_describe_naming(data, words),
+            words.say(effect, **facts),
+            *_describe_powers(data, words),
+            *_warn_of_gap("cover-effect-cuts-short", data, words),
+        ]
         answers = render_answers("mandate", text_of(data, "mandate"), words)
         return render_request(words.say(f"cover-ask-{kind}", **facts), subject, effects, answers)
     outcome = describe_state(kind, state or "ended", facts["member"], words)
@@ -71,13 +76,26 @@ def offer(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     if data.get("presumed"):
         decline = button("mandate.decline", words.say("button-mandate-decline"), text_of(data, "mandate"))
         key = "cover-presumed-proxy" if kind == "proxy" else "cover-presumed"
-        notes = [*_describe_limits(data, words), words.say(key, **facts), *_describe_authority(data, words)]
+        notes = [
+            *_describe_limits(data, words),
+            words.say(key, **facts),
+            *_describe_authority(data, words),
+            *_describe_powers(data, words),
+        ]
         agenda = button("agenda.show", words.say("button-agenda"), text_of(data, "meeting_id"))
         return render_outcome(
             outcome, subject, notes, actions("mandate", agenda if data.get("item") else None, decline)
         )
-    notes = [*_describe_limits(data, words), *_describe_authority(data, words)]
+    notes = [*_describe_limits(data, words), *_describe_authority(data, words), *_describe_powers(data, words)]
     return render_outcome(outcome, subject, notes, _render_end_row(data, "held", words))
+
+
+def _describe_naming(data: Data, words: Words) -> list[str]:
+    return [words.say("cover-by-members")] if data.get("by_members") else []
+
+
+def _describe_powers(data: Data, words: Words) -> list[str]:
+    return [words.say("cover-powers", **_read_facts(data))] if data.get("has_powers") else []
 
 
 def _describe_limits(data: Data, words: Words) -> list[str]:
@@ -191,6 +209,7 @@ def answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     if state != "declined":
         key = "named-given" if data.get("only_when_away") else f"mandate-{kind}-accepted"
         notes = [*_describe_limits(data, words), *(_describe_authority(data, words) or [words.say(f"{key}.note")])]
+        notes = [*_describe_naming(data, words), *notes]
         notes += [words.say("mandate-deputy-limit", count=data["limit"])] if data.get("limit") else []
         notes += describe_apologies(data, words)
         rows = [_render_end_row(data, "given", words)] if state == "accepted" else []

@@ -16,6 +16,7 @@ from bot.views.components.cover import back_button, describe_left_out, describe_
 from bot.views.components.form import question
 from bot.views.components.message_data import Data, text_of
 from bot.views.people.cover_requests import describe_apologies
+from bot.views.people.members_choice import render_ask_button
 from bot.views.people.names import name_both_ways
 
 RECORD, END = "absence.record", "cover.end"
@@ -67,6 +68,9 @@ def render_absence_confirmation(outcome: AbsenceRecorded, words: Words) -> Messa
         days = words.listing(words.due(held_at, outcome.zone) for held_at in outcome.apologies)
         lines.append(words.say("away-apologies-sent", days=days))
     lines += [words.say("away-givers-warned")] if outcome.has_warned_givers else []
+    if outcome.needs_deputy:
+        lines.append(words.say("deputy-can-be-proposed"))
+        return message(lines, [section(*lines), actions("cover", render_ask_button(outcome.needs_deputy, words))])
     return note(lines)
 
 

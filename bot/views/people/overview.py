@@ -72,6 +72,7 @@ def _render_buttons(brief: ActingBrief, words: Words) -> list[Block]:
         ("away.open", "button-away", brief.seats),
         ("deputy.name", "naming-title", brief.seats and brief.terms.alternates),
         ("absence.record", "button-record-absence", brief.can_record),
+        ("deputy.propose", "button-propose-deputy", brief.can_propose_deputy),
         ("cover.end", "button-officer-end", brief.endable),
     )
     own_words = body_words(brief.terms)

@@ -24,6 +24,7 @@ from bot.views.components.blocks import (
     section,
     spaced,
 )
+from bot.views.components.callers import add_capacity
 from bot.views.components.clauses import GAP, clause_text
 from bot.views.components.form import modal
 from bot.views.components.rulers import name_directors
@@ -331,6 +332,7 @@ def render_proposal(brief: DecisionBrief, words: Words) -> list[Block]:
 
 def _describe_proposer(brief: DecisionBrief, words: Words) -> str:
     starter, is_motion = by_names(brief, [brief.opened_by], words), brief.channel == "meeting"
+    starter = add_capacity(starter, brief.opened_for, brief.terms, words)
     if not brief.proposed_by:
         return words.say("card-entered" if is_motion else "card-proposed", who=starter)
     key = "card-entered.proposed" if is_motion else "card-proposed.started"

@@ -174,6 +174,8 @@ def render_receipt(_brief: object, data: Data, words: Words) -> Message:
     openers = [person(opener, words.say("somebody")) for opener in text_of(data, "asked").split()]
     key = ("proposal-waits" if len(openers) == 1 else "proposal-waits-for-all") if data.get("away") else "proposal-sent"
     outcome = words.say(key, who=words.listing(openers))
+    if data.get("can_name_deputy"):
+        outcome = f"{outcome} {words.say('deputy-can-be-proposed.by-secretary')}"
     if data.get("withdrawn"):
         outcome = words.say("proposal-withdrawn", **facts)
     withdraw = button("proposal.withdraw", words.say("submit-withdraw"), text_of(data, "proposal") or "-")

@@ -68,6 +68,11 @@ STANDING_IN = (
         fills={"cover": f"{STAND_IN} for {OPTICIAN}", "reason": "Moved"},
         sees=("Cover ended",),
     ),
+    Step(who=SECRETARY, types="/quorate away @Carys", fills={"reason": "Unwell"}, sees=("ask the members",)),
+    Step(who=SECRETARY, on=("ask the members",), taps="deputy.propose", fills={"person": STAND_IN}),
+    Step(who=DENTIST, at=MESSAGES, on=("Do you agree to this deputy?",), taps="deputy.agree", sees=("You’ve agreed",)),
+    Step(who=DENTIST, at=MESSAGES, on=("You’ve agreed",), taps="deputy.disagree", sees=("Do you agree to this",)),
+    Step(who=LEAD, at=MESSAGES, on=("recorded that you’re away",), taps="away.back", sees=("that you’re back",)),
     Step(who=LEAD, types="/quorate acting", sees=("Cover for members",)),
     Step(who=LEAD, on=LIST, taps="acting.show", shows=("Pan Cluster",)),
     Step(

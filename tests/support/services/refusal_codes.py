@@ -142,6 +142,10 @@ AROUND_MATTERS: Mapping[str, str] = {
     "approval-too-late": "The minutes have been approved, or the vote between meetings has closed. Facts: ref.",
     # --- a decision that a member proposes -------------------------------------------------------------
     "nobody-to-open": "No one in post can start a vote between meetings, so no one could accept the proposal.",
+    "deputy-may-not-act-alone": "An absent Chair's deputy can start a vote, but not take chair's action. Facts: who.",
+    "not-proposing-a-deputy": "Only a secretary asks the members to name the Chair's deputy.",
+    "no-deputy-needed": "The Chair is not away or has a deputy, or the terms don't let the members name one.",
+    "request-closed": "The request to name the Chair's deputy has been settled, replaced or withdrawn.",
     "deputy-may-not-open": "Deputising does not include opening a decision between meetings. Facts: channel, who.",
     "not-asked-for-meeting": "Only those who may call a meeting can answer a request for one.",
     "proposal-answered": "The proposal has already been accepted, declined or withdrawn.",

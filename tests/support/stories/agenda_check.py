@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from itertools import takewhile
 
-from bot.services.meetings.agenda_check import KEEP, PART_TWO, PUBLIC
+from bot.services.meetings.agenda_check import KEEP
 from bot.views.meetings.agenda_check import START
+from storage.facts.proposals import PART_TWO, PUBLIC
 
 
 def is_agenda_check(view) -> bool:

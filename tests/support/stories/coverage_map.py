@@ -75,6 +75,7 @@ _STORIES = {
         home.admin home.go language.cy /notify notices.digest notices.all mandate.end members.outside members.outside+ proxy.accept away.open away.change away.send+ away.cancel away.end
         /apologies acting.name acting.proxy
         deputy.name deputy.name+ deputy.committee away.back absence.record absence.record+ cover.end cover.end+ cover.start acting.show
+        deputy.propose deputy.propose+ deputy.agree deputy.disagree
         proxy.revoke setup.blanks+ setup.days+ setup.drop setup.new setup.officers+ setup.own+ setup.people+ setup.list+
         setup.resume setup.review+ setup.take-back setup.terms+ setup.to.blanks setup.to.rules terms.change /clauses terms.read
     """,

@@ -6,9 +6,11 @@ import dataclasses
 from datetime import timedelta
 
 from bot.services.alternates.mandate_spans import MeetingLine
+from bot.services.alternates.members_choice import ProposingBrief
 from bot.services.alternates.overview import ActingBrief, Carrier, MandateLine
 from bot.services.read_models.away import Absence, AwayBrief
 from bot.text import words
+from bot.views.people import members_choice
 from bot.views.people import overview as acting
 from bot.views.people.away import render_naming_form
 from bot.views.people.officer_cover import render_absence_form, render_ending_form
@@ -93,6 +95,9 @@ def data(own: str):
         "mandate-answered": told(own, state="accepted"),
         "mandate-ended": told(own, state="ended", why="ended"),
         "cover-changed": told(own, state="accepted"),
+        "deputy-proposed": told(own, state="open", request="R1", body_id="B1", needed=7),
+        "deputy-proposal-sent": told(own, state="open", count=3, needed=7),
+        "proposed-deputy-answered": told(own, state="declined", body_id="B1"),
         "cover-held": told(own, state="accepted", subject="A1", body_id="B1", item="I1", item_title=own),
         "standing-question": told(own, state="accepted"),
         "deputy-voted": {"vote": "7Q3F-2K", "person": "U0ALTERNATE1"},
@@ -123,4 +128,6 @@ def forms(own: str):
     officer = brief(own, members=(("U0DENTAL", "Huw Bevan"),), endable=brief().named)
     yield "name a deputy", render_naming_form(away, SAY, {})
     yield "record an absence", render_absence_form(officer, SAY)
+    proposing = ProposingBrief(body=b.body(name=own), chair=own, needed=7, people=(("U0ALTERNATE1", "Ffion Morris"),))
+    yield "ask the members for a deputy", members_choice.render_form(proposing, SAY)
     yield "end cover", render_ending_form(officer, SAY)

@@ -53,7 +53,11 @@ def test_the_cluster():
         "Deadlines": "Papers: 5 clear days before the meeting (Quorate’s reading of clause 5.5)"
         " / Draft minutes: 7 days after the meeting (clause 5.6)",
         "Interests": "A member barred from voting doesn’t count towards the quorum (Quorate’s reading of clause 3.2.7)",
-        "Deputies and proxies": "Both allowed. A member can hold 1 proxy (Quorate’s reading of clause 3.2.2)",
+        "Deputies and proxies": (
+            "Both allowed. A member can hold 1 proxy (Quorate’s reading of clause 3.2.2) / "
+            "An absent Lead’s deputy has their powers over votes, meetings and agendas. "
+            "If there is none, the members can name one (Quorate’s reading of clause 2.1)"
+        ),
     }
 
 
@@ -75,7 +79,10 @@ def test_the_planning_group():
     assert rules["Voting"].count("cast by") == 7
     assert rules["Tied vote"] == "The Chair has a casting vote (clause 6)"
     assert rules["Votes between meetings"] == rules["Chair’s action"] == "Not allowed"
-    assert rules["Alternates and proxies"] == "Alternates only (clause 3)"
+    assert rules["Alternates and proxies"] == (
+        "Alternates only (clause 3) / An absent Chair’s alternate has their powers over votes, meetings and agendas "
+        "(Quorate’s reading of clause 3)"
+    )
     assert rules_of(load_terms("pcpg"))["Quorum for decisions"] == "Not set yet (clause 6)"
     by_organisation = rules_of(load_terms("pcpg", {"quorum": 4, "quorum_of": "organisations"}))
     assert "counting up to 1 per organisation" in by_organisation["Quorum for decisions"]

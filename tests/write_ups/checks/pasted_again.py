@@ -7,8 +7,9 @@ from functools import partial, update_wrapper
 from random import Random
 
 from bot.services.common.rehearsal import make_rehearsal
-from bot.services.meetings.agenda_check import KEEP, PUBLIC, LineAnswers
+from bot.services.meetings.agenda_check import KEEP, LineAnswers
 from bot.services.meetings.agenda_editing import AddItems, add_items, preview_added_items
+from storage.facts.proposals import PUBLIC
 from tests.model.reference import SECRETARY
 from tests.write_ups.comparing import Differences, compare_plays
 from tests.write_ups.player import Player

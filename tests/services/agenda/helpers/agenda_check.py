@@ -3,20 +3,12 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.services.common.rehearsal import make_rehearsal
-from bot.services.meetings.agenda_check import (
-    ITEM,
-    PART,
-    PART_TWO,
-    PART_TWO_REASON,
-    PUBLIC,
-    ROLE_PREFIX,
-    ROW_PREFIX,
-    LineAnswers,
-)
+from bot.services.meetings.agenda_check import ITEM, PART, PART_TWO_REASON, ROLE_PREFIX, ROW_PREFIX, LineAnswers
 from bot.services.meetings.agenda_editing import AddItems, add_items
 from bot.services.read_models.agenda_check import describe_check
 from bot.views.components.blocks import get_options
 from bot.views.meetings.agenda_check import START, add_check
+from storage.facts.proposals import PART_TWO, PUBLIC
 from tests.services.agenda.helpers.pasted import DECLARATIONS, EN
 from tests.support.services.world import SECRETARY
 from tests.support.stories.agenda_check import read_outline

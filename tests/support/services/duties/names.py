@@ -72,6 +72,7 @@ SETTLED_BY: Mapping[str, tuple[str, ...]] = {
     "sub-group-end": ("sub-group",),
     **dict.fromkeys(("meeting-gap", "no-meeting", "ratifying-meeting"), ("call-meeting",)),
     **dict.fromkeys(("activate", "activate-new"), ("activate",)),
+    "agree-deputy": ("agree-deputy",),
     "check-address": ("check-address",),
     "second-person": ("second",),
     **{name: (name,) for name in ("go-on-setting-up", "go-on-changing")},

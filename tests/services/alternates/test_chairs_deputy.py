@@ -1,0 +1,222 @@
+"""What passes to the deputy of a Chair who is away, what does not, and how the members name one."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.jobs import sweep
+from bot.rules.facts.record import Channel
+from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
+from bot.services.alternates.members_choice import (
+    AnswerProposedDeputy,
+    ProposeDeputy,
+    answer_proposed_deputy,
+    propose_deputy,
+)
+from bot.services.common.permissions import check_role
+from bot.services.decisions import committed
+from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
+from bot.services.decisions.proposals import Propose, propose
+from bot.services.duties.owed import to_do
+from bot.services.meetings.coming_back import EndUncoveredAbsence, end_uncovered_absence
+from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.people.in_body import roles_in
+from bot.services.petitions.single_requests import list_answerers, list_open_requests, store_request
+from bot.text import words
+from bot.views.meetings.meeting import notice
+from tests.support.services.alternates.naming import answer, name
+from tests.support.services.meeting_world import LEAD, add, agree, call, called, look
+from tests.support.services.participation.deputies import record, told
+from tests.support.services.planning import CHAIR, VICE, call_planning_meeting
+from tests.support.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE, SECRETARY, Query, refused, terms_data
+from tests.support.services.write_up_world import audit
+
+MEMBERS = [person for person in PEOPLE.values() if person != LEAD]
+
+
+async def fall_ill(world, **facts):
+    await answer(world, await name(world, by="lead", scope="named"))
+    await record(world, member=LEAD, **facts)
+
+
+async def come_back(world):
+    absence = await world.look(lambda tx: tx.absences(world.body)[0].id)
+    await world.do(end_uncovered_absence, EndUncoveredAbsence, LEAD, body=world.body, report=absence, meetings=())
+
+
+async def ask(world, person=COLLEAGUE, by=SECRETARY):
+    return await world.do(propose_deputy, ProposeDeputy, by, body=world.body, person=person)
+
+
+async def reply(world, asked, people, *, agrees=True):
+    facts = {"body": world.body, "proposal": asked.request, "agrees": agrees}
+    return [await world.do(answer_proposed_deputy, AnswerProposedDeputy, person, **facts) for person in people]
+
+
+async def list_cover(world):
+    return await world.look(lambda tx: tx.mandates(world.body))
+
+
+async def name_by_members(world):
+    await record(world, member=LEAD)
+    await reply(world, await ask(world), MEMBERS[:7])
+    (cover,) = await list_cover(world)
+    await world.do(answer_mandate, AnswerMandate, COLLEAGUE, mandate=cover.id, accept=True)
+    return cover
+
+
+async def list_owners(world, name):
+    tasks = await world.look(lambda tx: to_do(tx, tx.body(world.body), tx.now(), tx.now() + timedelta(days=30)))
+    return {owner for task in tasks if task.name == name for owner in task.owners}
+
+
+async def test_the_powers_last_only_for_the_period(world):
+    await fall_ill(world, first="2026-11-25", last="2026-11-26")
+    refused(await world.open(COLLEAGUE), "deputy-may-not-open")
+    world.now = DEADLINE - timedelta(days=6)
+    vote = await world.opened(by=COLLEAGUE)
+    refused(await world.open(COLLEAGUE, channel=Channel.URGENT, title="Roof", reason="Now"), "deputy-may-not-act-alone")
+    await world.opened(channel=Channel.URGENT, title="Boiler", text="That we mend the boiler.", reason="It is broken.")
+    world.now += timedelta(days=2)
+    refused(await call(world, by=COLLEAGUE, date="2026-12-15"), "may-not-call")
+    refused(
+        await world.do(withdraw_decision, WithdrawDecision, COLLEAGUE, decision=vote, reason="No"), "not-the-opener"
+    )
+    assert (await world.brief(vote)).opened_for == f"Person {LEAD}"
+
+
+@pytest.mark.parametrize(("by", "scope"), [("lead", "standing"), ("lead", "named"), ("dental", "open")])
+async def test_other_deputies_have_no_such_powers(world, by, scope):
+    await answer(world, await name(world, by=by, scope=scope))
+    refused(await world.open(COLLEAGUE), "deputy-may-not-open")
+
+
+async def test_terms_without_the_reading_keep_their_meaning(world):
+    data, world.body = terms_data(), ""
+    del data["chairs_deputy"]
+    data["readings"] = [reading for reading in data["readings"] if reading["name"] != "deputy-carries-on"]
+    await world.adopt(key="older", channel="C0OLDER", terms=data)
+    await record(world, member=LEAD)
+    refused(await ask(world), "no-deputy-needed")
+    await answer(world, await name(world, by="lead", scope="named"))
+    refused(await world.open(COLLEAGUE), "deputy-may-not-open")
+
+
+async def test_the_deputy_gains_no_power_over_members_rules_or_erasure(world):
+    await fall_ill(world)
+
+    def list_allowed(tx):
+        body = tx.body(world.body)
+        acts = ("appointment", "terms-change", "erasure", "budget", "absence-recording", "cover-ending")
+        return [act for act in acts if not check_role(act, roles_in(tx, body, COLLEAGUE), tx.terms(body.terms))]
+
+    assert await world.look(list_allowed) == []
+
+
+async def test_the_deputy_calls_a_meeting_agrees_its_agenda_and_cancels_it(world):
+    await fall_ill(world)
+    meeting = await called(world, by=COLLEAGUE)
+    assert f"Person {COLLEAGUE} (deputy for Person {LEAD})" in str(notice(await look(world, meeting), {}, words()))
+    assert COLLEAGUE in await list_owners(world, "agenda")
+    assert (await agree(world, meeting, "development-manager")).missing == ("lead",)
+    assert COLLEAGUE in await told(world, "agenda-asked")
+    assert (await agree(world, meeting, COLLEAGUE)).missing == ()
+    assert (await world.do(stand_down, StandDown, COLLEAGUE, meeting=meeting)).missing == ()
+
+
+async def test_waiting_requests_pass_to_the_deputy_and_back(world):
+    meeting = await called(world)
+    await add(world, meeting)
+    await agree(world, meeting, "development-manager")
+    await world.do(propose, Propose, PEOPLE["gp"], body=world.body, title="Fridge", text="That we buy one.")
+    await sweep(world.store)
+    await fall_ill(world)
+    await sweep(world.store)
+    assert await told(world, "proposal-made") == await told(world, "agenda-asked") == sorted([LEAD, COLLEAGUE])
+    assert await list_owners(world, "proposal") == {LEAD, COLLEAGUE}
+    await come_back(world)
+    await sweep(world.store)
+    moved = {message["to"]: bool(message["data"].get("moved")) for message in await world.parcels("proposal-made")}
+    assert moved == {LEAD: False, COLLEAGUE: True}
+
+
+@pytest.mark.parametrize(("part_two", "days", "is_asked"), [("public", 60, True), ("1", 10, True), ("1", 60, False)])
+async def test_a_draft_with_a_part_two_goes_only_to_a_deputy_who_covers_that_meeting(world, part_two, days, is_asked):
+    await fall_ill(world, last="2026-12-20")
+    form = {"kind": "additional", "part_two": part_two, "starts_at": (world.now + timedelta(days=days)).isoformat()}
+    await world.do(lambda tx, _: store_request(tx, tx.body(world.body), "Cluster", form), Query, SECRETARY)
+    asked = await world.look(lambda tx: list_answerers(tx, tx.body(world.body), list_open_requests(tx, world.body)[0]))
+    assert asked == ((LEAD, COLLEAGUE) if is_asked else (LEAD,))
+
+
+async def test_the_secretary_is_also_asked_what_was_spent_while_the_chair_is_away(world):
+    vote = await world.opened()
+    assert await world.look(lambda tx: committed.list_asked(tx, tx.decision(vote))) == (LEAD,)
+    await fall_ill(world)
+    assert await world.look(lambda tx: committed.list_asked(tx, tx.decision(vote))) == (LEAD, SECRETARY)
+
+
+async def test_the_members_are_asked_only_while_she_is_away_without_a_deputy(world):
+    refused(await ask(world), "no-deputy-needed")
+    await record(world, member=LEAD)
+    refused(await ask(world, by=PEOPLE["gp"]), "not-proposing-a-deputy")
+    assert (await ask(world, PEOPLE["gp"])).errors["person"].code == "already-a-member"
+    asked = await ask(world, OTHER)
+    assert await told(world, "deputy-proposed") == sorted(MEMBERS)
+    await answer(world, await name(world, by="lead", scope="named"))
+    refused((await reply(world, asked, MEMBERS[:1]))[0], "request-closed")
+    refused(await ask(world), "no-deputy-needed")
+
+
+async def test_it_takes_seven_different_members_who_agree_to_the_same_person(world):
+    await record(world, member=LEAD)
+    earlier = await ask(world, OTHER)
+    await reply(world, earlier, MEMBERS[6:])
+    asked = await ask(world)
+    refused((await reply(world, earlier, MEMBERS[:1]))[0], "request-closed")
+    refused((await reply(world, asked, [SECRETARY]))[0], "not-a-member-here")
+    await reply(world, asked, [*MEMBERS[:6], MEMBERS[0]])
+    await reply(world, asked, MEMBERS[:1], agrees=False)
+    await reply(world, asked, MEMBERS[6:7])
+    assert await list_cover(world) == ()
+    assert await list_owners(world, "agree-deputy") == {MEMBERS[0], *MEMBERS[7:]}
+    await reply(world, asked, MEMBERS[:1])
+    assert [(cover.person, cover.state) for cover in await list_cover(world)] == [(COLLEAGUE, "offered")]
+    assert (await world.open(COLLEAGUE)).finding.code == "no-seat"
+
+
+@pytest.mark.parametrize("agreed", [3, 7])
+async def test_her_return_ends_the_request_and_an_unanswered_offer(world, agreed):
+    await record(world, member=LEAD)
+    await reply(world, await ask(world), MEMBERS[:agreed])
+    await come_back(world)
+    assert await list_cover(world) == ()
+    assert "open" not in {message["data"]["state"] for message in await world.parcels("deputy-proposed")}
+
+
+async def test_she_can_end_the_members_choice_and_the_vote_still_verifies(world, tmp_path):
+    cover = await name_by_members(world)
+    vote = await world.opened(by=COLLEAGUE)
+    await world.votes(vote, [COLLEAGUE, *MEMBERS[:8]])
+    await world.do(end_mandate, EndMandate, LEAD, mandate=cover.id)
+    refused(await call(world, by=COLLEAGUE), "may-not-call")
+    await world.close(vote)
+    assert (await world.brief(vote)).outcome.result == "carried"
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_planning_group_agrees_its_agenda_without_its_vice_chair(world):
+    meeting = await call_planning_meeting(world)
+    await answer(world, await name(world, by=VICE, scope="named"))
+    await record(world, member=VICE)
+    assert (await agree(world, meeting, CHAIR)).missing == ("county-director",)
+    assert (await agree(world, meeting, COLLEAGUE)).missing == ()
+    await record(world, member=CHAIR)
+    refused(await ask(world, OTHER), "no-deputy-needed")
+
+
+@pytest.mark.parametrize("model", ["pcpg", "pmg", "charity", "company", "council", "school"])
+def test_every_other_model_lets_the_secretary_call_a_meeting(model):
+    assert "secretariat" in terms_data(model)["meetings"]["kinds"]["ordinary"]["called_by"]
