@@ -49,7 +49,8 @@ def no_slack(monkeypatch):
 
 @pytest.fixture
 def desk():
-    store = SimpleNamespace(linked_accounts=LinkedAccounts(AsyncMock(return_value={})))
+    accounts = LinkedAccounts(AsyncMock(return_value={}))
+    store = SimpleNamespace(linked_accounts=accounts, has_hold=AsyncMock(return_value=False))
     return HandlerContext(store=store, client=AsyncWebClient(token="xoxb-test"))
 
 
