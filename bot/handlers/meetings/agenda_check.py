@@ -8,10 +8,9 @@ from bot.handlers.core.check_step import rehearse
 from bot.handlers.core.meeting_answers import respond_to_meeting_form
 from bot.services.common.fields import FieldErrors
 from bot.services.meetings.agenda_check import (
-    ITEM,
-    PART,
     PART_TWO_REASON,
     ROLE_PREFIX,
+    ROLES,
     ROW_PREFIX,
     UNCHECKED,
     LineAnswers,
@@ -37,7 +36,7 @@ def read_line_answers(tap: Interaction) -> LineAnswers:
     version = next((name.removeprefix(START) for name in blocks if name.startswith(START)), "")
     carried = blocks[PAGES]["elements"][0]["value"].partition(" ")[2] if PAGES in blocks else ""
     shown = {name.removeprefix(ROW_PREFIX): tap.entered(name) for name in blocks if name.startswith(ROW_PREFIX)}
-    roles = {ROLE_PREFIX + line: role for role in (ITEM, PART) for line in tap.entered(role).split(",") if line}
+    roles = {ROLE_PREFIX + line: role for role in ROLES for line in tap.entered(role).split(",") if line}
     return LineAnswers(
         version=version,
         chosen={**LineAnswers.decode(carried).chosen, **shown, **roles},

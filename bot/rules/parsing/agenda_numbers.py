@@ -182,6 +182,8 @@ def _is_part(figure: _Figure, mains: Sequence[_Figure], figures: Sequence[_Figur
     above = [main.value for main in mains if main.at < figure.at][-1:]
     below = [main.value for main in mains if main.at > figure.at][:1]
     siblings = [other for other in figures if other.part and other.value == figure.value]
+    if any(o.at < figure.at and o.part == figure.part and o.is_marked != figure.is_marked for o in siblings):
+        return False  # A number that is repeated in another shape only refers to its part.
     if figure.value in above:
         before = re.sub(r"\d+$", lambda last: str(int(last[0]) - 1).zfill(len(last[0])), figure.part)
         is_next = before.endswith((".0", ".00")) or any(other.part == before for other in siblings)

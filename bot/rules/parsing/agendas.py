@@ -39,6 +39,8 @@ class AgendaLine:
     indent: int = 0
     row: int = 0
     """Its index among the rows of the text that are not blank."""
+    heading: int | None = None
+    """The index of the line that it is under, once someone has changed the depth of a part."""
 
     @property
     def has_number(self) -> bool:

@@ -33,6 +33,8 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 _INTRODUCES_DECISION = re.compile(r"ratif|cadarnh|:", re.IGNORECASE)
+_MIN_CAPITALS = 3
+"""Capitals mark the items only if this many lines have them, and one line in this many. Fewer may be abbreviations."""
 
 
 @dataclass(slots=True, kw_only=True)
@@ -57,6 +59,8 @@ class _Position:
     heading: str = ""
     numbered_above: str = ""
     """The subject of the nearest line above that has a number, if the line has none and nor does its heading."""
+    nearby: tuple[str, ...] = ()
+    """The subjects of the lines above it in its main item. Someone may have moved it under any of them."""
 
 
 def normalise_title(title: str) -> str:
@@ -75,9 +79,10 @@ def match_lines(
 
 
 def mark_parts(lines: Sequence[AgendaLine], matches: Iterable[Match], section: int | None = None) -> list[AgendaLine]:
-    """Make each unnumbered line below a main number or bullet a sub-item, except `section`, which starts Part II.
+    """Make each unnumbered line below a main number, bullet or line in capitals a sub-item.
 
-    An existing item keeps its role. A standing item is lifted out only after the last number.
+    `section`, which starts Part II, is an item. An existing item keeps its role. A standing item is lifted out only
+    after the last number.
     """
     placed = {match.line: match for match in matches if match.line is not None and not match.is_part}
     items = {at: match.item for at, match in placed.items() if match.item}
@@ -85,12 +90,13 @@ def mark_parts(lines: Sequence[AgendaLine], matches: Iterable[Match], section: i
     labels = [line.label for line in lines]
     numbered = [at for at, label in enumerate(labels) if label and not is_relative(label, labels)]
     is_plain = not any(line.bullet or line.has_number for line in lines[:1])
+    capitals = [] if numbered or not is_plain else _list_capitals(lines)
     with_marks = numbered if is_plain else [at for at, line in enumerate(lines) if line.bullet or line.has_number]
     marked = []
     family: set[str] = set()
     for at, line in enumerate(lines):
         item = items.get(at)
-        heads = numbered if line.bullet else with_marks
+        heads = capitals or (numbered if line.bullet else with_marks)
         above = max((head for head in heads if head < at), default=None)
         if line.has_number or line.is_chosen:
             label = line.label
@@ -98,7 +104,7 @@ def mark_parts(lines: Sequence[AgendaLine], matches: Iterable[Match], section: i
             # A bullet that someone has already made an item stays one when the agenda is pasted again.
             is_repeated = above in items and bool(item and item.title and not (item.label or is_automatic(item)))
             label = "" if is_repeated and _is_main_item(item) else SUB_ITEM
-        elif at == section or _is_main_item(item):
+        elif at == section or at in capitals or _is_main_item(item):
             label = ""
         elif item and item.heading in family:
             label = SUB_ITEM
@@ -109,6 +115,14 @@ def mark_parts(lines: Sequence[AgendaLine], matches: Iterable[Match], section: i
         family = set() if not label or at in numbered else family
         family |= {item.id} if item else set()
     return marked
+
+
+def _list_capitals(lines: Sequence[AgendaLine]) -> list[int]:
+    """Return the lines in capitals, if that is how the agenda marks its items. A note may follow in lower case."""
+    plain = [at for at, line in enumerate(lines) if not line.label]
+    capitals = [at for at in plain if re.split(r" [-–—(·]|: ", lines[at].title)[0].isupper()]
+    is_marker = capitals[:1] == [0] and len(capitals) >= max(_MIN_CAPITALS, len(plain) / _MIN_CAPITALS)
+    return capitals if is_marker else []
 
 
 def _is_main_item(item: AgendaItem | None) -> bool:
@@ -162,11 +176,14 @@ def _list_line_positions(lines: Sequence[AgendaLine]) -> list[_Position]:
     labels = label_in_order(tuple(line.label for line in lines))
     positions = []
     numbered = ""
+    nearby: tuple[str, ...] = ()
     for line, label, at in zip(lines, labels, list_headings(lines), strict=True):
         numbered = _normalise_subject(line.title) if line.has_number else numbered
         heading = "" if at is None else _normalise_subject(lines[at].title)
         is_loose = at is not None and not (line.has_number or lines[at].has_number)
-        positions.append(_Position(label.cited, heading, numbered if is_loose else ""))
+        nearby = () if at is None else nearby
+        positions.append(_Position(label.cited, heading, numbered if is_loose else "", nearby))
+        nearby += (_normalise_subject(line.title), _normalise_subject(line.text))
     return positions
 
 
@@ -207,7 +224,8 @@ def _match_titles(
             new = positions[at]
             is_moved = old.heading != new.heading
             is_renumbered = not (item.label and lines[at].label) or old.number != new.number
-            if old.heading in ("", new.numbered_above) or not (new.heading and is_moved and is_renumbered):
+            is_near = item.label == SUB_ITEM and lines[at].text == whole and old.heading in new.nearby
+            if is_near or old.heading in ("", new.numbered_above) or not (new.heading and is_moved and is_renumbered):
                 is_reworded = normalise_title(item.title) != normalise_title(lines[at].title)
                 pairs.append(((is_moved, is_reworded, is_renumbered), match, at))
     taken = set()

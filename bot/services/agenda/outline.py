@@ -7,13 +7,15 @@ series, so a doubtful line stays under the safeguards of the line above.
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from typing import TYPE_CHECKING, NamedTuple
 
 from bot.rules.parsing.agenda_numbers import NUMBER, ROMAN
+from bot.rules.parsing.agendas import SUB_ITEM
 from bot.services.matters.labels import is_part_of, label_in_order, strip_marks
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Collection, Sequence
 
     from bot.rules.parsing.agendas import AgendaLine
 
@@ -32,6 +34,9 @@ def list_headings(lines: Sequence[AgendaLine]) -> list[int | None]:
     headings: list[int | None] = []
     above: list[tuple[int, Marker | None]] = []
     for at, line in enumerate(lines):
+        if line.heading is not None:
+            headings.append(line.heading)
+            continue
         if not line.label or numbers[at] == strip_marks(line.label):
             heading = next((other for other in reversed(range(at)) if is_part_of(numbers[at], numbers[other])), None)
             headings.append(heading)
@@ -72,6 +77,29 @@ def _find_series(above: Sequence[Marker | None], markers: Sequence[Marker]) -> t
     if not continued and markers and markers[0].value != 1:
         continued = [(depth, new) for depth, _, new in same if new.shape != _BARE_FIGURE]
     return continued[-1] if continued else (len(above), next(iter(markers), None))
+
+
+def move_parts(lines: Sequence[AgendaLine], direct: Collection[int], nested: Collection[int]) -> list[AgendaLine]:
+    """Put the parts `direct` under their main item, and each run of the parts `nested` under the line above it.
+
+    The lines under them go too. A part that changes its heading keeps its number only as text.
+    """
+    before = list_headings(lines)
+    after = list(before)
+    in_runs = add_parts(set(nested), before)
+    depths: list[int] = []
+    run_depth = 0
+    for at, old in enumerate(before):
+        if at in nested and not run_depth:
+            run_depth = depths[-1] + 1
+        elif at not in in_runs or at in direct:
+            run_depth = 0
+        depths.append(1 if at in direct else run_depth if at in nested else 0 if old is None else depths[old] + 1)
+        if depths[at] and any((old or 0) <= other <= at for other in (*direct, *nested)):
+            after[at] = next(other for other in reversed(range(at)) if depths[other] < depths[at])
+    moved = add_parts({at for at, old in enumerate(before) if old != after[at] and lines[at].label}, after)
+    lines = [replace(line, label=SUB_ITEM, title=line.text) if at in moved else line for at, line in enumerate(lines)]
+    return [replace(line, heading=heading) for line, heading in zip(lines, after, strict=True)]
 
 
 def add_parts(chosen: set[int], headings: Sequence[int | None]) -> set[int]:

@@ -16,7 +16,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.parsing.agendas import SUB_ITEM, AgendaLine, Standing, is_whole_agenda, mentions_minutes, read_agenda
 from bot.services.agenda.leftovers import take_off
 from bot.services.agenda.line_matching import Match, mark_parts, match_lines, normalise_title
-from bot.services.agenda.outline import add_parts, list_headings, list_markers
+from bot.services.agenda.outline import add_parts, list_headings, list_markers, move_parts
 from bot.services.agenda.pasted import can_move_to_part_two, check_lines, enter_lines
 from bot.services.agenda.revised_matching import Revision
 from bot.services.agenda.separating import separate_item
@@ -48,9 +48,11 @@ ROW_PREFIX = "line."
 PART_TWO_REASON = "part_two_reason"
 ITEM = "to-item"
 PART = "to-part"
+NESTED = "to-nested"
+ROLES = (ITEM, PART, NESTED)
 """The roles that a line can be given, which are also the names of the fields that give them."""
 ROLE_PREFIX = "role-"
-"""With a line's key, it makes the key of the answer `ITEM` or `PART`, which only a line that was changed has."""
+"""With a line's key, it makes the key of the answer in `ROLES`, which only a line that was changed has."""
 UNCHECKED = "agenda-unchecked"
 MAX_ROWS = 190
 """The answers to this many rows fit in a button's value. It is well above the longest agenda that can be pasted."""
@@ -150,11 +152,15 @@ class AgendaCheck:
             role = answers.get_role(key)
             if role == ITEM and (above is not None or not lines[at].has_number):
                 lines[at] = replace(lines[at], label="", title=lines[at].text, is_chosen=True)
-            elif above in changed or (role == PART and above is None and at):
+            elif above in changed or (role in (PART, NESTED) and above is None and at):
                 lines[at] = replace(lines[at], label=SUB_ITEM, title=lines[at].text, is_chosen=True)
             else:
                 continue
             changed.add(at)
+        direct, nested = (
+            {at for at, key in enumerate(self.lines) if at and answers.get_role(key) == role} for role in (PART, NESTED)
+        )
+        lines = move_parts(lines, direct, nested) if direct or nested else lines
         return replace(self, lines=dict(zip(self.lines, lines, strict=True)))
 
 

@@ -19,6 +19,7 @@ agenda-check = Pa un o’ch llinellau yw pob un o’r eitemau hyn?
 agenda-check-to-item = Gwneud y llinellau hyn yn eitemau ar wahân
     .hint = Mae rhan yn rhannu dyfarniadau, pleidleisiau procsi a chyfrinachedd ei heitem. Nid yw eitem newydd ar wahân yn eu rhannu, na’r llinellau oddi tani.
 agenda-check-to-part = Gwneud y llinellau hyn yn rhannau o’r eitem uwch eu pen
+agenda-check-to-nested = Rhoi’r llinellau hyn o dan y llinell uwch eu pen
 agenda-check-part-two = Pa linellau sy’n gyfrinachol?
     .hint = Mae llinell yn cynnwys y llinellau oddi tani. Mewn agenda â rhifau, mae llinell heb rif na bwled yn cynnwys popeth ar ei hôl.
     .none = Dim un

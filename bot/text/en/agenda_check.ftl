@@ -19,6 +19,7 @@ agenda-check = Which of your lines is each of these items?
 agenda-check-to-item = Make these lines separate items
     .hint = A part shares its item’s rulings, proxy votes and confidentiality. A new separate item doesn’t, and nor do the lines under it.
 agenda-check-to-part = Make these lines parts of the item above
+agenda-check-to-nested = Put these lines under the line above
 agenda-check-part-two = Which lines are confidential?
     .hint = A line takes the lines under it. In a numbered agenda, a line with no number or bullet takes everything after it.
     .none = None

@@ -15,7 +15,7 @@ from bot.services.agenda.outline import add_parts, list_headings
 from bot.services.agenda.shared_lines import can_share_line
 from bot.services.common.fields import ITEM_TITLE_LIMIT, REASON_LIMIT
 from bot.services.matters.labels import label_in_order
-from bot.services.meetings.agenda_check import ITEM, PART, PART_TWO_REASON, ROW_PREFIX, LineAnswers
+from bot.services.meetings.agenda_check import ITEM, NESTED, PART, PART_TWO_REASON, ROW_PREFIX, LineAnswers
 from bot.text import cut, own
 from bot.views.components import form
 from bot.views.components.blocks import (
@@ -168,9 +168,10 @@ def _render_lines(lines: Iterable[tuple[AgendaLine, int]]) -> list[Block | None]
 def _render_roles(check: AgendaCheck, answers: LineAnswers, words: Words) -> list[Block]:
     """Offer to change any line's role. Every page has these fields."""
     blocks = []
-    suggested = list(zip(_list_lines(check), list_headings(check.suggest_outline(answers)), strict=True))[1:]
-    for role in (ITEM, PART):
-        if choices := [choice for choice, heading in suggested if (heading is None) is (role == PART)]:
+    lines, headings = _list_lines(check), list_headings(check.suggest_outline(answers))
+    parts = [line for line, heading in zip(lines, headings, strict=True) if heading is not None]
+    for role, choices in ((ITEM, parts), (PART, lines[1:]), (NESTED, lines[2:])):
+        if choices:
             field = form.question(role, f"agenda-check-{role}", words, optional=True)
             blocks.append(
                 form.several(field, choices, entered=[key for key in check.lines if answers.get_role(key) == role])

@@ -103,6 +103,72 @@ async def test_a_line_that_is_made_a_part_brings_its_own_parts_and_stays_one_whe
         await paste(world, meeting, *lines)
 
 
+@pytest.mark.parametrize(
+    ("text", "change", "headings"),
+    [
+        (
+            "3.1 Pond|3.2 Fish|3.2.1 Carp|3.3 Gate",
+            {"nested": ["3.2 Fish"]},
+            {"Pond": "Park", "3.2 Fish": "Pond", "3.2.1 Carp": "3.2 Fish", "Gate": "Park"},
+        ),
+        (
+            "Pond|Fish|Weed|Gate",
+            {"nested": ["Fish", "Weed"]},
+            {"Pond": "Park", "Fish": "Pond", "Weed": "Pond", "Gate": "Park"},
+        ),
+        ("a) Pond|i) Fish|Gate", {"parts": ["Gate"]}, {"Pond": "Park", "Fish": "Pond", "Gate": "Park"}),
+        ("Pond|17. Fish", {"nested": ["17. Fish"]}, {"Pond": "Park", "17. Fish": "Pond"}),
+        ("a) Pond|17. Gate", {"parts": ["17. Gate"]}, {"Pond": "Park", "17. Gate": "Park"}),
+        ("a) Pond|Fish|Gate", {"parts": ["Gate"]}, {"Pond": "Park", "Fish": "Pond", "Gate": "Park"}),
+        (
+            "3.1 Pond|Gate|Hinge|3.2 Path",
+            {"parts": ["Gate"]},
+            {"Pond": "Park", "Gate": "Park", "Hinge": "Gate", "Path": "Park"},
+        ),
+    ],
+)
+async def test_a_line_can_be_put_at_any_depth_and_is_not_doubled_when_pasted_again(world, text, change, headings):
+    meeting = await called(world, matters="")
+    lines = ("3. Park", *text.split("|"), "4. Hall")
+    await paste(world, meeting, *lines, **change)
+    assert await read_headings(world, meeting) == headings
+    before = await world.look(lambda tx: tx.items(meeting))
+    await paste(world, meeting, *lines)
+    assert [item.id for item in await world.look(lambda tx: tx.items(meeting))] == [item.id for item in before]
+
+
+@pytest.mark.parametrize(
+    ("text", "outline"),
+    [
+        (
+            "ROOF|HALL – Vote needed|Keys|Paint|STAFF (Closed)|Pay|CLOSE",
+            "ROOF|HALL – Vote needed|- Keys|- Paint|STAFF (Closed)|- Pay|CLOSE",
+        ),
+        ("CCTV|Roof|AOB", "CCTV|Roof|AOB"),
+        ("Roof|CCTV|Hall|VAT|Park|AOB", "Roof|CCTV|Hall|VAT|Park|AOB"),
+        ("CCTV|VAT|Roof|Hall|Park|Pond|Gate|Path|Keys|AOB", "CCTV|VAT|Roof|Hall|Park|Pond|Gate|Path|Keys|AOB"),
+        ("3 Park|3.1 Pond|3.1. Survey|3.2 Gate|4 Hall", "3 Park|- 3.1 Pond|- - 3.1. Survey|- 3.2 Gate|4 Hall"),
+        ("3 Park|3.1 Pond|3.1 Gate|4 Hall", "3 Park|- 3.1 Pond|- 3.1 Gate|4 Hall"),
+    ],
+)
+async def test_capitals_can_mark_the_items_and_a_number_in_another_shape_is_a_reference(world, text, outline):
+    check = await show(world, await called(world, matters=""), *text.split("|"))
+    assert check.outline == outline.split("|")
+
+
+async def test_a_lettered_line_with_no_item_above_can_be_made_a_part(world):
+    meeting = await called(world, matters="")
+    await (await show(world, meeting, "a) Roof", "b) Tiles", "c) Hall")).answer(parts=["b) Tiles"])
+    assert await read_headings(world, meeting) == {"b) Tiles": "Roof"}
+
+
+async def test_a_heading_in_capitals_takes_its_lines_to_part_two(world):
+    meeting = await called(world, matters="")
+    check = await show(world, meeting, "ROOF", "CLOSED SESSION", "Pay", "Appeal", "HALL")
+    await check.answer(confidential=["CLOSED SESSION"])
+    assert await list_confidential(world, meeting) == ["CLOSED SESSION", "Pay", "Appeal"]
+
+
 @pytest.mark.parametrize("lines", [("Staff", "Pay", "Hall"), ("Staff", "Hall", "Pay"), ("Hall", "Pay")])
 async def test_pasting_again_without_its_bullet_does_not_separate_a_part(world, lines):
     meeting = await called(world, matters="Staff\n- Pay\nHall")

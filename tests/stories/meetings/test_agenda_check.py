@@ -61,6 +61,20 @@ async def test_a_change_to_the_outline_survives_new_lines_and_a_draft(workspace)
     assert read_outline(again.view)[2:] == ["2. Roof", "Minibus", "- Quotes", "- 9. Dealer"]
 
 
+async def test_a_line_that_is_put_under_a_confidential_part_is_shown_in_part_two_before_it_is_saved(workspace):
+    screen = await open_screen(workspace, LEAD, "/quorate meeting new")
+    screen.accepts_agenda_check = False
+    agenda = "1. Declarations of interest\n2. Staff\n2.1 Appeal\n2.2 Letter\n2.3 Rota"
+    await screen.submit(kind="additional", date=day(workspace, 10), time="14:00", matters=agenda)
+    await screen.choose("part_two", ["2.1 Appeal"])
+    await screen.submit(part_two_reason="Personal", **{"to-nested": ["2.2 Letter"]})
+    assert read_outline(screen.view)[-2:] == ["- 2.1 Appeal", "- - 2.2 Letter"]
+    await screen.submit()
+    await workspace.said("Additional meeting on ")
+    posted = str(workspace.slack.messages(CHANNEL, LEAD))
+    assert ["Rota" in posted, "Letter" in posted] == [True, False]
+
+
 async def test_a_refusal_keeps_the_lines_and_the_answers(workspace):
     await called(workspace)
     screen = await paste(workspace, AGENDA)

@@ -3,7 +3,16 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.services.common.rehearsal import make_rehearsal
-from bot.services.meetings.agenda_check import ITEM, PART, PART_TWO_REASON, ROLE_PREFIX, ROW_PREFIX, LineAnswers
+from bot.services.meetings.agenda_check import (
+    ITEM,
+    NESTED,
+    PART,
+    PART_TWO_REASON,
+    ROLE_PREFIX,
+    ROLES,
+    ROW_PREFIX,
+    LineAnswers,
+)
 from bot.services.meetings.agenda_editing import AddItems, add_items
 from bot.services.read_models.agenda_check import describe_check
 from bot.views.components.blocks import get_options
@@ -31,7 +40,7 @@ class Check:
         names = (block.get("block_id", "") for block in view["blocks"])
         self.version = next(name.removeprefix(START) for name in names if name.startswith(START))
         fields = {block["block_id"]: block for block in view["blocks"] if block["type"] == "input"}
-        self.roles = {role: get_options(fields.pop(role)["element"]) for role in (ITEM, PART) if role in fields}
+        self.roles = {role: get_options(fields.pop(role)["element"]) for role in ROLES if role in fields}
         self.lines = {
             option["text"]["text"]: option["value"] for option in get_options(fields.pop(PART_TWO)["element"])
         }
@@ -47,12 +56,12 @@ class Check:
         self.answers = replace(self.answers, version=self.version, part_two=keys)
         return await self.show()
 
-    async def answer(self, changes=None, *, items=(), parts=(), confidential=()):
+    async def answer(self, changes=None, *, items=(), parts=(), nested=(), confidential=()):
         """Make these lines items or parts. By default, no line is confidential, or unrecognised declarations."""
         if confidential:
             await self.choose(*confidential)
         chosen = {}
-        for role, lines in ((ITEM, items), (PART, parts)):
+        for role, lines in ((ITEM, items), (PART, parts), (NESTED, nested)):
             keys = {option["text"]["text"]: option["value"] for option in self.roles.get(role, ())}
             chosen |= {ROLE_PREFIX + keys[line]: role for line in lines}
         usual = {label: preset or (KEPT if label == DECLARATIONS else "") for label, preset in self.presets.items()}
