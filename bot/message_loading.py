@@ -21,6 +21,7 @@ from bot.services.people.seated import Seated, SeatedQuery, seated
 from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
+from bot.services.read_models.meeting_reminder import read_meeting_reminder
 from bot.services.read_models.own_proxy_votes import LodgedVotesQuery, read_lodged_votes
 from bot.services.read_models.ratification_prompt import PROMPT_KINDS, PromptQuery, read_prompt
 from bot.services.read_models.register import BriefQuery, brief
@@ -193,6 +194,8 @@ def _ask_about_meeting(parcel: OutboxMessage, *, owed: bool = True) -> tuple[_Me
         return read_correcting, _ask_about_corrections(act, parcel, act.person, owed=owed)
     query = MeetingQuery(act=act, meeting=str(parcel.data["meeting"]), reader=act.person or None, owed=owed)
     query = replace(query, with_hands=parcel.kind not in KINDS_WITHOUT_HANDS)
+    if parcel.kind == "meeting-tomorrow" and not parcel.data.get("is_warning"):
+        return read_meeting_reminder, query
     return read_write_up_request if parcel.kind == WRITE_UP_REQUEST else meeting_brief, query
 
 

@@ -17,7 +17,7 @@ from bot.interview.thresholds import (
     read_majorities,
     read_quorum,
 )
-from bot.rules.days.ladder import BEFORE_YEARLY_BUSINESS
+from bot.rules.calendar.duties import REVIEW_ITEM
 from bot.rules.parsing.cost_lines import read_cost_line
 
 Data = dict[str, Any]
@@ -192,8 +192,7 @@ def _build_duties(answers: Answers, cite: Cite) -> Iterator[Data]:
             yield {"name": name, **owner, **cite(rule), "due": _build_due(period, is_after=rule == "minutes")}
     if (frequency := parse_frequency(answers.get("review", ""))) is not None:
         due = {f"every_{frequency.unit}": frequency.count}
-        ladder = {"before": list(BEFORE_YEARLY_BUSINESS)}
-        yield {"name": "terms-review", "owner": "chair", **cite("review"), "due": due, "ladder": ladder}
+        yield {"name": "terms-review", "owner": "chair", **cite("review"), "due": due, "agenda": REVIEW_ITEM}
 
 
 def _build_due(period: Period, *, is_after: bool) -> Data:

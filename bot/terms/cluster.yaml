@@ -551,7 +551,6 @@ duties:
     words: The agenda and papers for meetings will be distributed a minimum of 5 days in advance of the meetings.
     reading: clear-days
     due: {clear_days_before: 5}
-    ladder: {before: [4, 1, 0]}
   - name: declarations
     clause: "3.2.7"
     words: Declarations of interest should be openly recorded by all members and considered when decisions are made.
@@ -559,7 +558,6 @@ duties:
     owner: members
     to: chair
     due: {on_the_day: true}
-    ladder: {before: [3, 0]}
   - name: financial-log
     clause: "3.3.3"
     words: A financial log must be completed at the end of every meeting that will outline all financial decisions.
@@ -570,7 +568,6 @@ duties:
     words: Ratification of decision will be required at next meeting.
     owner: chair
     due: {on_the_day: true}
-    ladder: {before: [3, 0]}
   - name: call-for-items
     title: Call for agenda items
     clause: "5.4"
@@ -578,33 +575,28 @@ duties:
     reading: items-are-called-for
     owner: development-manager
     due: {clear_days_before: 12}
-    ladder: {before: [2]}
   - name: items-asked
     clause: "5.4"
     words: The Cluster Development Manager will liaise with the Cluster Lead and the membership of the group to set each agenda.
     reading: items-are-called-for
     owner: members
     due: {clear_days_before: 7}
-    ladder: {before: [4, 1]}
   - name: apologies-cover
     clause: "3.2.2"
     words: members not at the meeting should ensure attendance by nominated deputy or views shared with the cluster lead prior to the meeting.
     owner: members
     to: chair
     due: {on_the_day: true}
-    ladder: {before: [3, 1]}
   - name: chair-cover
     clause: "2.1"
     words: The Lead is responsible for ensuring appropriate arrangements are in place for chairing of the meeting in their absence.
     owner: chair
     due: {on_the_day: true}
-    ladder: {before: [5, 3, 1]}
   - name: minutes
     clause: "5.6"
     words: The minutes / action log will be circulated to members within 7 days to check the accuracy.
     reading: days-after-a-meeting
     due: {days_after: 7}
-    ladder: {before: [4, 2, 0]}
   - name: terms-review
     title: Review of the Cluster's terms of reference
     clause: "7.1"
@@ -612,14 +604,14 @@ duties:
     owner: parent-chair
     also: [pcpg]
     due: {every_years: 1, since: adopted}
-    ladder: {before: [91, 28, 7]}
+    ladder: {before: [91, 28, 1]}
   - name: date-of-review
     title: Terms of reference due for review
     words: "Date of Review:"
     reading: the-date-of-review
     owner: chair
     due: {on_blank: review_on}
-    ladder: {before: [91, 28, 7]}
+    ladder: {before: [91, 28, 1]}
   - name: vacancy
     clause: "2.2"
     words: The core membership of the Cluster shall comprise of representation from all local services
@@ -644,7 +636,7 @@ duties:
     reading: yearly-from-adoption
     owner: chair
     due: {every_years: 1, since: adopted}
-    ladder: {before: [28, 7]}
+    agenda: Review the needs assessment, priorities and Cluster arrangements
   - name: financial-review
     title: Financial review for the PCPG
     clause: "3.3.4"
@@ -670,20 +662,20 @@ duties:
     to: pcpg
     asks: approve
     due: {every_years: 1, since: adopted}
-    ladder: {before: [91, 28, 7]}
+    ladder: {before: [91, 28, 1]}
   - name: annual-plan
     title: Cluster Annual Plan (IMTP)
     reading: from-the-overview
     owner: chair
     to: pcpg
     due: {every_years: 1, since: adopted}
-    ladder: {before: [91, 28, 7]}
+    agenda: Cluster Annual Plan (IMTP)
   - name: peer-review
     title: Peer Review of the Cluster's performance
     reading: from-the-overview
     owner: chair
     due: {every_years: 1, since: adopted}
-    ladder: {before: [28, 7]}
+    ladder: {before: [28, 1]}
   - name: declarations-refresh
     clause: "3.2.7"
     words: Declarations of interest should be openly recorded by all members and considered when decisions are made.
@@ -698,13 +690,12 @@ duties:
     owner: chair
     to: pcpg
     due: {each_year: 03-31}
-    ladder: {before: [91, 28, 7]}
+    agenda: Annual spending plan
 
-# Overdue tasks are chased every two weeks. Members are asked once to check draft minutes.
+# Overdue tasks are chased every two weeks.
 ladder:
   again: 14
   of:
-    accuracy: {before: [2]}
     minutes-approval: {before: [0]}
 
 # Named in the terms of reference or the published overview. The committee adds a link to each.
@@ -715,6 +706,7 @@ guidance:
 # Welsh translations of the titles above. A title that is not listed is shown in English.
 titles:
   cy:
+    Annual spending plan: Cynllun gwariant blynyddol
     Financial Guide: Canllaw Ariannol
     Standing Financial Instructions: Cyfarwyddiadau Ariannol Sefydlog
     Cluster meeting: Cyfarfod y clwstwr

@@ -184,7 +184,7 @@ duties:
     words: The annual meeting is in May. After ordinary elections, it is within 14 days of the councillors taking office.
     reading: annual-meeting-by-may
     due: {each_year: 05-31}
-    ladder: {before: [91, 28, 7]}
+    ladder: {before: [91, 28, 1]}
 
 titles:
   cy:

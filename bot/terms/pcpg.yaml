@@ -385,26 +385,22 @@ duties:
     to: chair
     meetings: [ordinary]
     due: {days_before: 14}
-    ladder: {before: [7, 2]}
   - name: papers
     clause: "5"
     words: Agenda and papers will be circulated by the Friday preceding the meeting.
     reading: friday-preceding
     due: {weekday_before: friday}
-    ladder: {before: [3, 1, 0]}
   - name: declarations
     clause: "4"
     words: Members are individually required to declare known conflict of interests prior to commencement of meetings.
     owner: members
     to: chair
     due: {on_the_day: true}
-    ladder: {before: [3, 0]}
   - name: minutes
     clause: "5"
     words: The draft combined minutes and actions will be prepared and circulated to PCPG members in a timely manner following each meeting.
     reading: timely-is-seven-days
     due: {days_after: 7}
-    ladder: {before: [4, 2, 0]}
   - name: minutes-release
     clause: "5"
     words: The draft will be formally approved at the next meeting and subsequently made available to members.
@@ -430,7 +426,7 @@ duties:
     reading: one-annual-review
     owner: chair
     due: {every_years: 1, since: adopted}
-    ladder: {before: [91, 28, 7]}
+    agenda: Review the terms of reference, needs, plans, integration, quality, risks, resources, agreements, engagement and Wellbeing Plan
   - name: membership-review
     title: Review the membership, Chair and Vice-Chair
     clause: "3"
@@ -439,7 +435,7 @@ duties:
     owner: chair
     also: [vice-chair]
     due: {every_years: 1, since: adopted}
-    ladder: {before: [91, 28, 7]}
+    agenda: Review the membership, Chair and Vice-Chair
   - name: membership-confirmation
     clause: "3"
     words: All members must confirm their willingness to continue to participate in PCPG activity each year.
@@ -452,7 +448,7 @@ duties:
     reading: rotation-is-expected
     owner: member
     due: {every_years: 2, since: chair_since}
-    ladder: {before: [91, 28, 7]}
+    agenda: Rotation of the Chair
   - name: alternate
     clause: "3"
     words: each member is required to nominate an alternate to attend in their absence.
@@ -467,13 +463,12 @@ duties:
     to: chair
     due: {every_years: 1, since: adopted}
 
-# Overdue tasks are chased every two weeks. Members are asked once to check draft minutes.
+# Overdue tasks are chased every two weeks.
 ladder:
   again: 14
   of:
-    accuracy: {before: [2]}
     minutes-approval: {before: [0]}
-    meeting-gap: {before: [21, 7, 1]}
+    meeting-gap: {before: [21, 1]}
 
 guidance:
   - title: Commissioning Principles
@@ -493,6 +488,7 @@ guidance:
 # Welsh translations of the titles above. A title that is not listed is shown in English.
 titles:
   cy:
+    Rotation of the Chair: Cylchdroi’r Gadeiryddiaeth
     Commissioning Principles: Egwyddorion Comisiynu
     Guidance on conflicts of interest: Canllawiau ar wrthdaro buddiannau
     Pan Cluster Planning Group: Grŵp Cynllunio Clystyrau Cyfan

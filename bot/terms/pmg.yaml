@@ -272,12 +272,11 @@ duties:
     reading: days-after-a-meeting
     to: authorised-officers
     due: {days_after: 7}
-    ladder: {before: [4, 2, 0]}
-  - {name: terms-review, clause: version, words: At least every three years or earlier should business needs require it, owner: chair, due: {every_years: 3, since: adopted}, ladder: {before: [91, 28, 7]}}
-  - {name: risk-assessment, clause: 2.1.5, words: review and agree annually a risk assessment, reading: yearly-from-adoption, owner: voting-member, due: {every_years: 1}, ladder: {before: [91, 28, 7]}}
-  - {name: payment-protocol, clause: 2.1.5, words: a Performance Payment protocol, reading: yearly-from-adoption, owner: voting-member, due: {every_years: 1}, ladder: {before: [91, 28, 7]}}
-  - {name: schedules-review, clause: 2.1.6, words: review and agree annually revised Schedules as necessary, reading: yearly-from-adoption, owner: voting-member, due: {every_years: 1}, ladder: {before: [91, 28, 7]}}
-  - {name: business-plan, clause: "2.1", words: Agree annual business plan for the ICS, reading: yearly-from-adoption, owner: voting-member, due: {every_years: 1}, ladder: {before: [91, 28, 7]}}
+  - {name: terms-review, clause: version, words: At least every three years or earlier should business needs require it, owner: chair, due: {every_years: 3, since: adopted}, agenda: Review of the terms of reference}
+  - {name: risk-assessment, clause: 2.1.5, words: review and agree annually a risk assessment, reading: yearly-from-adoption, owner: voting-member, due: {every_years: 1}, agenda: Annual risk assessment}
+  - {name: payment-protocol, clause: 2.1.5, words: a Performance Payment protocol, reading: yearly-from-adoption, owner: voting-member, due: {every_years: 1}, agenda: Performance Payment protocol}
+  - {name: schedules-review, clause: 2.1.6, words: review and agree annually revised Schedules as necessary, reading: yearly-from-adoption, owner: voting-member, due: {every_years: 1}, agenda: Revised Schedules}
+  - {name: business-plan, clause: "2.1", words: Agree annual business plan for the ICS, reading: yearly-from-adoption, owner: voting-member, due: {every_years: 1}, agenda: Annual business plan}
   - name: pooled-fund-report
     clause: "7.1"
     words: Each Pooled Fund Manager shall supply to the Partnership Management Group on a monthly basis the financial and activity information as required under the Agreement.
@@ -285,7 +284,6 @@ duties:
     owner: pooled-fund-managers
     to: member
     due: {month_end: true}
-    ladder: {before: [5, 1]}
   - name: report-before-meeting
     title: Pooled Fund Manager's report for the meeting
     clause: "4.1"
@@ -294,7 +292,6 @@ duties:
     to: member
     due: {days_before: 1}
     met_by: pooled-fund-report
-    ladder: {before: [6, 2]}
   - name: alternate
     clause: "1.1"
     words: Voting members are required to appoint a deputy who has delegated authority to act on their behalf and exercise their voting rights to ensure quorate.
@@ -309,14 +306,14 @@ duties:
     owner: director-of-better-care
     also: [director-of-quality]
     due: {every_months: 3, since: adopted}
-    ladder: {before: [28]}
+    ladder: {before: [28, 1]}
   - name: delivery-reports
     title: Reports of the BCF Delivery leads group and the Project Groups
     clause: "10.1"
     words: receive reports and give direction to the BCF Delivery leads group, and relevant BCF Project Groups
     reading: regular-is-quarterly
     due: {every_months: 3, since: adopted}
-    ladder: {before: [28]}
+    ladder: {before: [28, 1]}
   - name: section-256
     title: Review section 256 progress, outcomes and spending
     clause: "2.1"
@@ -324,7 +321,7 @@ duties:
     reading: regular-is-quarterly
     owner: members
     due: {every_months: 3, since: adopted}
-    ladder: {before: [28]}
+    ladder: {before: [28, 1]}
   - name: risk-register
     title: Review of the Risk Register
     clause: "2.1"
@@ -332,7 +329,7 @@ duties:
     reading: regular-is-quarterly
     owner: members
     due: {every_months: 3, since: adopted}
-    ladder: {before: [28]}
+    ladder: {before: [28, 1]}
   - name: publication
     title: Publish priorities and commissioning intentions
     clause: App 1
@@ -340,7 +337,7 @@ duties:
     reading: yearly-from-adoption
     owner: members
     due: {every_years: 1}
-    ladder: {before: [28]}
+    ladder: {before: [28, 1]}
   - name: ccg-budget-start
     title: Start of the CCG's initial budget setting
     clause: 8.1.2
@@ -357,7 +354,7 @@ ladder:
   again: 14
   of:
     minutes-approval: {before: [0]}
-    meeting-gap: {before: [21, 7, 1]}
+    meeting-gap: {before: [21, 1]}
 
 guidance:
   - title: Principles of commissioning
@@ -378,6 +375,11 @@ guidance:
 # Welsh translations of the titles above. A title that is not listed is shown in English.
 titles:
   cy:
+    Review of the terms of reference: Adolygu’r cylch gorchwyl
+    Annual risk assessment: Asesiad risg blynyddol
+    Performance Payment protocol: Protocol Taliadau Perfformiad
+    Revised Schedules: Atodlenni diwygiedig
+    Annual business plan: Cynllun busnes blynyddol
     Principles of commissioning: Egwyddorion comisiynu
     Partnership Management Group: Grŵp Rheoli’r Bartneriaeth
     Clinical Commissioning Group: Grŵp Comisiynu Clinigol

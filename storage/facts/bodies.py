@@ -129,6 +129,8 @@ class Version:
     entered_by: str
     confirmed_by: str
     entered_at: datetime
+    has_exact_reminders: bool | None = True
+    """None if it was stored before 0.8.0, when the reminders of a task's last week were sent as one."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

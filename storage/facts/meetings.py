@@ -235,6 +235,8 @@ class AgendaItem:
     authority_person: str | None = None
     """The member or deputy who was in that seat."""
     authority_recorded_by: str | None = None
+    task: str | None = None
+    """The key of the task in the terms that ends when this item is agreed, such as "spending-plan:2027-03-31"."""
     label: str | None = None
     """The number that was typed before its title, such as "3.1" or "a)". Show it through `label_items`."""
     on_summons: bool | None = None

@@ -94,6 +94,11 @@ _SELECT_DEFERRED_ITEMS = Prepared(
 _SELECT_ITEMS_LACKING_AUTHORITY = Prepared(
     ITEMS.select().where(ITEMS.table.c.body == bindparam("body"), ITEMS.table.c.authority_seat.is_not(None))
 )
+_SELECT_TASK_ITEMS = Prepared(
+    ITEMS.select()
+    .where(ITEMS.table.c.body == bindparam("body"), ITEMS.table.c.task.is_not(None))
+    .order_by(ITEMS.table.c.proposed_at, ITEMS.table.c.id)
+)
 _SELECT_CONFIDENTIAL_ITEMS = Prepared(
     ITEMS.select().where(ITEMS.table.c.body == bindparam("body"), ITEMS.table.c.confidential.is_not(None))
 )
@@ -203,6 +208,10 @@ class MeetingQueries(OutcomeQueries):
 
     def items_lacking_authority(self, body: str) -> tuple[AgendaItem, ...]:
         return self._all(ITEMS, _SELECT_ITEMS_LACKING_AUTHORITY, body=body)
+
+    def task_items(self, body: str) -> tuple[AgendaItem, ...]:
+        """Return the items that were put on a body's agendas for its tasks, oldest first."""
+        return self._all(ITEMS, _SELECT_TASK_ITEMS, body=body)
 
     def confidential_items(self, body: str) -> tuple[AgendaItem, ...]:
         return self._all(ITEMS, _SELECT_CONFIDENTIAL_ITEMS, body=body)

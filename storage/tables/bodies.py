@@ -66,6 +66,7 @@ class Versions(Row, table=True):
     entered_by: str
     confirmed_by: str
     entered_at: datetime = column(Instant())
+    has_exact_reminders: bool | None = None
     __table_args__ = (
         owned("bodies", "body"),
         ForeignKeyConstraint(("team", "terms"), ("terms.team", "terms.sha")),

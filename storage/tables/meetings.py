@@ -119,6 +119,7 @@ class AgendaItems(Row, table=True):
     authority_seat: str | None = None
     authority_person: str | None = None
     authority_recorded_by: str | None = None
+    task: str | None = None
     __table_args__ = (
         _reference_meeting(),
         owned("bodies", "body"),

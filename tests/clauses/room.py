@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime, time, timedelta
+from datetime import UTC, date, datetime, time, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
 import aiohttp
 
+from bot.services.agenda.coming import update_agendas
 from bot.services.common.write_ups import find_held_batch
 from bot.slack_simulator.errors import DeskError
 from bot.views.components.message_window import WINDOW
+from storage.facts import Act, Meeting
+from tests.support.services.world import Query
 from tests.support.simulated import list_dms
 from tests.support.stories.agenda_check import submit_and_accept
 from tests.support.stories.console import Console
@@ -153,6 +156,24 @@ class Room:
         sent = [entry for line in lines if line["to"]["id"] == f"U0{who}" for entry in line["why"].get("duties", ())]
         ending = f"due {due}, clause {clause}" if clause else f"due {due}"
         assert any(f": {name} for the" in entry and entry.endswith(ending) for entry in sent), sent
+
+    async def books(self, day: date) -> None:
+        """Add an ordinary meeting to the committee's calendar."""
+
+        def add(tx, _):
+            body, held_at = tx.body_in_channel(self.channel).id, datetime.combine(day, MORNING, LONDON).astimezone(UTC)
+            tx.add_meeting(
+                Meeting(team=tx.team, id=tx.new_id(), body=body, kind="ordinary", held_at=held_at, zone=LONDON.key)
+            )
+            update_agendas(tx, body)
+
+        act = Act(team=await read_store(self.workspace, lambda tx: tx.team), person="", request="", via="scheduler")
+        await self.workspace.demo.bot.store.run(add, Query(act=act))
+
+    async def had_on_agenda(self, title: str, due: date) -> None:
+        """Assert that Quorate put the business that is due on this day on an agenda."""
+        items = await read_store(self.workspace, lambda tx: tx.task_items(tx.body_in_channel(self.channel).id))
+        assert any(item.title.startswith(title) and item.task.endswith(str(due)) for item in items), items
 
     def heard(self, who: str) -> str:
         """Return the text of all direct messages sent to the user."""

@@ -25,7 +25,7 @@ from tests.cover_routes.stories import FIRST_DEPUTY, OTHER_DEPUTY, SECOND_DEPUTY
 from tests.model.counting import COMMITTEES
 from tests.model.database import TEAM, Database
 from tests.model.product import FILLS, START
-from tests.support.services.world import terms_data
+from tests.support.services.world import terms_data, without_yearly_items
 
 MEETING_AT = datetime(2027, 3, 11, 14, 0, tzinfo=UTC)
 NEXT_MEETING_AT = datetime(2027, 4, 15, 13, 0, tzinfo=UTC)
@@ -53,7 +53,7 @@ class Workspace(Database):
             key=model,
             name=model,
             channel="C1",
-            terms=terms_data(model),
+            terms=without_yearly_items(terms_data(model)),
             fill=FILLS[model],
             seats={seat: seat for seat in self.committee.seats},
             attendees={},

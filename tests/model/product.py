@@ -27,7 +27,7 @@ from tests.model.money import Budget
 from tests.model.reference import SECRETARY
 from tests.support.services.deciding import PARTNERS_FILL
 from tests.support.services.duties.confirming import FILL as PCPG_FILL
-from tests.support.services.world import FILL, terms_data
+from tests.support.services.world import FILL, terms_data, without_yearly_items
 
 START = datetime(2027, 2, 8, 9, 0, tzinfo=UTC)
 MEETING_TIMES = tuple(datetime(2027, 3, 11, 14, 0, tzinfo=UTC) + timedelta(weeks=5 * number) for number in range(8))
@@ -78,7 +78,7 @@ def prepare(name: str) -> Prepared:
         key=name,
         name=name,
         channel="C1",
-        terms=terms_data(name),
+        terms=without_yearly_items(terms_data(name)),
         fill=FILLS[name],
         seats={seat: seat for seat in committee.seats},
         attendees={},

@@ -88,6 +88,21 @@ async def test_a_committees_page_leads_to_each_of_its_screens_and_back(visit):
         await expect(window.dialog).to_contain_text("1 open vote")
 
 
+async def test_the_secretary_brings_yearly_business_forward(visit, demo):
+    await demo.demo.bot.sweep()
+    steps = (
+        Step(who=MAIR, at=HOME, row="Rhydfelin Cluster", taps="committee.open", shows=("The year ahead",), keeps=True),
+        Step(
+            who=MAIR,
+            at=OPEN,
+            row="Annual spending plan",
+            taps="committee.bring-forward",
+            shows=("Moved to the earlier",),
+        ),
+    )
+    await play(await visit(SECRETARY), steps)
+
+
 async def test_the_decision_log_is_searched_and_paged(visit, demo, monkeypatch):
     monkeypatch.setattr(decision_log, "PAGE", 1)
     await opens(demo, CHANNEL)

@@ -220,6 +220,7 @@ OTHERS = {
         call_meeting move_meeting stand_down answer_short_notice prepare_agenda add_item add_items edit_item
         describe_check
         edit_heading
+        bring_forward
         move_item remove_item leave_out agree_agenda send_agenda bring_to_meeting add_paper upload_paper remove_paper
         open_item declare_no_interests add_missing_item undo_deferral date_minutes answer_summons
         send_papers invite_guest take_item settle_item finish_item set_progress record_apologies

@@ -47,7 +47,7 @@ from tests.model.database import Database
 from tests.model.product import FILLS, SIGNATORY, START, add_person, enter_hands, read_hands
 from tests.model.reference import SECRETARY
 from tests.support.form_mode import choose_chair
-from tests.support.services.world import terms_data
+from tests.support.services.world import terms_data, without_yearly_items
 from tests.write_ups.description import ZONE, Gap, Meeting, Motion
 
 NEWCOMER = "newcomer"
@@ -115,7 +115,7 @@ def _set_up(name: str) -> tuple[Database, str]:
         add_person(database, person)
     officers = {"secretariat": (SECRETARY,)} | ({"signatory": (SIGNATORY,)} if committee is CLUSTER else {})
     people = {"seats": {seat: seat for seat in committee.seats}, "attendees": {}, "officers": officers}
-    terms = {"terms": terms_data(name), "fill": FILLS[name], "meetings": ()}
+    terms = {"terms": without_yearly_items(terms_data(name)), "fill": FILLS[name], "meetings": ()}
     body = database.run(adopt_body, AdoptBody, SECRETARY, key=name, name=name, channel="C1", **people, **terms).body
     for title, (begins, ends) in BUDGETS.items() if committee is CLUSTER else ():
         budget = {"name": title, "source": "PCPG", "amount": "50000", "begins": begins, "ends": ends}

@@ -12,6 +12,7 @@ from bot.services.read_models.documents import Document
 from bot.services.record.outcomes import ended
 from bot.terms.reading import read_terms_data
 from tests.support.databases import sqlite_url
+from tests.support.services.world import without_yearly_items
 from tests.support.simulated import hand_in
 from tests.support.stories.workspace import open_workspace
 from tests.support.writers.uploaded import make_word
@@ -30,7 +31,7 @@ SEATS = {
 
 def open_write_up(folder, agenda, model="council", delay=DELAY, fill=None, **details):
     """Yield the committee, and the secretary's screen before she has opened it. `details` are fields of `Story`."""
-    terms = read_terms_data(model)
+    terms = without_yearly_items(read_terms_data(model))
     defaults = {blank["name"]: blank["answers"][0]["name"] for blank in terms["blanks"]}
     about = {"name": "Sampleton", "terms": terms, "fill": defaults | (fill or {}), "seats": fill_seats(SEATS[model])}
     story = Story(**about, starts=STARTS, agenda=tuple(agenda), enter=AsyncMock(), events=(), **details)

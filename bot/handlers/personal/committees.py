@@ -9,6 +9,7 @@ from bot.handlers.decisions.decision_log import render_log
 from bot.handlers.meetings.action_log import render_action_log
 from bot.handlers.meetings.calling import render_meetings
 from bot.handlers.personal.interests import render_register
+from bot.rules.facts.findings import Refusal
 from bot.services.bodies.matters import MattersQuery, matters
 from bot.services.bodies.members import MembersQuery, members
 from bot.services.bodies.sub_groups import SubGroupsQuery, sub_groups
@@ -17,6 +18,7 @@ from bot.services.duties.committee_page import CommitteeQuery, find_own_committe
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.interests.register import InterestsQuery, interests_of
+from bot.services.meetings.bringing_forward import BringForward, bring_forward
 from bot.services.read_models.asking import OfferQuery, offered
 from bot.services.read_models.attendance import AttendanceQuery, attendance
 from bot.services.read_models.decision_log import Search
@@ -51,6 +53,21 @@ async def open_committee(desk: HandlerContext, tap: Interaction) -> Answer:
         page = await desk.read(load_committee_page, CommitteeQuery(act=tap.act, body=tap.value))
         view = committees.render_not_yours(words) if page is None else committees.render_page(page, words)
     await desk.open_modal(tap, view)
+    return None
+
+
+async def bring_business_forward(desk: HandlerContext, tap: Interaction) -> Answer:
+    body, _, rest = tap.value.partition(":")
+    meeting, _, task = rest.partition(":")
+    result = await desk.run(bring_forward, BringForward(act=tap.act_on_page, meeting=meeting, task=task))
+    words = await desk.words(tap)
+    if isinstance(result, Refusal):
+        outcome = words.reason(result.finding, None)
+    else:
+        outcome = words.say("committee-year-moved-late" if result.needs_agreement else "committee-year-moved")
+    page = await desk.read(load_committee_page, CommitteeQuery(act=tap.act, body=body))
+    view = committees.render_not_yours(words) if page is None else committees.render_page(page, words, outcome)
+    await (desk.update_modal if tap.view.get("type") == "modal" else desk.open_modal)(tap, view)
     return None
 
 
@@ -137,6 +154,7 @@ async def _render_groups(desk: HandlerContext, tap: Interaction, body: Body) -> 
 
 ACTIONS = {
     "committee.open": open_committee,
+    "committee.bring-forward": bring_business_forward,
     "committee.decisions": _make_handler(_render_decisions),
     "committee.meetings": _make_handler(_render_meetings),
     "committee.members": _make_handler(_render_members),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 
 from bot.rules.days import dates
@@ -13,6 +13,8 @@ from bot.rules.terms.filling import filled_date
 from bot.rules.terms.parts import Terms
 
 REVIEW = "terms-review"
+REVIEW_ITEM = "Review of the terms of reference"
+"""The title of the agenda item for a review that is added in set-up."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -27,6 +29,13 @@ class Due:
     to: str
     also: tuple[str, ...] = ()
     """Those who share the duty with the owner."""
+    agenda: str = ""
+    """The title of its agenda item, if only a meeting can agree it."""
+
+    @property
+    def key(self) -> str:
+        """The key of the task for a duty that is due by the calendar."""
+        return f"{self.name}:{self.on.isoformat()}"
 
 
 def from_meeting(terms: Terms, held: date, holidays: Container[date] = (), *, kind: str = "") -> tuple[Due, ...]:
@@ -76,6 +85,7 @@ def overdue(terms: Terms, first: date) -> tuple[Due, ...]:
 
     These are the review of the terms and duties dated by a blank: a later review would have changed the date in the
     terms. Each is listed once, as it first fell due. Whether other duties were done before `first` is unknown.
+    None goes on an agenda by itself, because a meeting that Quorate doesn't have may have dealt with it.
     """
     agreed = agreed_on(terms)
     if agreed is None:
@@ -83,7 +93,7 @@ def overdue(terms: Terms, first: date) -> tuple[Due, ...]:
     dated = (duty for duty in terms.duties if duty.name == REVIEW or duty.due.on_blank is not None)
     since = {"adopted": agreed, "chair_since": None}
     days = ((duty, next(_list_due_dates(terms, duty, agreed, first, since), first)) for duty in dated)
-    return tuple(_due(duty, day) for duty, day in days if day < first)
+    return tuple(replace(_due(duty, day), agenda="") for duty, day in days if day < first)
 
 
 def can_be_dated(duty: DutyForm, *, adopted: date | None, chair_since: date | None) -> bool:
@@ -141,5 +151,12 @@ def _list_due_dates(
 
 def _due(duty: DutyForm, on: date) -> Due:
     return Due(
-        name=duty.name, on=on, clause=duty.clause, reading=duty.reading, owner=duty.owner, to=duty.to, also=duty.also
+        name=duty.name,
+        on=on,
+        clause=duty.clause,
+        reading=duty.reading,
+        owner=duty.owner,
+        to=duty.to,
+        also=duty.also,
+        agenda=duty.agenda,
     )

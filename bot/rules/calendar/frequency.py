@@ -2,13 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator, Sequence
 from datetime import date, timedelta
+from itertools import pairwise
 
 from bot.rules.days.dates import DAY, months_after
 from bot.rules.schema.meeting_slots import RhythmForm
 
 MONTHS = 12
+_WEEKS = 52
+_MONTH = timedelta(days=365) / MONTHS
+_ASSUMED_MONTHS = 3
+"""The gap that is assumed between meetings until the terms or the meetings themselves show one."""
+_RECENT_GAPS = 3
+_DRIFT = timedelta(days=6)
+"""How much later a day such as the second Tuesday can fall in another month."""
 
 
 def find_deadline(rhythm: RhythmForm, last: date, held: Collection[date], since: date | None) -> date:
@@ -23,6 +31,36 @@ def find_deadline(rhythm: RhythmForm, last: date, held: Collection[date], since:
     if rhythm.times_a_year is not None:
         return _find_yearly_deadline(rhythm.times_a_year, last, held, since)
     return month_end(months_after(last, rhythm.every_months or 1))
+
+
+def expect_meetings(rhythm: RhythmForm | None, booked: Sequence[date], since: date, last: date) -> Iterator[date]:
+    """Yield, up to `last`, the latest likely day of each regular meeting that is still to be booked.
+
+    `booked` has the days of those that are held or booked, in order. With none, the count starts from `since`.
+    One is expected between two others only if at least half of its usual gap would remain.
+    """
+    gaps = [round((later - day) / _MONTH) for day, later in pairwise(booked[-_RECENT_GAPS - 1 :])]
+    months = max(1, max(gaps, default=_ASSUMED_MONTHS))
+    for start, following in pairwise((*(booked or (since,)), date.max)):
+        previous = start
+        while (day := _find_likely_day(rhythm, start, previous, months)) <= last:
+            if day + (day - previous) / 2 > following:
+                break
+            yield day
+            previous = day
+
+
+def _find_likely_day(rhythm: RhythmForm | None, start: date, previous: date, months: int) -> date:
+    """Meetings that are months apart keep the week of the month that they had on `start`."""
+    if rhythm is None:
+        end = month_end(months_after(previous, months))
+    elif rhythm.every_weeks or (rhythm.times_a_year or 0) > MONTHS:
+        return previous + timedelta(weeks=rhythm.every_weeks or max(1, _WEEKS // (rhythm.times_a_year or 1)))
+    elif rhythm.times_a_year:
+        end = month_end(months_after(previous, MONTHS // rhythm.times_a_year))
+    else:
+        end = find_deadline(rhythm, previous, (), None)
+    return end.replace(day=min(end.day, start.day + _DRIFT.days))
 
 
 def count_months_to_next(months: Collection[int], day: date) -> int:

@@ -7,8 +7,6 @@ from datetime import date, timedelta
 from enum import StrEnum
 
 CHASE_EVERY_DAYS = 3
-BEFORE_YEARLY_BUSINESS = (91, 28, 7)
-"""The days ahead on which to raise yearly business, so that a meeting has time to agree it."""
 _A_MONDAY = 1
 """The ordinal of 1 January of the year 1, which is a Monday."""
 
@@ -30,7 +28,7 @@ class Ladder:
     is 0.
     """
 
-    before: tuple[int, ...] = (7, 3, 1)
+    before: tuple[int, ...] = (1,)
     chair_after: int = 1
     secretariat_after: int = 3
     within: int = 7

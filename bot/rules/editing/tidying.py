@@ -98,7 +98,11 @@ def _drop_readings(data: Data, before: Data, after: Data, unchosen: set[str]) ->
 
 def drop_titles(data: Data) -> None:
     rules = {key: value for key, value in data.items() if key != "titles"}
-    used = {*_list_values(rules, "title"), *data.get("meetings", {}).get("kinds", ())}
+    used = {
+        *_list_values(rules, "title"),
+        *(duty.get("agenda") for duty in data.get("duties", ())),
+        *data.get("meetings", {}).get("kinds", ()),
+    }
     titles = data.get("titles", {})
     kept = {
         language: {title: text for title, text in pairs.items() if title in used} for language, pairs in titles.items()

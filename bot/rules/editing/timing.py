@@ -6,7 +6,7 @@ from copy import deepcopy
 from typing import TYPE_CHECKING
 from zoneinfo import available_timezones
 
-from bot.rules.days.ladder import BEFORE_YEARLY_BUSINESS
+from bot.rules.calendar.duties import REVIEW_ITEM
 from bot.rules.editing.between_meetings import list_actors
 from bot.rules.editing.currency import ask_currency, write_currency
 from bot.rules.editing.questions import KEEP, Question, Topic, UnfitAnswerError, ask_number, choose, put, tick
@@ -35,7 +35,7 @@ _DEADLINES = {
 }
 _NEW_TASKS: dict[str, Data] = {
     "agenda-items": {"owner": "members", "to": "chair"},
-    "terms-review": {"owner": "chair", "ladder": {"before": list(BEFORE_YEARLY_BUSINESS)}},
+    "terms-review": {"owner": "chair", "agenda": REVIEW_ITEM},
 }
 YEAR_START = "year_start_month"
 _RHYTHMS = ("every_weeks", "every_months", "times_a_year")

@@ -39,6 +39,7 @@ NAMED_DUTIES = (*MEETING_DUTIES, *CALENDAR_DUTIES, *OTHER_DUTIES)
 DayOfYear = Annotated[str, Field(pattern=r"^(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01]|end)$")]
 OWN = "own"
 """The message key for a duty that has its own title in the terms, or no built-in name."""
+_ANSWERED_BY_EACH = ("membership-confirmation", "declarations-refresh")
 _AFTER_MEETING = ("days_after", "working_days_after")
 _BY_MEETING = (
     "days_before",
@@ -157,6 +158,8 @@ class DutyForm(Said):
 
     `title` names a duty that is specific to these terms. With `met_by`, the duty is met once the latest instance of
     that other duty is done. `meetings` limits it to these kinds of meeting, and is empty for all kinds.
+
+    `agenda` marks business that only a meeting can agree, and is the title of its agenda item.
     """
 
     name: Id
@@ -168,6 +171,7 @@ class DutyForm(Said):
     due: DueForm
     met_by: Id | None = None
     meetings: tuple[Id, ...] = ()
+    agenda: Annotated[str, Field(max_length=150)] = ""
     ladder: LadderForm = LadderForm()
 
     @model_validator(mode="after")
@@ -175,6 +179,8 @@ class DutyForm(Said):
         way = self.due.way
         if way in _BY_RECORD and _BY_RECORD[way] != self.name:
             raise ValueError(f"{way} is only for the task {_BY_RECORD[way]}")
+        if self.agenda and (not self.due.by_the_calendar or self.name in _ANSWERED_BY_EACH):
+            raise ValueError("agenda is only for a task that is due by date, and that a meeting can agree")
         return self
 
     @property

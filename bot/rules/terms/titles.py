@@ -80,6 +80,7 @@ def title_problems(form: TermsForm) -> Iterator[Problem]:
     """Yield a problem for each translation of a title that does not appear in the terms."""
     known = {form.title, *form.meetings.kinds, *(entry.title for slot in _BEARING for entry in getattr(form, slot))}
     known |= {answer.title for blank in form.blanks for answer in blank.answers}
+    known |= {duty.agenda for duty in form.duties}
     known |= {seat.each.title for seat in form.seats if seat.each is not None}
     for language, names in form.titles.items():
         for title in names:

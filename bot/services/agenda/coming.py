@@ -1,4 +1,4 @@
-"""Put on each agenda what comes automatically: declarations, minutes, ratifications, notings and unfinished business.
+"""Put on each agenda what comes automatically, such as minutes, ratifications, and unfinished and yearly business.
 
 Where business goes next is derived from its current state. Call `update_agendas` after anything that can change it.
 """
@@ -30,6 +30,7 @@ from bot.services.agenda.reporting import (
 from bot.services.agenda.schedule import Schedule
 from bot.services.agenda.standing import is_place_for_minutes
 from bot.services.agenda.unfinished import plan_matter, plan_referral, was_to_be_confirmed
+from bot.services.agenda.yearly_business import plan_yearly_moves
 from bot.services.people.at_meeting import change, load_meeting, unsettled
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.people.seats import judged_as_of
@@ -79,7 +80,11 @@ def check_agendas(tx: Transaction, command: CheckAgendas) -> bool:
 
 def has_outdated_agendas(tx: Transaction, body: Body) -> bool:
     """Return whether `update_agendas` would change anything. Read-only."""
-    return any(_plan_moves(tx, Schedule(tx, body)))
+    return _has_moves(tx, Schedule(tx, body))
+
+
+def _has_moves(tx: Transaction, schedule: Schedule) -> bool:
+    return any(_plan_moves(tx, schedule)) or any(plan_yearly_moves(tx, schedule))
 
 
 def update_agendas(tx: Transaction, body_id: str, *, revived: str = "") -> bool:
@@ -88,13 +93,14 @@ def update_agendas(tx: Transaction, body_id: str, *, revived: str = "") -> bool:
     Return whether anything changed. `revived` is passed to `Schedule`.
     """
     body = tx.body(body_id)
-    if body is None or not any(_plan_moves(tx, schedule := Schedule(tx, body, revived))):
+    if body is None or not _has_moves(tx, schedule := Schedule(tx, body, revived)):
         return False
     for entry in schedule.list_open():
         tx.lock_meeting(entry.meeting.id)
     # Another transaction may have made the same changes before this one got the locks.
-    for move in list(_plan_moves(tx, Schedule(tx, body, revived))):
-        _apply_move(tx, move)
+    for plan in (_plan_moves, plan_yearly_moves):  # Yearly business is planned around what was carried over.
+        for move in list(plan(tx, Schedule(tx, body, revived))):
+            apply_move(tx, move)
     for entry in schedule.list_open():
         rejoin_headings(tx, entry.meeting.id)
     answer_below(tx, body)
@@ -175,7 +181,8 @@ def _list_matters(tx: Transaction, schedule: Schedule, items: Sequence[AgendaIte
     return list(dict.fromkeys((*in_order, *(motion.matter for motion in motions))))
 
 
-def _apply_move(tx: Transaction, move: Move) -> None:
+def apply_move(tx: Transaction, move: Move) -> AgendaItem | None:
+    """Make a change to the agendas, and return the item that the business now has."""
     successor = move.replaced_by
     if move.to and (meeting := load_meeting(tx, move.to)) is not None:
         successor = _add_item(tx, _enter_standing_items(tx, meeting, tx.now()), move)
@@ -189,6 +196,7 @@ def _apply_move(tx: Transaction, move: Move) -> None:
             _hand_over_papers(tx, item, move.replaced_by)
         if (meeting := load_meeting(tx, item.meeting)) is not None:
             _remove_item(tx, meeting, item)
+    return successor
 
 
 def _hand_over_papers(tx: Transaction, carried: AgendaItem, typed: AgendaItem) -> None:
@@ -202,11 +210,10 @@ def _hand_over_papers(tx: Transaction, carried: AgendaItem, typed: AgendaItem) -
 
 
 def _add_item(tx: Transaction, meeting: MeetingFacts, move: Move) -> AgendaItem | None:
+    enter = partial(enter_item, tx, meeting, tx.now(), automatic=not move.is_proposed, late=move.is_late)
+    task = move.task.key if move.task else None
     if (source := move.source) is not None:
-        return enter_item(
-            tx,
-            meeting,
-            tx.now(),
+        return enter(
             title=source.title,
             words=source.words,
             papers=source.papers,
@@ -218,13 +225,15 @@ def _add_item(tx: Transaction, meeting: MeetingFacts, move: Move) -> AgendaItem 
             presenter=source.presenter,
             minutes_allowed=source.minutes_allowed,
             former_titles=source.former_titles,
-            automatic=True,
+            task=task,
         )
+    if move.task is not None:
+        return enter(title=move.task.agenda, task=task)
     if (about := move.about) is None:
         return None
     words, papers = (about.text, about.papers or "") if move.kind is ItemKind.MATTER else ("", "")
-    enter = partial(enter_item, tx, meeting, tx.now(), title=about.stored_title, words=words, papers=papers)
-    return enter(kind=move.kind, standing=move.standing, decision=about.id, automatic=True)
+    title = about.stored_title
+    return enter(title=title, words=words, papers=papers, kind=move.kind, standing=move.standing, decision=about.id)
 
 
 def _remove_item(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> None:

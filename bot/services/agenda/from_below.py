@@ -7,17 +7,20 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.duties import REVIEW
+from bot.rules.days.dates import DAY
 from bot.rules.days.local_times import day_of
 from bot.rules.facts.findings import Result
 from bot.rules.parsing.letters import beginning
+from bot.services.agenda.coming_meetings import list_coming_meetings
 from bot.services.agenda.items import enter_item, is_late, is_withdrawn
+from bot.services.agenda.schedule import Schedule
 from bot.services.agenda.typed_items import find_links_unasked
 from bot.services.agenda.unfinished import is_unfinished
 from bot.services.common.fields import TITLE_LIMIT
 from bot.services.common.messages import notify_about_body
 from bot.services.people.parents import children, goes_up
 from bot.services.people.places import in_charge
-from bot.services.people.terms_days import days_of_terms
+from bot.services.people.terms_days import list_deadlines
 from bot.services.record.matter_links import NO_LINKS
 from bot.services.record.matter_questions import record_links
 from bot.services.record.outcomes import A_WORD, SETTLED, ended, list_motions
@@ -26,15 +29,18 @@ from storage.facts.between import Asks, Became, SentUp
 from storage.facts.duties import DutyDone
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterable, Iterator
     from datetime import datetime
 
+    from bot.rules.calendar.duties import Due
+    from bot.services.agenda.coming_meetings import ComingMeeting
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import AgendaItem, Body, Decision
     from storage.transaction import Transaction
 
 UNTIL_THE_NEXT = timedelta(days=62)
-"""A review that falls due within this time after a meeting goes on that meeting's agenda."""
+"""A review that falls due within this time after a meeting, or before the next, goes on that meeting's agenda."""
+_YEAR = timedelta(days=366)
 
 
 def take_from_below(tx: Transaction, house: MeetingFacts, now: datetime) -> None:
@@ -186,15 +192,32 @@ def reviewed(tx: Transaction, one: SentUp, now: datetime) -> None:
     )
 
 
+def find_last_review_day(day: date, coming: Iterable[ComingMeeting]) -> date:
+    """Return the last due date of the reviews that a regular meeting on `day` takes."""
+    following = next((meeting.on for meeting in coming if meeting.is_regular and meeting.on > day), day)
+    return max(day + UNTIL_THE_NEXT, following - DAY)
+
+
 def _list_due_reviews(tx: Transaction, meeting: MeetingFacts) -> Iterator[tuple[Body, str]]:
     """Yield each sub-committee, with its task key, whose terms are due for review at this meeting and not reviewed."""
-    zone = ZoneInfo(meeting.terms.time_zone)
-    last = day_of(meeting.meeting.held_at + UNTIL_THE_NEXT, zone)
-    for body in children(tx, meeting.body):
-        terms, adopted = tx.terms(body.terms), tx.adopted_at(body.id)
-        if adopted is None or not any(duty.name == REVIEW and goes_up(terms, duty.owner) for duty in terms.duties):
-            continue
-        days = [due.on for due in days_of_terms(tx, body, day_of(adopted, zone), last) if due.name == REVIEW]
-        key = f"{REVIEW}:{days[-1].isoformat()}" if days else ""
-        if key and key not in tx.duties_said(body.id):
-            yield body, key
+    day = day_of(meeting.meeting.held_at, ZoneInfo(meeting.terms.time_zone))
+    if reviewed_here := list_reviewed_here(tx, meeting.body):
+        last = find_last_review_day(day, list_coming_meetings(tx, Schedule(tx, meeting.body), day + _YEAR))
+        yield from ((body, due.key) for body, due in list_reviews(tx, reviewed_here, last))
+
+
+def list_reviewed_here(tx: Transaction, parent: Body) -> list[Body]:
+    """Return the sub-committees whose terms of reference this committee reviews."""
+    pairs = ((body, tx.terms(body.terms)) for body in children(tx, parent))
+    return [
+        body
+        for body, terms in pairs
+        if any(duty.name == REVIEW and goes_up(terms, duty.owner) for duty in terms.duties)
+    ]
+
+
+def list_reviews(tx: Transaction, bodies: Iterable[Body], last: date) -> Iterator[tuple[Body, Due]]:
+    """Yield each body with its latest review that is due by `last`, unless that is done."""
+    for body in bodies:
+        dues = [due for due in list_deadlines(tx, body, last) if due.name == REVIEW]
+        yield from ((body, due) for due in dues[-1:] if due.key not in tx.duties_said(body.id))

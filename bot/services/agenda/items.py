@@ -163,6 +163,7 @@ class ItemDetails(TypedDict, total=False):
     uploads: str
     link_dates: str | None
     label: str | None
+    task: str | None
 
 
 def enter_item(

@@ -54,7 +54,7 @@ def _was_only_unreached(tx: Transaction, item: AgendaItem) -> bool:
         return False
     since = list(takewhile(lambda other: other.state is not ItemState.DONE, reversed(_list_earlier(tx, item))))
     from_below = {sent.item for sent in tx.sent_here(item.body)}
-    if not since or not from_below.isdisjoint(other.id for other in (item, *since)):
+    if not (since or item.task) or not from_below.isdisjoint(other.id for other in (item, *since)):
         return False
     return all(
         (lies_ahead(other) or other.state is ItemState.NOT_TAKEN) and not list_motions(tx, other) for other in since

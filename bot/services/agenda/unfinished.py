@@ -36,6 +36,7 @@ from storage.facts import ItemKind, ItemState, SittingState, StandingItem, StepK
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
+    from bot.rules.calendar.duties import Due
     from bot.services.agenda.schedule import Schedule, ScheduledMeeting
     from storage.facts import AgendaItem, Decision
     from storage.transaction import Transaction
@@ -56,20 +57,24 @@ class Move:
     """The decision to ratify, note or confirm there."""
     replaced_by: AgendaItem | None = None
     """The existing item that replaces the removed ones."""
+    task: Due | None = None
+    """The task in the terms that the new item is for."""
+    is_proposed: bool = False
+    """Whether the acting user chose the meeting. The new item is then theirs, and may be late."""
+    is_late: bool = False
 
 
 def plan_matter(tx: Transaction, schedule: Schedule, matter: str) -> Move:
     """Return what must change so that an unfinished matter is on the next agenda once, and a finished one on none."""
     items = [item for item in tx.matter_items(matter) if item.kind is ItemKind.MATTER and not is_withdrawn(item)]
-    pending = [item for item in items if _is_pending(tx, schedule, item)]
+    pending = [item for item in items if is_pending(tx, schedule, item)]
     history = [item for item in items if item not in pending and _is_history(schedule, item, items)]
     latest = _select_latest(tx, schedule, history)
     sources = [item for item in latest if _is_awaiting_meeting(tx, schedule, item)] or _find_ended_dispute(tx, history)
     if not sources:
         is_finished = any(not item.left_off_by for item in latest)
-        unasked = [
-            item for item in pending if is_automatic(item) and not is_sent_to_meeting(tx, tx.decision(item.decision))
-        ]
+        carried = (item for item in pending if is_automatic(item) and not item.task)
+        unasked = [item for item in carried if not is_sent_to_meeting(tx, tx.decision(item.decision))]
         obsolete = (item for item in pending if (is_finished and item in unasked) or _is_overtaken(tx, item))
         return Move(remove=tuple(item for item in obsolete if not _was_due_at_meeting(tx, schedule, item)))
 
@@ -104,7 +109,7 @@ def plan_referral(tx: Transaction, schedule: Schedule, decision: Decision) -> Mo
     items = [item for item in matters if item.decision == decision.id and not is_withdrawn(item)]
     if not is_sent_to_meeting(tx, decision):
         own = (item for item in items if is_automatic(item) and was_to_be_confirmed(decision))
-        return Move(remove=tuple(item for item in own if _is_pending(tx, schedule, item)))
+        return Move(remove=tuple(item for item in own if is_pending(tx, schedule, item)))
     if items:
         return Move()
     closed_at = decision.closed_at or decision.opened_at
@@ -280,7 +285,8 @@ def _is_result_late(tx: Transaction, motion: Decision, item: AgendaItem) -> bool
     return item.settled_at is None or any(at >= item.settled_at for at in answered_at)
 
 
-def _is_pending(tx: Transaction, schedule: Schedule, item: AgendaItem) -> bool:
+def is_pending(tx: Transaction, schedule: Schedule, item: AgendaItem) -> bool:
+    """Return whether an item is still to be taken, at a meeting that is not over."""
     return schedule.by_id[item.meeting].ended_at is None and lies_ahead(item) and not list_motions(tx, item)
 
 

@@ -379,24 +379,6 @@ def _find_room(tx: Transaction, body: Body, post: Appointment) -> Appointment | 
     return replace(post, place=seat)
 
 
-def chair_since(tx: Transaction, body: Body, terms: Terms) -> date | None:
-    """Return the date since which the current Chair has held the chair, or None if it is vacant."""
-    if terms.chair is None:
-        return None
-    held = current(tx, Place(body=body.id, kind=PlaceKind.SEAT, name=terms.chair))
-    if not held:
-        return None
-    zone = ZoneInfo(terms.time_zone)
-    sat = date.fromisoformat(held[0].since) if held[0].since else held[0].entered_at.astimezone(zone).date()
-    began = sat
-    for version in tx.versions(body.id):
-        if version.holds_from <= tx.now() and tx.terms(version.terms).chair != terms.chair:
-            began = date.max
-        elif began == date.max and tx.terms(version.terms).chair == terms.chair:
-            began = version.holds_from.astimezone(zone).date()
-    return max(sat, began) if began != date.max else sat
-
-
 def _due(tx: Transaction, body: Body, day: str) -> list[Appointment]:
     """Return the appointments due to end, then those due to start, by date. Seats wait during a meeting.
 

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 from bot.rules.terms.labels import label_seats
 from bot.services.bodies.guidance import guidance_of
-from bot.services.bodies.holders import chair_since
 from bot.services.common.cover import list_current_cover
 from bot.services.common.looking import can_see_in_body
 from bot.services.common.permissions import check_role
@@ -15,6 +14,7 @@ from bot.services.common.visibility import Shown, can_see
 from bot.services.people.in_body import bodies_of
 from bot.services.people.parents import above
 from bot.services.people.places import list_needed_offices, owe_alternates, places_of, roles_in
+from bot.services.people.terms_days import chair_since
 from bot.services.record.signatories import names_for, to_be_signed
 from storage.facts import Act, AppointmentState, MandateKind, PersonKind, PlaceKind
 

@@ -17,7 +17,7 @@ from bot.services.console.note_drafts import TypedHands, find_draft, find_hands_
 from bot.services.console.starting import Expected, list_expected, list_once
 from bot.services.console.steps import STOPS_MOTION, MeetingStep, Stage, find_step
 from bot.services.corrections.settling import check_settler, count_doubts
-from bot.services.decisions.amounts import money_named
+from bot.services.decisions.amounts import gives_cost
 from bot.services.interests.undeclared import RegisterMatch, map_undeclared_on_items
 from bot.services.meetings.beginning import can_hand_over
 from bot.services.meetings.closing_checks import Unheard, check_may_close, still_to_ask
@@ -209,7 +209,7 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
         return console
     console = replace(console, unput_motions=_find_unput_motions(tx, shown, reader))
     on_screen = [entry.item for entry in shown.items if shown.is_recorded_afterwards or entry is item]
-    costed = {listed.id for listed in on_screen if _gives_cost(listed, meeting.terms.currency)}
+    costed = {listed.id for listed in on_screen if gives_cost(listed, meeting.terms.currency)}
     console = replace(console, register_matches=map_undeclared_on_items(tx, meeting, on_screen, reader, costed))
     has_arising = shown.is_recorded_afterwards and bool(list_arising(tx, meeting.meeting, reader))
     has_actions = has_arising or bool(shown.actions or tx.actions_open(meeting.body.id))
@@ -269,11 +269,6 @@ def read_closing(tx: Transaction, query: MeetingQuery) -> tuple[Console, Unfinis
         console, untouched_parts=list_closing_parts(tx, meeting), has_gone_back=has_gone_back(tx, meeting)
     )
     return console, sort_for_closing(tx, meeting, console.untouched_parts, is_item_by_item=False)
-
-
-def _gives_cost(item: AgendaItem, currency: str) -> bool:
-    """Return whether an item names a sum, or has a motion with a cost that has not yet been put."""
-    return bool(item.motion_cost or money_named(f"{item.title}\n{item.words}\n{item.motion_text or ''}", currency))
 
 
 def _find_unput_motions(tx: Transaction, meeting: MeetingBrief, reader: str) -> frozenset[str]:

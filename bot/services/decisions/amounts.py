@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 
     from bot.rules.terms.parts import DecisionClass, Terms
     from bot.services.decisions.proposal import OpenDecision
+    from storage.facts import AgendaItem
 
 MONEY = "money"
 """The form field that asks about a decision's cost. It is shown only when that is in doubt."""
@@ -229,3 +230,8 @@ def _list_spending_types(terms: Terms) -> tuple[str, ...]:
 
 def _build_error(*, code: str, clause: str, **facts: str | bool | tuple[str, ...]) -> Finding:
     return Finding(code=code, clause=clause, met=False, facts=facts, reading="entry")
+
+
+def gives_cost(item: AgendaItem, currency: str) -> bool:
+    """Return whether an item names a sum, or has a motion with a cost that has not yet been put."""
+    return bool(item.motion_cost or money_named(f"{item.title}\n{item.words}\n{item.motion_text or ''}", currency))

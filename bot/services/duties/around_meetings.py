@@ -11,6 +11,7 @@ from bot.rules.conduct.meetings import stands_down
 from bot.services.agenda.agenda import agenda_waits_for
 from bot.services.agenda.agreement import anything_on
 from bot.services.agenda.coming import waiting_from_before
+from bot.services.agenda.items import lies_ahead
 from bot.services.corrections.confirmers import list_held, list_unanswered
 from bot.services.corrections.waiting import get_preview, list_waiting
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting, on_decision
@@ -24,7 +25,7 @@ from bot.services.people.at_meeting import days_off
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.held_meetings import is_held
 from bot.services.record.confirmation_requests import map_other_entries
-from storage.facts import MinutesState, SittingState
+from storage.facts import ItemKind, MinutesState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -66,6 +67,8 @@ def before(here: BodyThatDay, meeting: Meeting, dues: tuple[Due, ...]) -> Iterat
     since: DutyFields = {"since": facts.sitting.called_at if facts.stored else None}
     if ahead and anything_on(here.tx, facts) and (missing := agenda_waits_for(here.tx, facts)):
         fields: DutyFields = {"clause": here.terms.meetings.agenda.clause, **since}
+        if _has_only_yearly_business(here, meeting):  # That can be there a year ahead.
+            fields["since"] = None
         yield here.about(meeting, "agenda", agenda_on, here.in_seats(missing), "meeting-agenda", **fields)
     agreed = agreed_to_stand_down(here.tx, facts) if ahead and facts.stored else frozenset()
     if agreed and (missing := tuple(seat for seat in stands_down(here.terms) if seat not in agreed)):
@@ -73,6 +76,11 @@ def before(here: BodyThatDay, meeting: Meeting, dues: tuple[Due, ...]) -> Iterat
         yield here.about(meeting, "stand-down", held_on, here.in_seats(missing), "meeting-stand-down", **fields)
     if held_on <= here.today:
         yield from _list_start_duty(here, facts, held_on)
+
+
+def _has_only_yearly_business(here: BodyThatDay, meeting: Meeting) -> bool:
+    matters = [item for item in here.tx.items(meeting.id) if item.kind is ItemKind.MATTER and lies_ahead(item)]
+    return bool(matters) and all(item.task for item in matters) and meeting not in here.ahead[:1]
 
 
 def _list_start_duty(here: BodyThatDay, facts: MeetingFacts, held_on: date) -> Iterator[Duty]:

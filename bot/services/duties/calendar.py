@@ -6,14 +6,13 @@ from typing import TYPE_CHECKING
 
 from bot.rules.calendar.yearly import duty_of
 from bot.rules.terms.interests import Confirms
-from bot.services.bodies.holders import chair_since
+from bot.services.agenda.yearly_business import is_agreed
 from bot.services.duties.body_that_day import DUTY_DONE, without_repeats
 from bot.services.interests.confirmations import outstanding
-from bot.services.people.terms_days import days_of_terms
+from bot.services.people.terms_days import list_deadlines
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
-    from datetime import date
 
     from bot.rules.calendar.duties import Due
     from bot.services.duties.body_that_day import BodyThatDay
@@ -29,7 +28,7 @@ def by_calendar(here: BodyThatDay) -> Iterator[Duty]:
     """
     yield from _list_confirmation_duties(here)
     past: dict[str, list[Due]] = {}
-    for due in dated(here):
+    for due in list_deadlines(here.tx, here.body, here.last):
         if due.name in _CONFIRMATIONS:
             continue
         if due.on < here.today:
@@ -43,26 +42,10 @@ def by_calendar(here: BodyThatDay) -> Iterator[Duty]:
         yield from (*missed[:1], *map(without_repeats, missed[1:]))
 
 
-def dated(here: BodyThatDay, last: date | None = None) -> tuple[Due, ...]:
-    """Return the calendar deadlines in date order, from the adoption of the terms until `last`."""
-    adopted = here.tx.adopted_at(here.body.id)
-    if adopted is None or not any(duty.due.by_the_calendar for duty in here.terms.duties):
-        return ()
-    first = here.day(adopted)
-    return days_of_terms(here.tx, here.body, first, last or here.last, _find_chair_start(here))
-
-
 def _list_if_outstanding(here: BodyThatDay, due: Due) -> Iterator[Duty]:
-    """Yield the duty for a deadline, unless it has been marked as done or not needed."""
-    if f"{due.name}:{due.on.isoformat()}" not in here.done:
+    """Yield the duty for a deadline, unless it has been marked as done or not needed, or a meeting has agreed it."""
+    if due.key not in here.done and not (due.agenda and is_agreed(here.tx, here.body.id, due.key)):
         yield here.of_terms(due, due.on.isoformat(), here.owing(due), DUTY_DONE)
-
-
-def _find_chair_start(here: BodyThatDay) -> date | None:
-    """Return the date on which the Chair took office, or None if no duty is counted from it."""
-    if not any(duty.due.since == "chair_since" for duty in here.terms.duties):
-        return None
-    return chair_since(here.tx, here.body, here.terms)
 
 
 def _list_confirmation_duties(here: BodyThatDay) -> Iterator[Duty]:

@@ -15,6 +15,7 @@ from bot.services.duties.home import select_chased
 from bot.services.duties.home_sections import list_roles
 from bot.services.duties.lists import build_lines
 from bot.services.duties.task_cache import load_tasks
+from bot.services.duties.year_ahead import MeetingAhead, load_year_ahead
 from bot.services.people.in_body import bodies_of
 from bot.services.record.budgets import budgets_now
 from bot.services.record.confirmation_requests import map_other_entries
@@ -45,10 +46,12 @@ class CommitteePage:
     currency: str = STERLING
     commands: frozenset[str] = frozenset()
     """The commands that the reader can use in this committee."""
+    year: tuple[MeetingAhead, ...] = ()
 
 
 def find_own_committee(tx: Transaction, query: CommitteeQuery) -> Body | None:
     """Return the body if it is one of the reader's own. An office in its parent committee is not enough."""
+    tx.together("people", [query.act.person])  # This turns batching on, so that the bodies are read only once.
     tx.together("bodies", [body.id for body in tx.bodies()])
     return next((body for body in bodies_of(tx, query.act.person) if body.id == query.body), None)
 
@@ -57,6 +60,7 @@ def load_committee_page(tx: Transaction, query: CommitteeQuery) -> CommitteePage
     """Return a committee's page, or None if it is not one of the reader's own."""
     if (body := find_own_committee(tx, query)) is None:
         return None
+    tx.parent_named(body.id)  # While every body is in the batch, this also reads who its sub-committees are.
     person = query.act.person
     roles = list_roles(tx, (body,), person)
     chased = select_chased(tx, roles, person)
@@ -73,6 +77,7 @@ def load_committee_page(tx: Transaction, query: CommitteeQuery) -> CommitteePage
         overspent=_list_overspent(tx, body, person),
         currency=tx.terms(body.terms).currency,
         commands=list_commands_in(tx, body),
+        year=load_year_ahead(tx, body),
     )
 
 

@@ -22,12 +22,12 @@ from bot.services.duties.around_meetings import (
     release_for_site,
 )
 from bot.services.duties.body_that_day import DUTY_DONE, at_meeting
-from bot.services.duties.calendar import dated
 from bot.services.duties.duty import NO_DAY
 from bot.services.people.at_meeting import days_off
 from bot.services.people.held_meetings import is_held
 from bot.services.people.moves import find_seat
 from bot.services.people.recusals import list_declared_at
+from bot.services.people.terms_days import list_deadlines
 from storage.facts import MandateKind, MinutesState, SittingState
 
 if TYPE_CHECKING:
@@ -183,7 +183,7 @@ def _is_met(here: BodyThatDay, meeting: Meeting, form: DutyForm | None) -> bool:
     if form is None or form.met_by is None:
         return False
     held = here.day(meeting.held_at)
-    dues = [due.on for due in dated(here, held) if due.name == form.met_by and due.on < held]
+    dues = [due.on for due in list_deadlines(here.tx, here.body, held) if due.name == form.met_by and due.on < held]
     return not dues or f"{form.met_by}:{dues[-1].isoformat()}" in here.done
 
 

@@ -15,6 +15,7 @@ from bot.services.duties.offers import on_offers
 from bot.services.duties.open_decisions import on_open
 from bot.services.duties.people import CHECK_MEMBERS, about_people
 from bot.services.duties.petitions import on_petitions
+from bot.services.duties.yearly_meetings import WARNINGS, for_yearly_business
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.in_body import those_presiding
 
@@ -34,6 +35,7 @@ _SHIFTED = 10
 
 _SOURCES = (
     by_calendar,
+    for_yearly_business,
     by_meetings,
     on_open,
     on_closed,
@@ -46,7 +48,7 @@ _SOURCES = (
 )
 """The functions that yield duties. A test names any such function that cannot be reached from here."""
 
-_SETTLED_AUTOMATICALLY = (on_open, on_closed, on_offers, on_petitions)
+_SETTLED_AUTOMATICALLY = (on_open, on_closed, on_offers, on_petitions, for_yearly_business)
 """Sources with no duty that a person marks as done. `to_be_said` skips them to save their queries."""
 
 
@@ -86,7 +88,8 @@ def select_tasks(
 
 def horizon(terms: Terms, now: datetime) -> datetime:
     """Return the latest deadline for which a reminder could be sent now or within a day."""
-    before = (day for ladder in (terms.ladder, *terms.ladders.values()) for day in ladder.before)
+    warnings = (WARNINGS for duty in terms.duties if duty.agenda)
+    before = (day for ladder in (terms.ladder, *terms.ladders.values(), *warnings) for day in ladder.before)
     return now + timedelta(days=max(before, default=0) + _SHIFTED)
 
 

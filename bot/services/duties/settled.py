@@ -119,9 +119,13 @@ def settle_duty(
     if one.name not in PERSONAL:
         tell_of(tx, body, done, count)
     _refresh_decision(tx, one.name, one.decision)
-    if one.name == END:
+    if one.name == END or _is_for_a_meeting(tx, body, one.key):
         update_agendas(tx, body.id)
     return done
+
+
+def _is_for_a_meeting(tx: Transaction, body: Body, key: str) -> bool:
+    return any(duty.agenda and duty.name == key.partition(":")[0] for duty in tx.terms(body.terms).duties)
 
 
 def _record_done(tx: Transaction, body: Body, duty: Duty, note: str, at: datetime, *, needed: bool) -> DutyDone:
@@ -172,7 +176,7 @@ def take_back_duty(tx: Transaction, command: TakeBackDuty) -> DutyTakenBack | Re
         tx.undo_duty(record.id, person, now)
         tx.log(body.id, "slack:duty:undone", {"done": record.id, "duty": record.key})
     _refresh_decision(tx, done.name, done.key.split(":")[1])
-    if done.name == END:
+    if done.name == END or _is_for_a_meeting(tx, body, done.key):
         update_agendas(tx, body.id)
     for chair in those_presiding(tx, body):
         if chair != done.person:

@@ -14,7 +14,7 @@ from bot.services.people.recusals import has_declared
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Container, Iterable, Mapping
     from datetime import datetime
 
     from storage.facts import Decision, Interest
@@ -66,19 +66,23 @@ def suggest_to_contractors(tx: Transaction, decision: Decision, now: datetime) -
     count = 0
     for seat, person in _map_voters(tx, decision, holders).items():
         member = holders.get(seat)
-        if person in entries:
-            reason = "entry"
-        elif person in representatives:
-            reason = "role"
-        elif member in entries:
-            reason = "member"
-        else:
-            continue
-        if named.isdisjoint((person, member)) and not has_declared(tx, decision.id, person):
+        reason = choose_contractor_reason(person, member, entries, representatives)
+        if reason and named.isdisjoint((person, member)) and not has_declared(tx, decision.id, person):
             data = {"interest": entries.get(person, ""), "seat": seat, "contractor": reason}
             notify(tx, "interest-suggestion", decision, person, f"{decision.id}:contractor", data=data)
             count += 1
     return count
+
+
+def choose_contractor_reason(
+    person: str, member: str | None, registered: Container[str | None], representatives: Container[str]
+) -> str:
+    """Return why spending may concern a person who votes in `member`'s seat, or "" if it doesn't seem to."""
+    if person in registered:
+        return "entry"
+    if person in representatives:
+        return "role"
+    return "member" if member in registered else ""
 
 
 def _map_voters(tx: Transaction, decision: Decision, holders: Mapping[str, str | None]) -> dict[str, str]:

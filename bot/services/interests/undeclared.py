@@ -53,7 +53,7 @@ def map_undeclared_on_items(
     people = {*(person for _, person in seated), *tx.attendees(meeting.body.id).values()}
     matches = {}
     for item in items:
-        roles = _find_item_contractors(tx, meeting, item, reader, has_cost=item.id in costed)
+        roles = find_item_contractors(tx, meeting, item, reader, has_cost=item.id in costed)
         entries = match_item(tx, register, meeting, item, reader, contractors=roles) if register else ()
         if entries or roles:
             matches[item.id] = _list_undeclared(
@@ -62,9 +62,10 @@ def map_undeclared_on_items(
     return matches
 
 
-def _find_item_contractors(
+def find_item_contractors(
     tx: Transaction, meeting: MeetingFacts, item: AgendaItem, reader: str, *, has_cost: bool
 ) -> frozenset[str]:
+    """Return the roles of the contractors that an item mentions, if it involves spending."""
     if not meeting.terms.contractors:
         return frozenset()
     texts, decisions = list_readable(tx, item, reader)

@@ -23,6 +23,7 @@ from bot.services.people.at_meeting import (
 )
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.chair_order import find_absentees
+from bot.services.people.coming_vacancies import list_vacated_seats
 from bot.services.people.looking_at_meetings import find_expected_chair
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import SECRETARIAT
@@ -150,15 +151,20 @@ def forecast_quorum(
     tx: Transaction, meeting: MeetingFacts, absent: Mapping[str, Absent], assumed: Sequence[Mandate] = ()
 ) -> Quorum:
     """Return the quorum if everyone else attends, with the accepted cover and any that is `assumed` to be accepted."""
+    vacated = list_vacated_seats(tx, meeting.meeting)
+    meeting = replace(meeting, holders={**meeting.holders, **dict.fromkeys(vacated)})
+    absent = {seat: cover for seat, cover in absent.items() if seat not in vacated}
     away = {meeting.holders[seat] for seat in absent}
     members = {person for person in meeting.holders.values() if person and person not in away}
     there = {seat: person for person in sorted(members) for seat in meeting.seats_of(person)[:1]}
     there |= {seat: cover.alternates[0] for seat, cover in absent.items() if cover.accepted}
     there |= {mandate.seat: mandate.person for mandate in assumed if mandate.kind is MandateKind.ALTERNATE}
+    there = {seat: person for seat, person in there.items() if seat not in vacated}
     chair = next((seat for seat in (meeting.stand_in, *meeting.officers.values()) if seat in there), "")
     expected = replace(meeting, there=there, sitting=replace(meeting.sitting, presiding=chair))
     accepted = list_meeting_cover(tx, meeting.meeting)
     accepted += [replace(mandate, state=OfferState.ACCEPTED) for mandate in assumed if mandate not in accepted]
+    accepted = [mandate for mandate in accepted if mandate.seat not in vacated]
     if meeting.terms.proxies is not None and meeting.terms.proxies.counts_as_present:
         accepted = add_unheld(tx, accepted, meeting.meeting, meeting.holders)
     mandates = apply_instructions(tx, accepted, meeting.meeting.id, None)
@@ -168,7 +174,7 @@ def forecast_quorum(
 def will_be_inquorate(
     tx: Transaction, meeting: MeetingFacts, absent: Mapping[str, Absent], assumed: Sequence[Mandate] = ()
 ) -> bool:
-    return bool(absent) and forecast_quorum(tx, meeting, absent, assumed).met is False
+    return forecast_quorum(tx, meeting, absent, assumed).met is False
 
 
 def _ends_quorum(tx: Transaction, meeting: MeetingFacts, seat: str) -> bool:

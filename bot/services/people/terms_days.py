@@ -9,12 +9,44 @@ from zoneinfo import ZoneInfo
 from bot.rules.calendar.duties import REVIEW, agreed_on, from_calendar, overdue
 from bot.rules.days.dates import DAY
 from bot.rules.days.local_times import day_of
+from storage.facts import AppointmentState, PlaceKind
 
 if TYPE_CHECKING:
     from bot.rules.calendar.duties import Due
     from bot.rules.terms.parts import Terms
     from storage.facts import Body
     from storage.transaction import Transaction
+
+
+def chair_since(tx: Transaction, body: Body, terms: Terms) -> date | None:
+    """Return the date since which the current Chair has held the chair, or None if it is vacant."""
+    if terms.chair is None:
+        return None
+    held = [
+        post
+        for post in tx.appointments(body.id)
+        if (post.state, post.kind, post.place) == (AppointmentState.CURRENT, PlaceKind.SEAT, terms.chair)
+    ]
+    if not held:
+        return None
+    zone = ZoneInfo(terms.time_zone)
+    sat = date.fromisoformat(held[0].since) if held[0].since else held[0].entered_at.astimezone(zone).date()
+    began = sat
+    for version in tx.versions(body.id):
+        if version.holds_from <= tx.now() and tx.terms(version.terms).chair != terms.chair:
+            began = date.max
+        elif began == date.max and tx.terms(version.terms).chair == terms.chair:
+            began = version.holds_from.astimezone(zone).date()
+    return max(sat, began) if began != date.max else sat
+
+
+def list_deadlines(tx: Transaction, body: Body, last: date) -> tuple[Due, ...]:
+    """Return the calendar deadlines in date order, from the adoption of the terms until `last`."""
+    terms, adopted = tx.terms(body.terms), tx.adopted_at(body.id)
+    if adopted is None or not any(duty.due.by_the_calendar for duty in terms.duties):
+        return ()
+    since = chair_since(tx, body, terms) if any(duty.due.since == "chair_since" for duty in terms.duties) else None
+    return days_of_terms(tx, body, day_of(adopted, ZoneInfo(terms.time_zone)), last, since)
 
 
 def days_of_terms(

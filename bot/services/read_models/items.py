@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from bot.rules.decision.rights import NOT_THE_LEAD, ORGANISATION_SPLIT
 from bot.rules.facts.record import Choice
 from bot.rules.terms.interests import NOT_DESCRIBED
+from bot.rules.terms.titles import titled
 from bot.services.agenda.items import is_withdrawn, not_in_notice
 from bot.services.agenda.summons import Summoned, map_summoned
 from bot.services.common.visibility import WITHHELD
@@ -459,7 +460,7 @@ def items_of(tx: Transaction, house: MeetingFacts, *, with_hands: bool = True) -
     former_members = _find_former_members(tx, house, {entry.declared_by for entry in declared})
     return tuple(
         replace(
-            _describe_item(tx, item, put.get(item.id, [])),
+            _describe_item(tx, _translate_title(house, item), put.get(item.id, [])),
             invited=tuple(guest.person for guest in guests if guest.item == item.id),
             declared=tuple(entry for entry in declared if entry.item == item.id),
             former_members=former_members,
@@ -474,6 +475,12 @@ def items_of(tx: Transaction, house: MeetingFacts, *, with_hands: bool = True) -
         for item in tx.items(house.meeting.id)
         if not is_withdrawn(item) or item.id in referred_to
     )
+
+
+def _translate_title(meeting: MeetingFacts, item: AgendaItem) -> AgendaItem:
+    """Attach the terms' translations to a title that they give to yearly business."""
+    is_from_terms = item.title and any(duty.agenda == item.title for duty in meeting.terms.duties)
+    return replace(item, title=titled(meeting.terms, item.title)) if is_from_terms else item
 
 
 def _map_nameable(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> dict[str, str]:

@@ -146,6 +146,15 @@ class OtherEntry:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class ContractorMatch:
+    """An item whose spending may concern the reader, who votes in `seat`. `reason` is "entry", "role" or "member"."""
+
+    item: str
+    reason: str
+    seat: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingBrief:
     """Everything that a notice, a panel, an agenda or minutes show."""
 
@@ -220,6 +229,8 @@ class MeetingBrief:
     """Only for those who may run the meeting, before it starts."""
     shortfall: Quorum | None = None
     """The forecast for a reader who has sent apologies, if the meeting will not be quorate."""
+    contractor_matches: tuple[ContractorMatch, ...] = ()
+    """Loaded only for the reminder before the meeting."""
 
     @property
     def officers(self) -> tuple[str, ...]:

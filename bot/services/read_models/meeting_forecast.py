@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingForecast:
     quorum: Quorum | None
-    """The quorum if everyone else attends, with the deputies who have accepted. None if no one will be away."""
+    """The quorum if everyone else attends, with the deputies who have accepted. None if met with no one away."""
     proxy_items: frozenset[str]
     """The IDs of the items to which a proxy vote would apply."""
 
@@ -34,8 +34,9 @@ def forecast_meeting(tx: Transaction, meeting: MeetingFacts, items: Sequence[Ite
     if not _is_ahead(tx, meeting):
         return None
     absent = load_absent(tx, meeting)
+    quorum = forecast_quorum(tx, meeting, absent)
     return MeetingForecast(
-        quorum=forecast_quorum(tx, meeting, absent) if absent else None,
+        quorum=quorum if absent or quorum.met is False else None,
         proxy_items=frozenset(_list_proxy_items(tx, meeting, items)),
     )
 

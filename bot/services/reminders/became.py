@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.schema.duty_slots import CALENDAR_DUTIES, OWN
 from bot.services.agenda.agenda import agenda_waits_for
+from bot.services.agenda.yearly_business import is_agreed
 from bot.services.duties.around_meetings import ACCURACY, CALL_FOR_ITEMS, MINUTES, PAPERS
 from bot.services.matters.interests import awaits_answer, find_entry
 from bot.services.meetings.apologies import chair_is_covered, has_arranged_cover
@@ -63,6 +64,8 @@ def what_became(tx: Transaction, line: ToldLine, said: Mapping[str, DutyDone], s
     record = said.get(line.duty) or said.get(f"{line.duty}:{line.person}")
     if record is not None:
         return Ended(became=Became.DONE if record.needed else Became.NOT_NEEDED, by=(record.person,))
+    if is_agreed(tx, line.body, line.duty):
+        return DONE
     name, about, *rest = line.duty.split(":")
     if name in _OWN_OUTCOMES:
         return _OWN_OUTCOMES[name](tx, about)

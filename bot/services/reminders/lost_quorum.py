@@ -1,4 +1,4 @@
-"""Work out who must be warned that absences leave a coming meeting without a quorum."""
+"""Work out who must be warned that absences or vacancies leave a coming meeting without a quorum."""
 
 from __future__ import annotations
 
@@ -20,6 +20,7 @@ from bot.services.people.attendance import list_apologies_ever, load_attendance_
 from bot.services.people.away import find_away
 from bot.services.people.chair_order import find_absentees, find_alternate_chairs
 from bot.services.people.clocks import when_awake
+from bot.services.people.coming_vacancies import list_vacated_seats
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import SittingState
 from storage.message_keys import is_key_of, make_key
@@ -54,7 +55,8 @@ class WarningPlan:
 
 def plan_warnings(tx: Transaction, meeting: Meeting, reminder_at: datetime) -> WarningPlan:
     """Return the warnings to send or lift. `reminder_at` is the time of the reminder on the day before. Read-only."""
-    if not (list_apologies_ever(tx, meeting.id) or find_away(tx, meeting.body, meeting) or _was_warned(tx, meeting)):
+    is_anyone_away = list_apologies_ever(tx, meeting.id) or find_away(tx, meeting.body, meeting)
+    if not (is_anyone_away or _is_first_with_vacancy(tx, meeting) or _was_warned(tx, meeting)):
         return WarningPlan()
     facts = load_meeting(tx, meeting.id, lock=False)
     if facts is None or facts.sitting.state is not SittingState.CALLED:
@@ -70,6 +72,14 @@ def plan_warnings(tx: Transaction, meeting: Meeting, reminder_at: datetime) -> W
         members=tuple(person for person in _list_uncovered_members(tx, facts, absent) if person not in warned),
         number=len(warnings) - len(live),
     )
+
+
+def _is_first_with_vacancy(tx: Transaction, meeting: Meeting) -> bool:
+    """Return whether this is the first coming meeting that a vacancy affects. It may be filled before any other."""
+    earlier = [other for other in tx.meetings(meeting.body, after=tx.now()) if other.held_at < meeting.held_at]
+    if earlier:
+        return bool(list_vacated_seats(tx, meeting) - list_vacated_seats(tx, earlier[-1]))
+    return not all(tx.holders(meeting.body).values()) or bool(list_vacated_seats(tx, meeting))
 
 
 def _was_warned(tx: Transaction, meeting: Meeting) -> bool:

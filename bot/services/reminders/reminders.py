@@ -23,7 +23,14 @@ from bot.services.people.clocks import clocks_of
 from bot.services.people.in_body import bodies_of, those_presiding
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.reminders.own_messages import just_asked
-from bot.services.reminders.schedule import CHASED, WEEK, find_week_start, list_chasing_days, list_reminder_days
+from bot.services.reminders.schedule import (
+    CHASED,
+    WEEK,
+    find_week_start,
+    has_merged_reminders,
+    list_chasing_days,
+    list_reminder_days,
+)
 from storage.facts import Act, PersonKind
 from storage.facts.digests import Reminder
 
@@ -244,8 +251,9 @@ def _list_reminders(
         if duty.name == HELD:
             yield from _list_chasers(tx, body, duty, zones, (first, last))
             continue
+        is_merged = has_merged_reminders(tx, duty)
         for is_officer in (False, True):
-            for day, rung in list_reminder_days(duty, off, first, last, is_officer=is_officer):
+            for day, rung in list_reminder_days(duty, off, (first, last), is_officer=is_officer, is_merged=is_merged):
                 for person in () if _is_redundant(tx, duty, rung) else recipients(tx, body, duty, rung.kind):
                     if (person in officers) is is_officer and (zone := zones[person]) is not None:
                         yield Call(owed=duty, kind=rung.kind, rung_on=rung.on, person=person, zone=zone, day=day)

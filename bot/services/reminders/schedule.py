@@ -1,7 +1,7 @@
 """The days on which a task causes a digest to be sent.
 
-Everyone is reminded on the last working day before a task is due. The Chair and the secretary get everything else in
-one list, on the first working day of the week. The owner of an overdue action is reminded on that day too.
+A task's owner is reminded on each day that the terms list. The Chair and the secretary get everything else in one list,
+on the first working day of the week. The owner of an overdue action is reminded on that day too.
 """
 
 from __future__ import annotations
@@ -9,6 +9,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
+from bot.rules.calendar.duties import ladder_of
 from bot.rules.days.dates import DAY
 from bot.rules.days.hours import working_day
 from bot.rules.days.ladder import Rung, RungKind, list_chasers, rungs, said_again
@@ -18,6 +19,7 @@ if TYPE_CHECKING:
     from datetime import date
 
     from bot.services.duties.duty import Duty
+    from storage.transaction import Transaction
 
 WEEK = timedelta(days=7)
 CHASED = "signature"
@@ -34,13 +36,23 @@ def _list_week_starts(first: date, last: date, days_off: Container[date]) -> lis
     return [day for day in starts if first <= day <= last]
 
 
+def has_merged_reminders(tx: Transaction, duty: Duty) -> bool:
+    """Return whether a task's reminders are still those of terms that were stored before 0.8.0.
+
+    They keep their meaning through any other change to the rules, so that no one is reminded more often than before.
+    """
+    earlier = (tx.terms(version.terms) for version in tx.versions(duty.body) if not version.has_exact_reminders)
+    name = duty.key.partition(":")[0]
+    return any(ladder_of(terms, name).before == duty.ladder.before for terms in earlier)
+
+
 def list_reminder_days(
-    duty: Duty, days_off: Container[date], first: date, last: date, *, is_officer: bool
+    duty: Duty, days_off: Container[date], period: tuple[date, date], *, is_officer: bool, is_merged: bool
 ) -> list[tuple[date, Rung]]:
-    """Return the days from `first` to `last` on which a task is raised, each with its step of the ladder, in order."""
-    early = (
-        (day, Rung(kind=RungKind.OWNER, on=day)) for day in _list_days_before(duty, days_off, is_officer=is_officer)
-    )
+    """Return the days in a period on which a task is raised, each with its step of the ladder, in order."""
+    first, last = period
+    days = _list_days_before(duty, days_off, is_officer=is_officer, is_merged=is_merged)
+    early = ((day, Rung(kind=RungKind.OWNER, on=day)) for day in days)
     late = _list_days_after(duty, days_off, first - WEEK - WEEK, last, is_officer=is_officer)
     return sorted((step for step in (*early, *late) if first <= step[0] <= last), key=lambda step: step[0])
 
@@ -61,20 +73,20 @@ def list_chasing_days(
     return sorted(day for day in days if first <= day <= last)
 
 
-def _list_days_before(duty: Duty, days_off: Container[date], *, is_officer: bool) -> set[date]:
-    """Return the days on which to remind someone of a task before it is due.
+def _list_days_before(duty: Duty, days_off: Container[date], *, is_officer: bool, is_merged: bool) -> set[date]:
+    """Return the days on which to remind someone of a task before it is due. A day off gives way to the day before.
 
-    Steps within the last week become one reminder. Earlier ones are kept, because no other digest would list them.
+    If `is_merged`, the steps of the last week become one, and an officer gets the others in that week's list.
     """
-    before = duty.ladder.before
-    if not any(before):
-        return {working_day(duty.on, days_off, back=True)} if before else set()
-    advance = [duty.on - days * DAY for days in before if days > WEEK.days]
-    if is_officer:
-        days = {start for day in (*advance, duty.on) if (start := find_week_start(day, days_off)) <= duty.on}
-    else:
-        days = {working_day(day, days_off, back=True) for day in advance}
-    return days | {working_day(duty.on - DAY, days_off, back=True)}
+    steps = {duty.on - days * DAY for days in duty.ladder.before}
+    if not any(duty.ladder.before):
+        return {working_day(day, days_off, back=True) for day in steps}
+    listed = {duty.on} if is_officer else set()
+    if is_merged:
+        advance = {day for day in steps if day < duty.on - WEEK}
+        steps, listed = ({duty.on - DAY}, listed | advance) if is_officer else ({duty.on - DAY, *advance}, listed)
+    starts = {start for day in listed if (start := find_week_start(day, days_off)) <= duty.on}
+    return starts | {working_day(day, days_off, back=True) for day in steps}
 
 
 def _list_days_after(

@@ -63,6 +63,8 @@ finding-not-editing-agenda = Dim ond yr ysgrifennydd a’r rhai sy’n gosod yr 
     .next = Gallwch awgrymu eitem o dudalen yr agenda.
 finding-item-hidden = Ni allwch newid eitem gyfrinachol na allwch ei darllen
     .next = Gofynnwch i’r ysgrifennydd.
+finding-business-moved = Mae’r busnes hwn wedi’i symud, ei dynnu neu ei gytuno ers hynny
+    .next = Edrychwch ar y rhestr isod.
 finding-item-gone = Mae’r eitem hon eisoes wedi’i dileu neu ei thrafod
 finding-item-required = Rhaid i’r eitem hon fod ar yr agenda, felly ni ellir ei hailenwi na’i dileu
     .next = Gallwch ei symud.
@@ -120,9 +122,9 @@ agenda-report-repeated = O’r adroddiad diwethaf, a anfonwyd ar { $day }:
 ## What officers are told before a meeting
 
 meeting-forecast-quorate = Mae’r absenoldebau hyd yma yn gadael cworwm.
-meeting-forecast-too-few = Gyda’r absenoldebau hyd yma, ni fydd cworwm yn y cyfarfod: gall { $present } fod yn bresennol (angen { $needed }).
-meeting-forecast-missing = Gyda’r absenoldebau hyd yma, ni fydd cworwm yn y cyfarfod. Bydd rhywun y mae ei angen yn absennol.
-meeting-forecast-lacks = Gyda’r absenoldebau hyd yma, ni fydd cworwm yn y cyfarfod. { $reasons }
+meeting-forecast-too-few = Fel y mae pethau, ni fydd cworwm yn y cyfarfod: gall { $present } fod yn bresennol (angen { $needed }).
+meeting-forecast-missing = Fel y mae pethau, ni fydd cworwm yn y cyfarfod. Bydd rhywun y mae ei angen yn absennol.
+meeting-forecast-lacks = Fel y mae pethau, ni fydd cworwm yn y cyfarfod. { $reasons }
 meeting-forecast-outdated = Nid yw’r rhybudd hwn am y cworwm yn gyfredol bellach.
 meeting-forecast-proxies =
     { $count ->

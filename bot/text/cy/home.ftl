@@ -29,6 +29,14 @@ title-committee = Pwyllgor
 committee-not-yours = Nid ydych ar y pwyllgor hwn. I ymuno, gofynnwch i’w ysgrifennydd eich ychwanegu.
 committee-next-meeting = Cyfarfod nesaf: { $moment }
 committee-no-meeting = Dim cyfarfod wedi’i drefnu
+committee-year = Y flwyddyn i ddod
+committee-year-expected = Disgwylir erbyn { $day }, heb ei drefnu eto
+committee-year-due = Erbyn { $day }
+committee-year-late = ⚠️ Erbyn { $day }, cyn y cyfarfod hwn
+committee-year-review = { $committee }: adolygu’r cylch gorchwyl
+committee-year-moved = Symudwyd i’r cyfarfod cynharach. I ddadwneud hyn, tynnwch yr eitem o’r agenda honno.
+committee-year-moved-late = Symudwyd i’r cyfarfod cynharach fel eitem hwyr, y mae angen cytuno arni.
+button-bring-forward = Symud i { $day }
 committee-no-minutes = { $count ->
     [one] Dim cofnodion ar gyfer { $day }
    *[other] Cyfarfodydd heb gofnodion: { $count }

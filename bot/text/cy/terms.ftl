@@ -303,6 +303,7 @@ problem-quorum-of-organisations = sefydliadau sy’n pleidleisio, felly mae ange
 problem-heads-and-votes = mae’n cyfrif pobl a phleidleisiau gyda’i gilydd
 problem-otherwise = dim ond gyda casting_vote: false y gellir defnyddio otherwise
 problem-only-for-duty = dim ond ar gyfer y dasg { $duty } y mae { $word }
+problem-agenda-unfit = dim ond ar gyfer tasg sydd i’w gwneud erbyn dyddiad, ac y gall cyfarfod gytuno arni, y mae agenda
 problem-holidays-unknown = nid yw’n enwi gwlad na rhanbarth y mae ei gwyliau’n hysbys
 problem-working-with-days = mae working yn mynd gyda days; working_days yw’r rhai clir
 problem-days-or-hours = rhaid dweud diwrnodau neu oriau, nid y ddau

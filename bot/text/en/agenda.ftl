@@ -63,6 +63,8 @@ finding-not-editing-agenda = Only the secretary and those who set the agenda or 
     .next = You can suggest an item from the Agenda page.
 finding-item-hidden = You can’t change a confidential item that you can’t read
     .next = Ask the secretary.
+finding-business-moved = This business has since been moved, removed or agreed
+    .next = Check the list below.
 finding-item-gone = This item has already been removed or dealt with
 finding-item-required = This item has to be on the agenda, so it can’t be renamed or removed
     .next = You can move it.
@@ -120,9 +122,9 @@ agenda-report-repeated = From the last report, sent on { $day }:
 ## What officers are told before a meeting
 
 meeting-forecast-quorate = The absences so far leave a quorum.
-meeting-forecast-too-few = With the absences so far, the meeting will not be quorate: { $present } can attend ({ $needed } needed).
-meeting-forecast-missing = With the absences so far, the meeting will not be quorate. Someone who is needed will be missing.
-meeting-forecast-lacks = With the absences so far, the meeting will not be quorate. { $reasons }
+meeting-forecast-too-few = As things stand, the meeting will not be quorate: { $present } can attend ({ $needed } needed).
+meeting-forecast-missing = As things stand, the meeting will not be quorate. Someone who is needed will be missing.
+meeting-forecast-lacks = As things stand, the meeting will not be quorate. { $reasons }
 meeting-forecast-outdated = This warning about the quorum is out of date.
 meeting-forecast-proxies =
     { $count ->

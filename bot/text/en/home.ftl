@@ -44,6 +44,14 @@ title-committee = Committee
 committee-not-yours = You’re not on this committee. To join it, ask its secretary to add you.
 committee-next-meeting = Next meeting { $moment }
 committee-no-meeting = No meeting booked
+committee-year = The year ahead
+committee-year-expected = Expected by { $day }, not yet booked
+committee-year-due = Due { $day }
+committee-year-late = ⚠️ Due { $day }, before this meeting
+committee-year-review = { $committee }: review of its terms of reference
+committee-year-moved = Moved to the earlier meeting. To undo this, remove it from that agenda.
+committee-year-moved-late = Moved to the earlier meeting as a late item, which needs agreement.
+button-bring-forward = Move to { $day }
 committee-no-minutes = { $count ->
     [one] No minutes for { $day }
    *[other] No minutes for { $count } meetings

@@ -307,6 +307,7 @@ problem-quorum-of-organisations = votes are by organisation, so this share needs
 problem-heads-and-votes = mixes attendance and votes
 problem-otherwise = otherwise goes with casting_vote: false
 problem-only-for-duty = { $word } is only for the task { $duty }
+problem-agenda-unfit = agenda is only for a task that is due by date, and that a meeting can agree
 problem-holidays-unknown = is not a country or region with known holidays
 problem-working-with-days = working goes with days; clear ones are working_days
 problem-days-or-hours = must say days or hours, not both

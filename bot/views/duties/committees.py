@@ -10,6 +10,7 @@ from bot.views.components.blocks import Block, actions, button, context, header,
 from bot.views.components.form import modal
 from bot.views.decisions.layout import join_facts
 from bot.views.duties.rows import MAX_COMMITTEE_LENGTH, render_row
+from bot.views.duties.year_ahead import render_year
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -109,8 +110,8 @@ def _describe_counts(counts: dict[str, int], words: Words) -> list[str]:
     return [words.say(key, count=count) for key, count in counts.items() if count]
 
 
-def render_page(page: CommitteePage, words: Words) -> Block:
-    """Render a committee's page: how it stands, and a button for each of its screens."""
+def render_page(page: CommitteePage, words: Words, outcome: str = "") -> Block:
+    """Render a committee's page: how it stands, a button for each of its screens, and its coming year."""
     words = words.in_currency(page.currency)
     summary, body = page.summary, page.summary.body
     counts = _describe_counts({"committee-open": page.open_votes}, words)
@@ -123,6 +124,8 @@ def render_page(page: CommitteePage, words: Words) -> Block:
     blocks = [header(own(body.name, MAX_COMMITTEE_LENGTH)), *_render_meetings(page, words)]
     blocks += [section(*standing)] if any(standing) else []
     blocks += _render_places(page, words)
+    blocks += [section(outcome)] if outcome else []
+    blocks += render_year(page, words)
     return modal("page.committee", words.say("title-committee"), blocks, close=words.say("close-page"), about=body.id)
 
 

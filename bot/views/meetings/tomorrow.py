@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.views.components.blocks import Message, actions, button, header, menu, message
+from bot.text import own
+from bot.views.components.blocks import Message, actions, button, header, menu, message, section
 from bot.views.components.cover import describe_not_covered
 from bot.views.meetings.agenda_rows import render_outline
-from bot.views.meetings.declarations import asked_to_declare
+from bot.views.meetings.declarations import asked_to_declare, declare_on_item
 from bot.views.meetings.forecast import describe_forecast, describe_quorum, render_forecast
+from bot.views.meetings.items import listed_title
 from bot.views.meetings.meeting import coming, heading, render_buttons, render_facts, render_message, state_of, where
 from storage.facts.acts import REPEATED
 
@@ -19,6 +21,7 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 Data = Mapping[str, object]
+MAX_TITLE_LENGTH = 100
 
 
 def tomorrow(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
@@ -40,11 +43,32 @@ def tomorrow(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
     if brief.reader is None or brief.around.absent.keys().isdisjoint(brief.reader.seats):
         items, outline = render_outline(brief, words)
         blocks += outline
-        blocks += [] if REPEATED in _data else asked_to_declare(brief, words)
-        text += items
+        matches = _describe_contractor_matches(brief, words)
+        blocks += [section(*matches)] if matches else []
+        if REPEATED not in _data:
+            again = [actions("declare", declare_on_item(brief, words))] if matches else []
+            blocks += asked_to_declare(brief, words) or again
+        text += [*matches, *items]
     is_asking = blocks[-1]["type"] == "actions"
     buttons = actions("meeting", agenda, menu(*replies)) if is_asking else render_buttons("meeting", [*replies, agenda])
     return message(text, [*blocks, buttons])
+
+
+def _describe_contractor_matches(brief: MeetingBrief, words: Words) -> list[str]:
+    """Say which spending may concern the reader. A withheld item is left out, as this would hint at its subject."""
+    entries = {entry.item.id: entry for _, entry in brief.agenda if not entry.is_withheld}
+    return [
+        words.say(
+            "colon",
+            label=listed_title(entries[match.item], brief, words),
+            said=words.say(
+                f"suggested-contractor-{match.reason}",
+                seat=own(brief.terms.seat(match.seat).shown_title, MAX_TITLE_LENGTH),
+            ),
+        )
+        for match in brief.contractor_matches
+        if match.item in entries
+    ]
 
 
 def _get_quorum(brief: MeetingBrief) -> Quorum | None:

@@ -19,15 +19,17 @@ async def _assert_has_task(room, who, title):
 
 @clause("3.3.5")
 async def the_spending_plan_is_owed_before_the_year_begins(room):
-    """The Lead is reminded to send the planning group a spending plan by 31 March."""
+    """The spending plan goes on the agenda of the last meeting before 31 March."""
     await room.wakes_on(date(2027, 3, 30))
+    await room.had_on_agenda("Annual spending plan", date(2027, 3, 31))
     await room.reminded("LEAD", "Produce the annual spending plan", date(2027, 3, 31), "3.3.5")
 
 
 @clause("4")
 async def needs_and_priorities_are_looked_at(room):
-    """The Lead is reminded annually to review needs, priorities and the cluster's arrangements."""
+    """A review of needs, priorities and the cluster's arrangements goes on an agenda each year."""
     await room.wakes_on(date(2027, 4, 13))
+    await room.had_on_agenda("Review the needs assessment", date(2027, 4, 14))
     await _assert_has_task(room, "LEAD", "Review the needs assessment")
 
 
@@ -52,7 +54,8 @@ async def the_planning_group_reviews_the_terms(room):
 
 @clause("overview")
 async def the_annual_plan_and_peer_review_come_round(room):
-    """The Lead is reminded annually of the Cluster Annual Plan and Peer Review."""
+    """The Cluster Annual Plan goes on an agenda each year, and the Lead is reminded of the Peer Review."""
+    await room.had_on_agenda("Cluster Annual Plan (IMTP)", date(2027, 4, 14))
     await _assert_has_task(room, "LEAD", "Cluster Annual Plan (IMTP)")
     await _assert_has_task(room, "LEAD", "Peer Review of the Cluster")
 

@@ -24,7 +24,9 @@ async def members_say_each_year_whether_they_go_on(room):
 
 @clause("3")
 async def the_membership_is_reviewed_each_year(room):
-    """The Chair and Vice-Chair are reminded annually to review the membership and their own offices."""
+    """A review of the membership, Chair and Vice-Chair goes on an agenda each year."""
+    await room.books(date(2027, 12, 9))
+    await room.had_on_agenda("Review the membership, Chair and Vice-Chair", date(2027, 11, 24))
     for who in (CHAIR, VICE):
         await _assert_reminded(room, who, "Review the membership, Chair and Vice-Chair", "3")
 
@@ -61,7 +63,8 @@ async def the_wellbeing_plan_is_not_forgotten(room):
 
 @clause("8")
 async def the_terms_are_reviewed_each_year(room):
-    """The Chair reviews the terms annually. Changes need a second person's approval, and don't affect open decisions."""
+    """A review goes on an agenda each year. Changes need a second person's approval, and don't affect open decisions."""
+    await room.had_on_agenda("Review the terms of reference", date(2027, 11, 24))
     await _assert_reminded(room, CHAIR, "Review the terms of reference", "8")
     await room.changes_details(CHAIR, "2027-12-01", **{"fill.quorum": "8"})
     async with asyncio.timeout(LONG_TIMEOUT_SECONDS):
@@ -79,8 +82,7 @@ async def the_terms_are_reviewed_each_year(room):
 
 @clause("3")
 async def the_chair_rotates_every_two_years(room):
-    """Members are reminded 13 weeks before the Chair completes two years. The Chair isn't removed automatically."""
+    """Rotation goes on the last agenda before the Chair completes two years. The Chair isn't removed automatically."""
     await room.wakes_on(date(2028, 8, 25))
-    due = "Choose or reappoint the Chair\nDue Fri 24 Nov"
-    for who in (VICE, "DIRECTOROFPLANNING"):
-        await room.told(who, due)
+    await room.books(date(2028, 11, 9))
+    await room.had_on_agenda("Rotation of the Chair", date(2028, 11, 24))

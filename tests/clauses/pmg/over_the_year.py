@@ -29,18 +29,17 @@ async def risks_and_spending_are_looked_at_every_quarter(room):
 
 @clause("2.1.5")
 async def risk_assessment_and_payment_protocol_are_agreed_each_year(room):
-    """Both voting members are reminded annually to agree the risk assessment and payment protocol."""
-    for who in (CCG, COUNCIL):
-        await room.reminded(who, "Agree the annual risk assessment", date(2027, 4, 26), "2.1.5")
-        await room.reminded(who, "Agree the annual payment protocol", date(2027, 4, 26), "2.1.5")
+    """The risk assessment and payment protocol go on an agenda each year."""
+    await room.books(date(2027, 8, 10))
+    for title in ("Annual risk assessment", "Performance Payment protocol"):
+        await room.had_on_agenda(title, date(2027, 4, 26))
 
 
 @clause("2.1.6")
 async def schedules_are_agreed_each_year(room):
-    """Both voting members are reminded annually to review the schedules and agree the business plan."""
-    for who in (CCG, COUNCIL):
-        await room.reminded(who, "Review the schedules", date(2027, 4, 26), "2.1.6")
-        await room.reminded(who, "Agree the annual business plan", date(2027, 4, 26), "2.1")
+    """The schedules and the business plan go on an agenda each year."""
+    for title in ("Revised Schedules", "Annual business plan"):
+        await room.had_on_agenda(title, date(2027, 4, 26))
 
 
 @clause("version")

@@ -18,7 +18,7 @@ DUE = date(2026, 3, 12)
 
 class TestLadder:
     def test_owners_first_then_the_chair_then_the_secretariat(self):
-        steps = [(rung.kind.value, (rung.on - DUE).days) for rung in rungs(DUE, Ladder())]
+        steps = [(rung.kind.value, (rung.on - DUE).days) for rung in rungs(DUE, Ladder(before=(7, 3, 1)))]
         assert steps == [("owner", -7), ("owner", -3), ("owner", -1), ("chair", 1), ("secretariat", 3)]
 
     def test_a_step_that_is_named_twice_is_one(self):
@@ -53,8 +53,8 @@ class TestLadder:
     def test_a_duty_has_its_own_steps_over_those_of_its_body(self):
         text = text_of("cluster").replace("ladder:\n  again: 14\n", "ladder:\n  secretariat_after: 9\n  within: 5\n", 1)
         terms = parse_terms(text)
-        assert duties.ladder_of(terms, "papers") == Ladder(before=(4, 1, 0), secretariat_after=9, within=5)
-        assert duties.ladder_of(terms, "accuracy") == Ladder(before=(2,), secretariat_after=9, within=5)
+        assert duties.ladder_of(terms, "peer-review") == Ladder(before=(28, 1), secretariat_after=9, within=5)
+        assert duties.ladder_of(terms, "minutes-approval") == Ladder(before=(0,), secretariat_after=9, within=5)
         assert duties.ladder_of(terms, "signature") == terms.ladder == Ladder(secretariat_after=9, within=5)
 
 
@@ -111,8 +111,8 @@ class TestForm:
             ("on_blank: review_on", "on_blank: review_no", "did you mean 'review_on'"),
             ("on_blank: review_on", "on_blank: cluster_name", "is not a blank for a date"),
             ("due: {days_vacant: 28}", "due: {days_in_post: 28}", "days_in_post is only for the task alternate"),
-            ("ladder: {before: [2]}", "ladder: {before: [-2]}", "must be at least 0"),
-            ("ladder: {before: [2]}", "ladder: {secretariat_after: 0}", "must be at least 1"),
+            ("ladder: {before: [28, 1]}", "ladder: {before: [-2]}", "must be at least 0"),
+            ("ladder: {before: [28, 1]}", "ladder: {secretariat_after: 0}", "must be at least 1"),
         ],
     )
     def test_what_does_not_fit_together_is_told(self, old, new, words):

@@ -45,7 +45,7 @@ def test_every_moment_belongs_to_one_day_and_so_is_late_for_one_days_duties_only
 
 @pytest.mark.parametrize("name", EVERYWHERE)
 def test_each_step_of_each_reminder_has_one_morning_of_its_own(name):
-    zone, ladder = ZoneInfo(name), Ladder()
+    zone, ladder = ZoneInfo(name), Ladder(before=(7, 3, 1))
     for change in changes(name):
         for due_on in (day_of(change, zone) + n * DAY for n in range(-8, 9)):
             steps = [one.on for one in rungs(due_on, ladder)]

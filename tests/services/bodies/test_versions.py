@@ -5,8 +5,8 @@ from datetime import timedelta
 import pytest
 
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
-from bot.services.bodies.holders import chair_since
 from bot.services.bodies.terms_versions import BringIntoForce, bring_into_force, version_due
+from bot.services.people.terms_days import chair_since
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.blanks import FillBlanks, fill_blanks
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft

@@ -131,6 +131,6 @@ def test_a_deferred_agenda_item_keeps_every_field_that_its_proposer_wrote(monkey
         team id body meeting place kind proposed_by proposed_at late state note settled_at notified_at
         left_off_by translated standing renamed_at proposed_title progress motion_text motion_cost papers_withdrawn
         first_settled_at deferred_until label on_summons heading motion_covers inherits_confidentiality
-        has_current_numbering can_be_unnumbered letter authority_seat authority_person authority_recorded_by
+        has_current_numbering can_be_unnumbered letter authority_seat authority_person authority_recorded_by task
     """
     assert {name for name in field_names(AgendaItem) if passed.get(name) != name} == set(not_copied.split())

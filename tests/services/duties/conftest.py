@@ -20,7 +20,7 @@ async def planning(tmp_path):
     group = await World.start(sqlite_url(tmp_path))
     await group.people()
     facts = {"terms": terms_data("pcpg"), "fill": PCPG_FILL, "seats": PCPG_SEATS, "meetings": ()}
-    await group.adopt(key="pcpg", attendees={}, officers={"secretariat": (SECRETARY,)}, **facts)
+    await group.adopt(plans_year=True, key="pcpg", attendees={}, officers={"secretariat": (SECRETARY,)}, **facts)
     yield group
     await group.store.stop()
 
@@ -31,6 +31,6 @@ async def partners(tmp_path):
     group = await World.start(sqlite_url(tmp_path))
     officers = {"secretariat": (SECRETARY,), "pooled-fund-managers": (FUNDS,), "authorised-officers": ("U62",)}
     facts = {"terms": terms_data("pmg"), "fill": PMG_FILL, "seats": PMG_SEATS, "meetings": ()}
-    await group.adopt(key="pmg", attendees={}, officers=officers, **facts)
+    await group.adopt(plans_year=True, key="pmg", attendees={}, officers=officers, **facts)
     yield group
     await group.store.stop()

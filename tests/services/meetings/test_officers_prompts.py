@@ -43,7 +43,11 @@ async def read_forecast(world, meeting, reader=LEAD) -> str:
     brief = await world.ask(meeting_brief, MeetingQuery, reader, meeting=meeting, reader=reader)
     screens = [render(kind, brief, {}, (words(),)).blocks for kind in ("meeting-tomorrow", "agenda")]
     (forecast,) = {
-        " ".join(line.strip() for line in read(blocks) if "absences so far" in line or "note who agrees" in line)
+        " ".join(
+            line.strip()
+            for line in read(blocks)
+            if "absences so far" in line or "As things stand" in line or "note who agrees" in line
+        )
         for blocks in (*screens, agenda(brief, words())["blocks"])
     }
     return forecast
@@ -92,7 +96,7 @@ async def test_a_reminder_that_was_sent_follows_the_apologies_of_someone_who_is_
     world.now = HELD - timedelta(days=1)
     act = Act(team=TEAM, person="", request="", via="scheduler")
     await world.store.run(tell_of_meetings, TellOfMeetings(act=act, body=world.body, since=since))
-    assert "absences so far" not in (await inbox.texts(SECRETARY))[-1]
+    assert "quor" not in (await inbox.texts(SECRETARY))[-1]
     await here(world, meeting, "lead", PresenceState.APOLOGIES)
     assert (
         f"not be quorate. The quorum needs Person {LEAD} or their deputy" in (await inbox.messages(SECRETARY))[-1].text

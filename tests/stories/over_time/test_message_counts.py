@@ -188,7 +188,6 @@ async def play_and_count(folder: Path) -> dict[str, Counter[str]]:
 
 def test_three_months_send_few_messages_and_every_request_arrives(tmp_path):
     counts = run_repeatably(0, play_and_count(tmp_path))
-    # The Lead's and the secretary's include three months' notice of the spending plan and the review of the terms.
     for reader, most in ((PROMPT, 12), (LATE, 13), (LEAD, 29), (SECRETARY, 18), (EMAIL, 22)):
         assert counts[reader].total() <= most, (reader, counts[reader])
 

@@ -92,6 +92,7 @@ AT_MEETINGS: Mapping[str, str] = {
     "heading-fixed": "A new number would move a sub-item between two headings that both have safeguards. Facts: none.",
     "heading-spreads": "A renumbered sub-item would pass its old heading's safeguards to new parts. Facts: none.",
     "item-hidden": "The item is confidential, and this person may not read it.",
+    "business-moved": "The yearly business can no longer be brought forward to this meeting.",
     "item-gone": "The item has been removed or dealt with.",
     "item-required": "Declarations, minutes, ratifications and notings cannot be renamed or removed.",
     "item-carried-over": "Unfinished business cannot be removed from the agenda.",

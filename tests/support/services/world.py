@@ -151,7 +151,8 @@ class World:
         """Call a function with a read-only transaction, as in `look(lambda tx: tx.ballots(...))`."""
         return await self.store.read(lambda tx, _: asked(tx), Query(act=self.act("", "")))
 
-    async def adopt(self, **changes: Any) -> Any:
+    async def adopt(self, *, plans_year: bool = False, **changes: Any) -> Any:
+        """Set up a committee. Unless `plans_year`, its agendas have only the business that a test puts there."""
         facts: dict[str, Any] = {
             "key": "cluster",
             "name": "Cwm Taf North Cluster",
@@ -163,7 +164,10 @@ class World:
             "officers": {"signatory": (SIGNATORY,), "secretariat": (SECRETARY,)},
             "meetings": (("ordinary", MEETING.isoformat()),),
         }
-        adopted = await self.do(adopt_body, AdoptBody, "U00", **{**facts, **changes})
+        facts |= changes
+        if not plans_year:
+            facts["terms"] = without_yearly_items(facts["terms"])
+        adopted = await self.do(adopt_body, AdoptBody, "U00", **facts)
         if isinstance(adopted, Adopted) and not self.body:
             self.body = adopted.body
         return adopted
@@ -242,6 +246,20 @@ class World:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Query:
     act: Act
+
+
+def without_yearly_items(terms: Any) -> Any:
+    """Return terms whose tasks go on no agenda by themselves."""
+    duties = terms.get("duties", ())
+    if not any("agenda" in duty for duty in duties):
+        return terms
+    unused = {duty.get("agenda") for duty in duties} - {duty.get("title") for duty in duties}
+    titles = {
+        language: {title: text for title, text in pairs.items() if title not in unused}
+        for language, pairs in terms.get("titles", {}).items()
+    }
+    plain = [{key: value for key, value in duty.items() if key != "agenda"} for duty in duties]
+    return {**terms, "duties": plain, "titles": titles}
 
 
 def refused(answer: Any, code: str, clause: str | None = None) -> Finding:

@@ -34,6 +34,7 @@ _STORIES = {
         committee.budgets committee.documents committee.actions committee.interests committee.attendance
         committee.risks committee.groups
     """,
+    "test_the_secretary_brings_yearly_business_forward": "committee.bring-forward",
     "test_the_decision_log_is_searched_and_paged": "decisions.search decisions.search+ decisions.older decisions.newest",
     "test_a_chairs_action_is_checked_and_corrected": "decision.correct-action decision.take-action+",
     "test_officers_check_the_address_of_a_deputy": "address.review address.refuse address.confirm",

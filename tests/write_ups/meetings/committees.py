@@ -5,10 +5,11 @@ from __future__ import annotations
 from pathlib import Path
 
 from bot.terms.reading import read_terms_data
+from tests.support.services.world import without_yearly_items
 
 SMALL = read_terms_data("small.yaml", Path(__file__).parent)
 SMALL_SEATS = ("chair", "vice-chair", *(f"member-{number}" for number in range(1, 8)))
-CLUSTER, PCPG = read_terms_data("cluster"), read_terms_data("pcpg")
+CLUSTER, PCPG = (without_yearly_items(read_terms_data(model)) for model in ("cluster", "pcpg"))
 CLUSTER_SEATS = (
     *("lead", "gp", "pharmacy", "dental", "optometry", "nursing", "ahp", "third-sector", "mental-health"),
     *("medicines", "senior-manager", "development-manager"),

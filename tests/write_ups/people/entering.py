@@ -49,7 +49,7 @@ from storage.facts import ItemKind, ItemState
 from tests.model.counting import ABSTAIN, AGAINST, CLUSTER, COMMITTEES, FOR, PCPG, PMG
 from tests.model.database import Database
 from tests.model.product import FILLS, START, add_person
-from tests.support.services.world import terms_data
+from tests.support.services.world import terms_data, without_yearly_items
 from tests.support.views.reading import read
 from tests.support.waiting import LoopLimit
 from tests.write_ups.people.expected import count_hands
@@ -77,7 +77,7 @@ def _require(database: Database, service, command_class, by: str, /, **fields):
 
 def _load_terms(name: str) -> dict:
     """The planning group and the partnership are given votes between meetings, so that they too can ratify."""
-    terms = deepcopy(terms_data(name))
+    terms = deepcopy(without_yearly_items(terms_data(name)))
     if name != CLUSTER.name:
         rule = {"clause": "20", "words": "A vote between meetings is ratified at the next meeting."}
         terms["channels"]["remote"] = rule | {"allowed": True, "opened_by": ["member"], "needs_ratification": True}
