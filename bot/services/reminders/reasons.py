@@ -125,7 +125,16 @@ KINDS: Mapping[str, tuple[str, str]] = {
     "file": (ACTED, ""),
     "files-barred": (TROUBLE, ""),
     **dict.fromkeys(
-        ("record-restored", "restore-redo", "restore-notice", "restore-votes", "restore-deadline", "message-lost"),
+        (
+            "record-restored",
+            "restore-redo",
+            "restore-restart",
+            "restore-check",
+            "restore-notice",
+            "restore-votes",
+            "restore-deadline",
+            "message-lost",
+        ),
         (TROUBLE, ""),
     ),
     "copies-refused": (TROUBLE, "meeting"),

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.record import Ruling
 from bot.services.restore.questions import name_bar_field
-from bot.text import own, strong
+from bot.text import one_line, own, strong
 from bot.views.components import form
 from bot.views.components.blocks import LABEL, Block, Message, actions, asking_first, section
 from bot.views.components.form import question
@@ -59,7 +59,7 @@ def render_questions(asked: LossQuestions, entered: Mapping[str, Sequence[str]],
 
 def _name(business: Business, zone: str, words: Words) -> str:
     where = business.ref if business.held_at is None else words.past(business.held_at, zone)
-    return " ".join(filter(None, (f"{where}:", business.number, str(words.called(business.title)))))
+    return " ".join(filter(None, (f"{where}:", business.number, one_line(words.called(business.title)))))
 
 
 def render_restart_request(brief: DecisionBrief, _data: Mapping[str, Any], words: Words) -> Message:
