@@ -105,14 +105,15 @@ def record_of(case: DecisionCase, terms: Terms | None = None) -> Record:
     return record if terms is None else exclude_lapsed(apply_cost(terms, record)[1], _find_lapses(terms, case))
 
 
-def _build_proxies(case: DecisionCase, terms: Terms) -> tuple[Proxy, ...]:
+def _build_proxies(case: DecisionCase, terms: Terms | None) -> tuple[Proxy, ...]:
     """An instruction binds only if it could be lodged, which takes another voting member as its holder."""
+    voters = terms.voters if terms else {proxy.holder for proxy in case.proxies.values()}
     return tuple(
         Proxy(
             grantor=seat,
             holder=proxy.holder,
             instruction=proxy.instruct,
-            binding=proxy.instruct is not None and proxy.holder != seat and proxy.holder in terms.voters,
+            binding=proxy.instruct is not None and proxy.holder != seat and proxy.holder in voters,
         )
         for seat, proxy in case.proxies.items()
     )
