@@ -96,6 +96,11 @@ def name_draft_minutes(meeting: str, reopened_at: datetime | None) -> str:
     return meeting if reopened_at is None else f"{meeting}:{reopened_at.timestamp():.0f}"
 
 
+def name_confirmed_minutes(meeting: str, reopened_at: datetime | None) -> str:
+    """Name the second request to send draft minutes, which says that their results are now confirmed."""
+    return f"{name_draft_minutes(meeting, reopened_at)}:confirmed"
+
+
 def name_appointment(appointment: str, *, has_begun: bool) -> str:
     return f"{appointment}:{'begun' if has_begun else 'made'}"
 

@@ -5,6 +5,7 @@
 download-name-both-parts = rhannau-1-a-2-cyfrinachol
 download-name-confidential = cyfrinachol
 download-name-part-one = rhan-1
+download-name-revised = diwygiedig
 file-acting = dirprwyon-a-phrocsiau
 file-agenda = agenda-cymraeg
 file-attendance = presenoldeb

@@ -5,6 +5,7 @@
 download-name-both-parts = parts-1-and-2-confidential
 download-name-confidential = confidential
 download-name-part-one = part-1
+download-name-revised = revised
 file-acting = deputies-and-proxies
 file-agenda = agenda
 file-attendance = attendance

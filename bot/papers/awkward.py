@@ -19,6 +19,7 @@ FLAG = re.compile("([\U0001f1e6-\U0001f1ff]{2})|\U0001f3f4([\U000e0061-\U000e007
 FOLLOWED = re.compile(r"(?:https?://|mailto:)[!-~]{1,2000}|[a-z0-9/-]+\.(?:html|docx|pdf)")
 """The link targets that are allowed: web and email addresses, and relative paths to published files."""
 MISSING = "[…]"
+MAX_LEVEL = 3
 
 
 def legible(words: str) -> str:
@@ -64,8 +65,9 @@ def _clean_parts(parts: tuple[Part, ...], say: Callable[[str], str], line: Calla
             case Heading():
                 runs = _clean_runs(part.runs, line_of(say))
                 if "".join(run.words for run in runs).strip():
-                    cleaned.append(replace(part, runs=runs, level=min(part.level, deepest), marking=line(part.marking)))
-                    deepest = 2
+                    level = min(part.level, deepest)
+                    cleaned.append(replace(part, runs=runs, level=level, marking=line(part.marking)))
+                    deepest = min(level + 1, MAX_LEVEL)
             case Para():
                 cleaned.append(replace(part, runs=_clean_runs(part.runs, say)))
             case Bullets():

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Literal, TypeAlias
 if TYPE_CHECKING:
     from datetime import datetime
 
-Look = Literal["", "lead", "decision", "note", "quiet", "signature"]
-"""A paragraph's role, for styling: an opening summary, a result, quoted text, small print or a signature line."""
+Look = Literal["", "lead", "decision", "note", "quiet", "signature", "next"]
+"""A paragraph's role: an opening summary, a result, quoted text, small print, a signature line or the next meeting."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -34,7 +34,7 @@ Runs: TypeAlias = tuple[Run, ...]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Heading:
-    """A heading of `level` 1 or 2. A level 2 never comes before the first level 1.
+    """A heading of `level` 1, 2 or 3. No level is skipped.
 
     `section` is the name by which a letterhead can place the section.
     """
@@ -85,6 +85,13 @@ class Table:
 
 
 Part: TypeAlias = Heading | Para | Bullets | Table
+
+
+def find_section(part: Part) -> str | None:
+    """Return the name of the section that a part starts, or None. The next meeting is one line, with no heading."""
+    if isinstance(part, Heading) and (part.section or part.level == 1):
+        return part.section
+    return "next" if isinstance(part, Para) and part.look == "next" else None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

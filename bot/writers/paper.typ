@@ -32,6 +32,7 @@
 #show outline.entry.where(level: 2): set block(above: 0.55em)
 #show heading.where(level: 1): it => block(above: 1.5em, below: 0.75em, sticky: true, text(size: 16pt, fill: teal, it.body))
 #show heading.where(level: 2): it => block(above: 1.25em, below: 0.6em, sticky: true, text(size: 13pt, it.body))
+#show heading.where(level: 3): it => block(above: 1.1em, below: 0.6em, sticky: true, text(size: 12pt, fill: grey, it.body))
 
 #let say(runs) = for one in runs {
   let words = if one.bold { strong(one.words) } else { one.words }

@@ -37,6 +37,11 @@
     <w:pPr><w:keepNext/><w:keepLines/><w:spacing w:before="200" w:after="60" w:line="240" w:lineRule="auto"/><w:outlineLvl w:val="1"/></w:pPr>
     <w:rPr><w:b/><w:bCs/><w:color w:val="1A1A1A"/><w:sz w:val="26"/><w:szCs w:val="26"/></w:rPr>
   </w:style>
+  <w:style w:type="paragraph" w:styleId="Heading3">
+    <w:name w:val="heading 3"/><w:basedOn w:val="Normal"/><w:next w:val="Normal"/><w:qFormat/>
+    <w:pPr><w:keepNext/><w:keepLines/><w:spacing w:before="140" w:after="40" w:line="240" w:lineRule="auto"/><w:outlineLvl w:val="2"/></w:pPr>
+    <w:rPr><w:b/><w:bCs/><w:color w:val="505A5F"/><w:sz w:val="24"/><w:szCs w:val="24"/></w:rPr>
+  </w:style>
   <w:style w:type="paragraph" w:styleId="Lead" w:customStyle="1">
     <w:name w:val="Lead"/><w:basedOn w:val="Normal"/><w:qFormat/>
     <w:pPr><w:spacing w:before="0" w:after="100" w:line="264" w:lineRule="auto"/></w:pPr>

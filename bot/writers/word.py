@@ -7,6 +7,7 @@ import re
 import zipfile
 from dataclasses import replace
 from datetime import UTC
+from itertools import takewhile
 from typing import TYPE_CHECKING, Any
 
 import docx
@@ -14,8 +15,9 @@ from docx.opc.constants import RELATIONSHIP_TYPE as REL
 from docx.oxml.ns import qn
 from docx.oxml.parser import parse_xml
 
-from bot.papers import Heading, Paper, Para, Part
+from bot.papers import Paper, Para, Part
 from bot.papers.awkward import mended
+from bot.papers.paper import find_section
 from bot.writers import letterhead
 from bot.writers.letterhead_content import open_without_history
 from bot.writers.room import contents_at, titles
@@ -126,6 +128,8 @@ def _fill_letterhead(doc: Document, paper: Paper, parts: Parts) -> None:
     head = _render_head(paper, parts, letterhead.fill(doc, small) | {"body"})
     by_section = sections(paper.parts)
     whole = letterhead.WHOLE if letterhead.WHOLE in places or by_section.keys() & places.keys() else next(iter(places))
+    if whole not in places and "head" not in places:  # A note on the status is never left out.
+        head += parts.written(tuple(takewhile(lambda part: getattr(part, "look", "") == "note", paper.parts)))
     for at, (name, place) in enumerate(places.items()):
         xml = _render_body(paper, parts) if name == whole else parts.written(by_section.get(name, ()))
         _replace_paragraph(place, (head if at == 0 else "") + xml)
@@ -136,8 +140,8 @@ def sections(parts: tuple[Part, ...]) -> dict[str, tuple[Part, ...]]:
     groups: dict[str, list[Part]] = {}
     name = "head"
     for part in parts:
-        if isinstance(part, Heading) and (part.section or part.level == 1):
-            name = part.section
+        if (section := find_section(part)) is not None:
+            name = section
         groups.setdefault("proof" if isinstance(part, Para) and part.look == "quiet" else name, []).append(part)
     return {name: tuple(group) for name, group in groups.items() if name}
 

@@ -56,7 +56,8 @@ class Parts:
         """Render a linked table of contents. It has no page numbers, as Word would ask each reader to update them."""
         lines = (
             self.line(
-                f"toc {title.level}", f'<w:hyperlink w:anchor="_part{at}">{words(said(title.runs))}</w:hyperlink>'
+                f"toc {min(title.level, 2)}",
+                f'<w:hyperlink w:anchor="_part{at}">{words(said(title.runs))}</w:hyperlink>',
             )
             for at, title in enumerate(self.titles)
         )

@@ -31,7 +31,6 @@ NEVER_RENDERED = {
     "correct-objects-{}": {"other"},  # It uses correct-objects-unsaid.
     "object-claim-{}": {"present"},  # It follows from another answer, and is never offered.
     "correct-was-{}": {"counted", "deferred"},  # One lists the votes, and the other is only for a ratification.
-    "paper-status-reopened-{}": {"approved"},
     "step-confirm-{}": {"refused"},  # Nothing is left to confirm.
     "answer-earlier-{}": {"unknown"},  # Only the two orders of a date are offered.
     "counted-said-{}": {"nothing"},  # Such an answer is left out of the dispute.

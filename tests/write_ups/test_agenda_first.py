@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.services.agenda.missing_items import AddMissingItem, add_missing_item
+from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.console.opening_items import OpenItem, open_item
 from tests.write_ups.meetings.committees import ANN, CAT
 from tests.write_ups.meetings.playing import identify
@@ -75,6 +76,18 @@ async def test_the_order_of_entry_is_minuted_only_if_she_says_so(tmp_path):
         await close(screen, untouched="Dealt with", order="entered")
         record = await read_record(council)
         assert list_headings(record) == ["Parks", "Budget", "Roads", "Lighting"]
+
+
+async def test_a_declaration_that_is_only_in_the_notes_is_not_denied(tmp_path):
+    async with open_write_up(tmp_path, AGENDA) as (council, screen):
+        await start(screen)
+        items, note = await council.read(lambda tx: tx.items(council.meeting)), "The Chair declared a new post."
+        item = next(item.id for item in items if item.kind == "declarations")
+        await council.run(save_notes, SaveNotes, ANN, item=item, shown="", typed=note)
+        await screen.submit()
+        assert "no declarations" not in screen.text
+        await screen.submit(untouched="Dealt with")
+        assert (await read_record(council)).find("Declarations") == note
 
 
 async def test_formal_and_referred_business_is_never_presumed(tmp_path):

@@ -74,7 +74,7 @@ async def test_she_is_asked_to_check_her_file_only_if_a_result_changed(tmp_path,
         ((chair, entries),) = await council.read(council.list_requests)
         if refused is None:
             await council.give_confirmations()
-            assert "TO BE CONFIRMED" not in (await read_record(council)).part_one
+            assert "awaits confirmation" not in (await read_record(council)).part_one
         else:
             answer = {"decisions": (entries[refused],), "is_correct": False}
             await council.run(confirm_and_store, AnswerEntries, council.find_name(chair), **answer)

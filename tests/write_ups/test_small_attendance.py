@@ -54,7 +54,7 @@ async def test_a_late_arrival_does_not_expose_a_slip_in_an_interest(write_up):
     await close(screen, untouched="Dealt with", confirmed="yes")
     minutes = (await read_record(cluster)).part_one
     assert minutes.count(DAN) == 1
-    assert f"No declaration was received from {FAY}." in minutes
+    assert "No declaration was received" not in minutes
 
 
 async def test_only_spending_stops_at_the_warning_about_spending_and_its_result_shows_the_cost(write_up):

@@ -67,6 +67,13 @@ def test_a_paper_that_has_none_of_the_sections_comes_whole():
     assert said[1:] == ["All of it"]
 
 
+def test_a_note_on_the_status_is_kept_even_if_the_head_has_no_place():
+    note, time = Para(runs=run("Item 3 is waiting."), look="note"), Para(runs=run("10am"))
+    following = Para(runs=run("Next: 5 May"), look="next")
+    _, said = texts(made("{{title}}{{meeting}}{{status}}", "{{next}}"), paper(note, time, following))
+    assert said[1:] == ["Item 3 is waiting.", "Next: 5 May"]
+
+
 def test_words_that_look_like_a_place_stay_as_they_were_typed():
     _, said = texts(made("{{paper}}"), paper(Para(runs=run("Why does it say {{status}}?")), body="{{title}}"))
     assert said[-1] == "Why does it say {{status}}?"

@@ -80,11 +80,11 @@ _PUBLIC_FIELDS = {
         disputed_at invited declared recused quorum asks out_of_reach in_dispute unnamed chair possible_chairs
         needs_hand_over minutes_amended is_delegated unconfirmed unconfirmed_entry minutes_outside settlements
         rule_answers terms outcome conditions is_declined awaits_signature lost_quorum referrals returning
-        dealt_with_under former_members has_entry undecided
+        dealt_with_under former_members has_entry undecided recorded_outcome
     """,
     "PutBrief": """
         decision item agreed voted quorum outcome conflicts nominations dispute disputed_at too_few rescinds terms
-        rule_answers later_outcome conditions reached needs_casting_vote
+        rule_answers later_outcome recorded_outcome conditions reached needs_casting_vote
     """,
     "Answered": "answer meeting vote finding people",
     "Conditions": """

@@ -8,6 +8,7 @@ from bot.rules.facts.findings import Refusal
 from bot.services.corrections.deputy_answers import list_attended, settle_deputy
 from bot.services.corrections.waiting import ask_again
 from bot.services.meetings.alternate_confirmations import AnswerSending, SendingAnswered, answer_sending
+from bot.services.minutes.confirmed import tell_if_all_confirmed
 from bot.services.minutes.corrections import list_as_accepted
 from bot.services.minutes.write_up_answers import settle_nominated
 from bot.services.people.at_meeting import load_meeting
@@ -46,7 +47,9 @@ def answer_sending_and_release(
         settle_deputy(tx, meeting, reply, attended, store_copies)
         if command.sent:
             ask_again(tx, meeting, store_copies)
-    if redrafter is not None and contradicts_record:
+    if not contradicts_record:
+        tell_if_all_confirmed(tx, sending.meeting)
+    elif redrafter is not None:
         _correct_draft(tx, reply, redrafter)
     return result
 

@@ -16,6 +16,7 @@ from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.ratification import settle_answered_items
 from bot.services.matters.headings import list_parts
+from bot.services.meetings.apologies import sent_apologies
 from bot.services.meetings.attendance import Noted, note, noted, own_place
 from bot.services.meetings.hand_over import check_hand_over, list_earlier_item_chairs
 from bot.services.people.at_meeting import (
@@ -29,6 +30,7 @@ from bot.services.people.at_meeting import (
     unfit_at,
     unsettled,
 )
+from bot.services.people.away import find_away
 from bot.services.people.elected_officers import list_elected
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import dispersed, not_its_time
@@ -80,6 +82,7 @@ def begin(tx: Transaction, command: Begin) -> Noted | Refusal:
     if finding is not None:
         return refuse_at(tx, "beginning", finding, meeting)
 
+    _send_apologies_for_absences(tx, meeting)
     meeting = prepared(tx, meeting, now)
     store_headings(tx, meeting.meeting.id)
     settle_answered_items(tx, meeting.meeting.id)
@@ -109,6 +112,15 @@ def begin(tx: Transaction, command: Begin) -> Noted | Refusal:
     elif command.attends and dispersed(meeting.terms, meeting.meeting, now) is None:
         note(tx, meeting, *_get_starter_presence(tx, meeting), now)
     return noted(tx, meeting)
+
+
+def _send_apologies_for_absences(tx: Transaction, meeting: MeetingFacts) -> None:
+    """Record apologies from each member whose absence includes the meeting, if it has not sent them already."""
+    absent = {row.person for row in tx.absences(meeting.body.id) if row.keeps_from(meeting.meeting)} - {tx.act.person}
+    for member in sorted(absent and absent & find_away(tx, meeting.body.id, meeting.meeting)):
+        seats = meeting.seats_of(member)
+        if seats and meeting.there.keys().isdisjoint(seats) and not sent_apologies(tx, meeting, member):
+            note(tx, meeting, seats[0], member, PresenceState.APOLOGIES, tx.now())
 
 
 def _get_starter_presence(tx: Transaction, meeting: MeetingFacts) -> tuple[str, str, PresenceState]:

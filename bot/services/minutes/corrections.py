@@ -249,9 +249,9 @@ def answer_correction(
     answer_id = _record_answer(tx, meeting, request.id, words, taken=command.taken)
 
     tell_at(tx, "minutes-corrected", meeting, request.person, answer_id, correction=request.id)
-    if store_copies is not None and meeting.sitting.minutes is MinutesState.DRAFT:
-        store_copies(tx, meeting.meeting.id)
     if command.taken:
+        if store_copies is not None and meeting.sitting.minutes is MinutesState.DRAFT:
+            store_copies(tx, meeting.meeting.id)
         send_redraft(tx, meeting, request, answer_id, changed, upload=upload)
     for person in _list_responders(tx, meeting):
         retell_at(tx, "minutes-correction", meeting, person, request.id, correction=request.id)

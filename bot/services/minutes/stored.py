@@ -16,6 +16,7 @@ from typing import Any, TypeAlias
 from bot.papers import Paper
 from bot.papers.kept import unpacked
 from bot.services.common.visibility import Readers
+from bot.services.record.draft_updates import DraftUpdate, parse_updates
 from bot.services.record.minutes_file import MinutesFile, find_stored_data, parse_file
 from storage.facts import Sitting
 from storage.tables.ledger import MINUTES_STORED
@@ -88,7 +89,10 @@ class StoredMinutes:
     results: Mapping[str, str]
     """Each decision's result when the text was written, so that a later change can be noted beneath it."""
     in_doubt: tuple[str, ...] = ()
-    """The decisions and other entries that the text gives as disputed or to be confirmed."""
+    """The decisions and other entries that were disputed or to be confirmed when the text was written."""
+    awaited: tuple[str, ...] = ()
+    """What the text gives as it was recorded, although it awaited a second person. Text from before 0.8.0 has none."""
+    updates: tuple[DraftUpdate, ...] = ()
     reopened: str = ""
     """When the meeting had last been reopened (ISO), if ever."""
     file: MinutesFile | None = None
@@ -158,6 +162,8 @@ def _parse(data: Mapping[str, Any]) -> StoredMinutes:
         corrections=tuple(data["corrections"]),
         results=data["results"],
         in_doubt=tuple(data.get("in_doubt", ())),
+        awaited=tuple(data.get("awaited", ())),
+        updates=parse_updates(data),
         reopened=data.get("reopened", ""),
         file=parse_file(data.get("file")),
         public_copy=parse_file(data.get("public_copy")),

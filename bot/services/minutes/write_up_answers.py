@@ -11,6 +11,7 @@ from bot.services.common.permissions import PERMISSIONS, not_met
 from bot.services.decisions.entry_answers import AnswerEntries, EntriesAnswered, answer_entries
 from bot.services.decisions.meeting_denials import confirm_proxy_vote
 from bot.services.decisions.ratification import release_answer
+from bot.services.minutes.confirmed import tell_if_all_confirmed
 from bot.services.minutes.minutes import is_approval_unchecked, record_approval, update_draft
 from bot.services.people.at_meeting import load_meeting, refuse_at, roles_at, tell_at
 from bot.services.record.approved_drafts import find_draft_to_approve
@@ -42,7 +43,7 @@ def answer_write_up(
     if meeting is None:
         result, tabled = answer_entries(tx, command), tx.tabled(command.decisions[0]) if command.decisions else None
         if tabled is not None and isinstance(result, EntriesAnswered):
-            update_draft(tx, tabled.meeting, store_copies)
+            _follow_answers(tx, tabled.meeting, store_copies, is_correct=command.is_correct)
         return result
     listed = [entry for entry in tx.meeting_entries(meeting.meeting.id) if entry.id in command.decisions]
     entries = [entry for entry in listed if _can_answer(tx, meeting, entry, is_correct=command.is_correct)]
@@ -67,8 +68,14 @@ def answer_write_up(
     for entry in entries:
         _follow_answer(tx, meeting, entry, store_copies, is_correct=command.is_correct)
     request_confirmations(tx, meeting.meeting.id)
-    update_draft(tx, meeting.meeting.id, store_copies)
+    _follow_answers(tx, meeting.meeting.id, store_copies, is_correct=command.is_correct)
     return answered if isinstance(answered, EntriesAnswered) else EntriesAnswered(refs=())
+
+
+def _follow_answers(tx: Transaction, meeting: str, store_copies: StoreCopies | None, *, is_correct: bool) -> None:
+    update_draft(tx, meeting, store_copies)
+    if is_correct:
+        tell_if_all_confirmed(tx, meeting)
 
 
 def settle_nominated(
@@ -76,15 +83,14 @@ def settle_nominated(
 ) -> None:
     """Release or void the entries that waited for the Chair's answer on a nomination."""
     waiting = [row for row in list_entries(tx, meeting.meeting) if row.nominee == nominee and is_waiting(tx, row)]
-    if not waiting:
-        return
     for entry in waiting:
         if is_confirmed:
             tx.clear_entry_nominee(entry.id)
             release_entry(tx, meeting, replace(entry, nominee=None), store_copies)
         else:
             void_entry(tx, meeting, entry)
-    request_confirmations(tx, meeting.meeting.id)
+    if waiting:
+        request_confirmations(tx, meeting.meeting.id)
     update_draft(tx, meeting.meeting.id, store_copies)
 
 

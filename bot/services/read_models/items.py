@@ -33,7 +33,7 @@ from bot.services.record.disputes import dispute_on
 from bot.services.record.how_reached import NOTHING_UNUSUAL, HowReached, read_how_reached
 from bot.services.record.meeting_entries import find_entry, is_waiting, was_reached
 from bot.services.record.named_votes import is_recorded_vote
-from bot.services.record.outcomes import ended, find_rescinded, opened_again, settled_by
+from bot.services.record.outcomes import ended, find_recorded_outcome, find_rescinded, opened_again, settled_by
 from bot.services.record.owing_votes import find_proxied_seats
 from bot.services.record.ratification_meetings import answer_at
 from bot.services.record.referrals import PASSED_ON, find_continued, list_referrals
@@ -144,6 +144,8 @@ class PutBrief:
     """Those under which it was put."""
     later_outcome: Outcome | None = None
     """The outcome now, if the announced one was still waiting for something, such as a signature."""
+    recorded_outcome: Outcome | None = None
+    """While it awaits a second person, the outcome as it was recorded."""
     conditions: Conditions = NO_CONDITIONS
     covers: tuple[str, ...] | None = None
     """The IDs of the parts that it covers. None if its item had no parts."""
@@ -257,6 +259,8 @@ class ItemBrief:
     """Those under which that result was reached."""
     outcome: Outcome | None = None
     """The current outcome of `about`."""
+    recorded_outcome: Outcome | None = None
+    """As in `PutBrief`, for a decision on whose ratification this meeting answered."""
     conditions: Conditions = NO_CONDITIONS
     dealt_with_under: str = ""
     """The ID of the heading whose motion dealt with it."""
@@ -420,6 +424,7 @@ def _load_motion(
         quorum=quorum_on(tx, meeting, decision) if running else None,
         outcome=outcome,
         later_outcome=current if outcome and outcome.waiting_for else None,
+        recorded_outcome=find_recorded_outcome(tx, decision, outcome),
         conditions=read_conditions(tx, decision, current),
         proxies=_find_counted_proxies(tx, decision, outcome),
         reached=reached,
@@ -544,6 +549,8 @@ def _describe_item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> It
             answer, entry = answer_at(tx, item.meeting, facts) if facts else None, _find_unconfirmed_entry(tx, item)
             is_answered = entry is not None or (answer is not None and answer.meeting == item.meeting)
             set_aside = list_set_aside(tx, facts, item, is_answered=is_answered) if facts else ()
+            standing = _describe_standing(tx, about)
+            recorded = find_recorded_outcome(tx, about, standing["outcome"]) if about and is_answered else None
             return ItemBrief(
                 item=item,
                 put=motions,
@@ -555,7 +562,8 @@ def _describe_item(tx: Transaction, item: AgendaItem, put: list[PutBrief]) -> It
                 set_aside=set_aside if is_answered or len(set_aside) > 1 else (),
                 unconfirmed_entry=entry,
                 has_entry=was_reached(tx, tx.meeting(item.meeting), item.decision),
-                **_describe_standing(tx, about),
+                recorded_outcome=recorded,
+                **standing,
                 funding=_find_funding(tx, about, item.meeting) if about else None,
                 voted_undeclared=_list_undeclared_voters(facts) if facts else frozenset(),
             )

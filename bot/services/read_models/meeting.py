@@ -199,6 +199,8 @@ class MeetingBrief:
     """For anyone but members, `names` has only the names that they may know."""
     stored: ReadersCopy | None = None
     """The minutes as they were sent or approved, in the reader's edition. None if they are not stored."""
+    has_outdated_draft: bool = False
+    """The record has changed since the draft was stored, so the minutes are rendered afresh."""
     file: FileBrief | None = None
     """The secretary's own file, if that is the minutes. `stored` is then Quorate's note."""
     short_notice: ShortNotice | None = None
@@ -391,7 +393,8 @@ def with_stored_minutes(
     reader = Reader(person=person, readers=readers, sees_interests=sees_interests)
     stored = find_last_stored(tx, brief.sitting)
     copy = find_readers_copy(tx, brief.sitting, reader, stored) if stored else None
-    return replace(brief, stored=copy, file=describe_file(tx, stored, reader))
+    is_outdated = stored is not None and copy is None
+    return replace(brief, stored=copy, has_outdated_draft=is_outdated, file=describe_file(tx, stored, reader))
 
 
 def told_to(tx: Transaction, brief: MeetingBrief, person: str) -> MeetingBrief:

@@ -18,6 +18,7 @@ from bot.services.people.secretaries import find_secretaries, list_implied_secre
 from bot.services.people.stays import ARRIVED, Attendance, Stay, load_attendance
 from bot.services.people.unconfirmed_alternates import not_sent
 from bot.services.read_models.chairs import find_chairs
+from bot.services.record.draft_updates import DraftUpdate, list_draft_updates
 from bot.services.record.outcomes import list_motions
 from bot.services.record.presence_denials import find_latest_denials
 from bot.services.record.roll import list_mandates, take_roll
@@ -68,6 +69,7 @@ class Minuted:
     confidential_actions: frozenset[str] = frozenset()
     redrafted_at: tuple[datetime, ...] = ()
     """When each correction was accepted. Everyone may know this, even if they may not read the corrections."""
+    updates: tuple[DraftUpdate, ...] = ()
     was_always_quorate: bool = False
     """The members who neither came late nor left were a quorum by themselves."""
     denying: Mapping[str, datetime] = field(default_factory=dict)
@@ -116,6 +118,7 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         action_numbers=number_actions(tx, house.body.id, house.terms.time_zone),
         confidential_actions=find_confidential(tx, known),
         redrafted_at=tuple(entry.at for entry in tx.corrections(house.meeting.id) if entry.answers and entry.taken),
+        updates=list_draft_updates(tx, house.sitting),
         came=came,
         left=left,
         numbers=numbered(known, house.terms.time_zone),

@@ -136,7 +136,7 @@ def told_outside(tx: Transaction, asked: Asked, brief: MeetingBrief) -> MeetingB
     return replace(
         brief,
         items=tuple(item.withhold_natures(partial(is_publishable, tx)) for item in items),
-        minuted=replace(brief.minuted, redrafted_at=(), next_venue=_drop_joining_details(brief.minuted.next_venue)),
+        minuted=replace(brief.minuted, next_venue=_drop_joining_details(brief.minuted.next_venue)),
         names=names,
         corrections=(),
         around=around,

@@ -40,6 +40,7 @@ class ReadersCopy:
     results: Mapping[str, str] = field(default_factory=dict)
     """See `StoredMinutes.results`. This has only the decisions that the reader's edition describes."""
     corrections: tuple[str, ...] = ()
+    awaited: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -81,6 +82,7 @@ def find_readers_copy(
         part_two=edition.part_two,
         results={decision: result for decision, result in stored.results.items() if decision in edition.decisions},
         corrections=stored.corrections,
+        awaited=stored.awaited,
     )
 
 
@@ -118,13 +120,13 @@ def _was_confirmed(tx: Transaction, name: str, before: StoredMinutes) -> bool:
 
 
 def list_in_doubt(tx: Transaction, meeting: str) -> tuple[str, ...]:
-    """Return the IDs of a meeting's decisions, deputies and other entries that are disputed or unconfirmed."""
+    """Return the IDs of a meeting's decisions, deputies, nominees and other entries that are in doubt."""
     held = tx.meeting(meeting)
     entries = (entry.id for entry in (list_entries(tx, held) if held else ()) if is_waiting(tx, entry))
     names = (*(row.decision for row in tx.tabled_at(meeting)), *(row.decision for row in tx.items(meeting)))
     decisions = filter(None, map(tx.decision, dict.fromkeys(filter(None, names))))
     requests = latest(tx.sendings(meeting)).values()
-    deputies = (request.id for request in requests if request.sent is None and not request.stand_in)
+    deputies = (request.id for request in requests if request.sent is None)
     return (*entries, *deputies, *(decision.id for decision in decisions if _is_in_doubt(tx, decision)))
 
 

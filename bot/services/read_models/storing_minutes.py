@@ -30,11 +30,13 @@ from bot.services.minutes.stored import (
     save_copy,
 )
 from bot.services.people.at_meeting import load_meeting
+from bot.services.read_models.as_recorded import as_recorded, list_awaited
 from bot.services.read_models.issued_minutes import find_issued_minutes
 from bot.services.read_models.meeting import unredacted_brief
 from bot.services.read_models.minutes_editions import list_editions, without_later_disputes
 from bot.services.read_models.stored_minutes import is_current, is_only_confirmed, list_in_doubt, list_results
 from bot.services.record.checkpoints import latest_checkpoint
+from bot.services.record.draft_updates import DraftUpdate
 from bot.services.record.minutes_file import MinutesFile, ask_about_file
 from storage.facts import Act, Conflict, ItemConflict, MinutesState
 
@@ -161,19 +163,30 @@ def _store(
 ) -> None:
     file = draft.file if draft is not None else None
     if draft is not None and is_current(tx, draft):
-        stored = _revise(tx, draft, brief, renderer, omitted)
+        if not _is_approved(brief):
+            return  # A numbered draft keeps its words. A request that was declined is noted beneath it.
+        stored = _approve(tx, draft, brief, renderer, omitted)
     elif not _is_approved(brief):
-        stored = _render_drafts(tx, brief, renderer, file)
+        stored = _render_drafts(tx, _number_next_draft(brief, draft), renderer, file)
         if draft is not None and file is not None:
             stored = replace(stored, file=_check_note(tx, file, draft, stored, renderer))
     else:
         # No stored draft applies, so members have been reading one that is rendered from the record.
         sitting = replace(brief.sitting, minutes=MinutesState.DRAFT, minutes_approved_at=None)
         draft = _render_drafts(tx, replace(brief, sitting=sitting), renderer, file)
-        stored = _revise(tx, draft, brief, renderer, omitted)
+        stored = _approve(tx, draft, brief, renderer, omitted)
         for commitment in {commitment for edition in draft.editions for commitment in edition.hashes.values()}:
             tx.forget_text(commitment)  # These are never logged, so an erasure would not find them.
     log_stored(tx, brief.body.id, stored)
+
+
+def _number_next_draft(brief: MeetingBrief, last: StoredMinutes | None) -> MeetingBrief:
+    """Count the draft that replaces `last`, unless a correction that was accepted since then already does."""
+    accepted = [row.id for row in brief.corrections if row.taken]
+    if last is None or any(name not in last.corrections for name in accepted):
+        return brief
+    update = DraftUpdate(made=brief.now.isoformat(), corrections=len(accepted))
+    return replace(brief, minuted=replace(brief.minuted, updates=(*last.updates, update)))
 
 
 def _check_note(
@@ -212,18 +225,17 @@ def _render_drafts(tx: Transaction, brief: MeetingBrief, renderer: Renderer, fil
             for language in LANGUAGES
         }
         editions.append(_save_edition(tx, edition, copies))
-    return replace(_describe(tx, brief, editions), file=file)
+    return replace(_describe(tx, as_recorded(brief), editions), awaited=list_awaited(brief), file=file)
 
 
-def _revise(
+def _approve(
     tx: Transaction, draft: StoredMinutes, brief: MeetingBrief, renderer: Renderer, omitted: Collection[str]
 ) -> StoredMinutes:
-    """Bring a draft's list of corrections up to date, and mark it approved if it is. The rest stays as it was sent.
+    """Bring a draft's list of corrections up to date, and mark it approved. The rest stays as it was sent.
 
     `omitted` has the IDs of the corrections to leave out of the list.
     """
-    is_approved = _is_approved(brief)
-    checkpoint = latest_checkpoint(tx, brief.body.id) if is_approved else None
+    checkpoint = latest_checkpoint(tx, brief.body.id)
     sources = {_identify(edition): edition for edition in list_editions(tx, brief)} if brief.corrections else {}
 
     def revise_copy(edition: Edition, language: str) -> str:
@@ -235,16 +247,14 @@ def _revise(
             listed = tuple(row for row in source.brief.corrections if row.id not in omitted)
             source = replace(source, brief=replace(source.brief, corrections=listed))
             paper = renderer.update_corrections(paper, source, language)
-        if is_approved:
-            paper = renderer.mark_approved(paper, brief, checkpoint)
-        return save_copy(tx, replace(copy, tree=packed(paper)))
+        return save_copy(tx, replace(copy, tree=packed(renderer.mark_approved(paper, brief, checkpoint))))
 
     editions = tuple(
         replace(edition, hashes={language: revise_copy(edition, language) for language in edition.hashes})
         for edition in draft.editions
     )
     corrections = tuple(correction.id for correction in brief.corrections)
-    return replace(draft, is_approved=is_approved, editions=editions, corrections=corrections)
+    return replace(draft, is_approved=True, editions=editions, corrections=corrections)
 
 
 def _identify(edition: Edition | EditionBrief) -> tuple[object, ...]:
@@ -286,6 +296,7 @@ def _describe(tx: Transaction, brief: MeetingBrief, editions: list[Edition]) -> 
         corrections=tuple(correction.id for correction in brief.corrections),
         results=list_results(brief.items),
         in_doubt=list_in_doubt(tx, brief.meeting.id),
+        updates=brief.minuted.updates,
         reopened=describe_reopening(brief.sitting),
     )
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from bot.services.record.draft_updates import list_draft_updates
 from bot.services.record.meeting_entries import find_entry
 from storage.facts.meeting_entries import EntryKind
 
@@ -30,7 +31,7 @@ def find_draft_to_approve(tx: Transaction, entry: MeetingEntry) -> DraftToApprov
     changed_at = max(filter(None, (*accepted, sitting.reopened_at, sitting.minutes_sent_at)), default=entry.at)
     number = len(accepted) + 1
     amendment = f"{entry.id}:{number}:{changed_at.timestamp():.0f}" if changed_at > entry.at else ""
-    return DraftToApprove(number=number, amendment=amendment)
+    return DraftToApprove(number=number + len(list_draft_updates(tx, sitting)), amendment=amendment)
 
 
 def refresh_approval_requests(tx: Transaction, amended: Meeting) -> None:

@@ -65,6 +65,23 @@ def _decide_now(tx: Transaction, facts: DecisionFacts) -> Outcome | None:
     return decide(tx.terms_on(facts.decision), record, at=facts.decision.closed_at)
 
 
+def awaits_second_person(outcome: Outcome | None) -> bool:
+    """Return whether the votes are counted, and someone has yet to confirm the record, a nomination or a deputy."""
+    if outcome is None:
+        return False
+    return Waiting.CONFIRMATION in outcome.waiting_for or outcome.awaits_nomination or outcome.awaits_deputy
+
+
+def find_recorded_outcome(tx: Transaction, decision: Decision, outcome: Outcome | None) -> Outcome | None:
+    """Return what `outcome` will be if all is confirmed as it was recorded, or None if it awaits no second person."""
+    if not awaits_second_person(outcome):
+        return None
+    record = build_record(heard_in_time(tx, load_facts(tx, decision).as_confirmed))
+    alternates = tuple(replace(alternate, unconfirmed=False) for alternate in record.alternates)
+    record = replace(record, alternates=alternates, stand_in_unconfirmed=False)
+    return decide(tx.terms_on(decision), record, at=decision.closed_at)
+
+
 def opened_again(tx: Transaction, decision: Decision) -> tuple[Decision, ...]:
     """Return the later decisions that take the place of this one, so that nothing more follows from it.
 

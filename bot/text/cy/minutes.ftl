@@ -5,6 +5,10 @@
 minute-status-part-one = { $status } · Rhan I
 minute-status-both-parts = { $status } · Rhannau I a II (cyfrinachol)
 minute-status-corrected = Drafft { $number } ({ $day }). Cywiriadau i ddrafft 1: { $count } (mae Rhan II yn rhestru’r cywiriadau i’r ddwy ran)
+minute-status-updated = Drafft { $number } ({ $day })
+minute-status-outdated = Drafft diwygiedig, sy’n disodli drafft { $day }
+minute-awaited = Mae cofnod { $items } yn aros am gadarnhad gan ail berson. Nes iddo gael ei gadarnhau, ni chaiff neb weithredu na gwario ar ei sail.
+minute-awaited-refused = Ni chadarnhawyd cofnod { $items }, felly nid oes iddo effaith.
 minute-marking = CYFRINACHOL · RHAN II · AELODAU YN UNIG
 minute-marking-front = RHAN I · MAE’R COPI HWN HEFYD YN CYNNWYS RHAN II GYFRINACHOL
 minute-part-two = Rhan II (cyfrinachol)
@@ -183,7 +187,6 @@ minute-no-declarations-recorded = { $scope ->
     [part-one] Ni chofnodwyd unrhyw ddatganiadau yn Rhan I.
    *[all] Ni chofnodwyd unrhyw ddatganiadau.
 }
-minute-no-declaration = Ni chafwyd datganiad gan y rhain: { $names }.
 
 ## Items and results
 
@@ -201,6 +204,7 @@ minute-invited-for-item = Gwahoddwyd ar gyfer yr eitem hon: { $names }.
 minute-views = Anfonodd { $who } y sylwadau hyn ar yr eitem hon:
 minute-views-on-all = Anfonodd { $who } y sylwadau hyn ar yr agenda gyfan:
 minute-left-off = Gadawodd { $who } yr eitem hon oddi ar yr agenda: { $title }.
+minute-next = Dyddiad y cyfarfod nesaf:
 minute-next-venue = { $moment }. Lleoliad: { $venue }
 minute-result-resolved = PENDERFYNWYD
 minute-result-agreed = CYTUNWYD

@@ -82,7 +82,6 @@ step-confirm-answer = { $what ->
 }
 not-ratified-unconfirmed = Stopiwch: cofnodwyd nas cadarnhawyd
 not-ratified-unconfirmed-what = Nid yw ail berson wedi tystio i hyn eto. Peidiwch â gweithredu na gwario yn y cyfamser.
-minute-not-to-ratify = peidio â chadarnhau penderfyniad { $day }:
 minute-appointment-unconfirmed = Cofnodwyd penodiad { $who } ar ôl i’r cyfarfod ddechrau, ac mae i’w gadarnhau.
 minute-appointment-refused = Cofnodwyd penodiad { $who } ar ôl i’r cyfarfod ddechrau, ac ni chafodd ei gadarnhau.
 finding-approval-unconfirmed = Mae cymeradwyaeth y cofnodion hyn wedi’i chofnodi eisoes, ac mae i’w chadarnhau

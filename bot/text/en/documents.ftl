@@ -52,7 +52,7 @@ paper-status-corrected = Draft { $number } of { $day }, with { $count ->
        *[other] { $count } corrections
     } to draft 1: see “Corrections”
 paper-status-reopened-none = Revised draft: not yet sent. It replaces the draft of { $day }
-paper-status-reopened-draft = Revised draft of { $day }, after the meeting’s record was reopened
+paper-status-reopened-draft = Draft { $number } of { $day }, after the meeting’s record was reopened
 paper-status-approved = Approved on { $day }
 paper-status-note = From the record of the meeting
 paper-until-approved = Members may request corrections until the next meeting approves these minutes.

@@ -8,6 +8,10 @@ minute-status-corrected = Draft { $number } of { $day }, with { $count ->
         [one] 1 correction
        *[other] { $count } corrections
     } to draft 1 (Part II lists the corrections to both parts)
+minute-status-updated = Draft { $number } of { $day }
+minute-status-outdated = Revised draft, which replaces the draft of { $day }
+minute-awaited = The record of { $items } awaits confirmation by a second person. Until it is confirmed, no one may act or spend on it.
+minute-awaited-refused = The record of { $items } was not confirmed, so it has no effect.
 minute-marking = CONFIDENTIAL · PART II · MEMBERS ONLY
 minute-marking-front = PART I · THIS COPY ALSO CONTAINS CONFIDENTIAL PART II
 minute-part-two = Part II (confidential)
@@ -191,7 +195,6 @@ minute-no-declarations-recorded = { $scope ->
     [part-one] No declarations were recorded in Part I.
    *[all] No declarations were recorded.
 }
-minute-no-declaration = No declaration was received from { $names }.
 
 ## Items and results
 
@@ -209,6 +212,7 @@ minute-invited-for-item = Invited for this item: { $names }.
 minute-views = { CAP($who) } sent these views on this item:
 minute-views-on-all = { CAP($who) } sent these views on the whole agenda:
 minute-left-off = Left off the agenda by { $who }: { $title }.
+minute-next = Date of next meeting:
 minute-next-venue = { $moment }. Venue: { $venue }
 minute-result-resolved = RESOLVED
 minute-result-agreed = AGREED

@@ -82,7 +82,6 @@ step-confirm-answer = { $what ->
 }
 not-ratified-unconfirmed = Stop: recorded as not ratified
 not-ratified-unconfirmed-what = A second person has yet to confirm this. Do not act or spend in the meantime.
-minute-not-to-ratify = not to ratify the decision of { $day }:
 minute-appointment-unconfirmed = The appointment of { $who } was entered after the meeting started, and is to be confirmed.
 minute-appointment-refused = The appointment of { $who } was entered after the meeting started, and was not confirmed.
 finding-approval-unconfirmed = The approval of these minutes is already recorded, and is to be confirmed

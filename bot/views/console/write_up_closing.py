@@ -52,7 +52,8 @@ def _describe_formal(unfinished: Unfinished, brief: MeetingBrief, words: Words) 
     formal = set(unfinished.formal)
     declarations = formal & {entry.item.id for entry in brief.items if entry.item.kind is ItemKind.DECLARATIONS}
     blocks = list_items("write-up-formal", formal - declarations, brief, words)
-    if declarations and not any(entry.interests for _, entry in brief.part_one):
+    has_note = any(entry.item.note for entry in brief.items if declarations & {entry.item.id, entry.item.heading})
+    if declarations and not has_note and not any(entry.interests for _, entry in brief.part_one):
         blocks.append(section(words.say("write-up-no-declarations")))
     return blocks
 

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from bot.services.common.visibility import Shown
+from bot.services.read_models.as_recorded import list_awaited_under
 from bot.text import Words, linked, own, person
 from bot.views.components.blocks import (
     BLOCKS_IN_MODAL,
@@ -106,7 +107,7 @@ def _explain_absence(brief: MeetingBrief, words: Words) -> list[str]:
     return [text, words.say("minutes-before-where", where=where)] if where else [text]
 
 
-def ready(brief: MeetingBrief, _data: Data, words: Words) -> Message:
+def ready(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Ask the secretary, and the person who closed the meeting, to check and send the draft minutes."""
     meeting, state = brief.meeting.id, brief.sitting.minutes.value
     if outside := describe_outside_approval(brief, words):
@@ -115,7 +116,12 @@ def ready(brief: MeetingBrief, _data: Data, words: Words) -> Message:
         return render_message(brief, words, words.say("title-minutes"), [words.say("minutes-others")])
     lines, buttons = [], [button("minutes.show", words.say("title-minutes"), meeting)]
     upload = own_file_button(meeting, words, has_file=brief.file is not None)
+    headline = f"headline-minutes-{state}"
     if state == "none":
+        if any(map(list_awaited_under, brief.items)):
+            lines.append(words.say("minutes-await-confirmation"))
+        elif data.get("is_confirmed"):
+            headline = "headline-minutes-confirmed"
         lines += untranslated(brief, words)
         buttons += [upload, primary(minutes_button("send", meeting, words)), correct_button(brief, words)]
     elif state == "draft":
@@ -127,7 +133,7 @@ def ready(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     if (check := brief.around.check) is not None:
         lines += [words.say("check-noted", check=check.words)] if check.noted else []
         buttons.append(button("minutes.code", words.say("title-verification-code"), meeting))
-    return render_message(brief, words, words.say(f"headline-minutes-{state}"), lines, buttons)
+    return render_message(brief, words, words.say(headline), lines, buttons)
 
 
 def render_verification_code(brief: MeetingBrief, words: Words) -> Block:

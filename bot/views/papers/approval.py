@@ -7,6 +7,7 @@ from itertools import groupby, pairwise
 from typing import TYPE_CHECKING
 
 from bot.papers import Bullets, Heading, Para
+from bot.papers.paper import find_section
 from bot.text import words as get_words
 from bot.views.papers.runs import runs
 from bot.views.papers.verification import add_verification_code
@@ -53,7 +54,11 @@ def copy_corrections(paper: Paper, source: Paper) -> Paper:
     section, following = source.parts[start : start + 2], source.parts[start + 2]
     if (old := _find_corrections(paper)) is not None:
         return replace(paper, parts=(*paper.parts[:old], *section, *paper.parts[old + 2 :]))
-    at = max((index for index, part in enumerate(paper.parts) if part == following), default=len(paper.parts))
+    if find_section(following) is None:  # It is the approval of Part II.
+        at = max((index for index, part in enumerate(paper.parts) if part == following), default=len(paper.parts))
+    else:
+        closing = (index for index, part in enumerate(paper.parts) if find_section(part) in ("next", "approval"))
+        at = next(closing, len(paper.parts))
     return replace(paper, parts=(*paper.parts[:at], *section, *paper.parts[at:]))
 
 

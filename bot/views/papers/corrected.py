@@ -46,9 +46,14 @@ def put_right(brief: MeetingBrief) -> tuple[Correction, ...]:
     return tuple(entry for entry in brief.corrections if entry.answers and entry.taken)
 
 
-def list_redrafts(brief: MeetingBrief) -> tuple[datetime, ...]:
-    """Return when each later draft was made, even if the corrections themselves are withheld from the reader."""
+def list_corrected_drafts(brief: MeetingBrief) -> tuple[datetime, ...]:
+    """Return when each correction was accepted, even if the corrections themselves are withheld from the reader."""
     return brief.minuted.redrafted_at or tuple(answer.at for answer in put_right(brief))
+
+
+def list_redrafts(brief: MeetingBrief) -> list[datetime]:
+    """Return when each draft after the first was made, for whatever reason."""
+    return sorted((*list_corrected_drafts(brief), *(update.at for update in brief.minuted.updates)))
 
 
 def redraft(brief: MeetingBrief, data: Mapping[str, object], words: Words) -> tuple[int, str] | None:
@@ -67,7 +72,8 @@ def redraft(brief: MeetingBrief, data: Mapping[str, object], words: Words) -> tu
         line = words.say("draft-changed-withheld-under" if titles else "draft-changed-withheld", **facts)
     else:
         line = words.say("draft-changed-under" if titles else "draft-changed", **facts)
-    return put_right(brief).index(answer) + 2, line
+    earlier = put_right(brief).index(answer)
+    return earlier + sum(update.corrections <= earlier for update in brief.minuted.updates) + 2, line
 
 
 def became(answer: Correction | None, words: Words) -> str:

@@ -116,6 +116,7 @@ def file_name(brief: DocumentBrief, words: Words, ending: str, *, is_original: b
     if brief.document is Document.MINUTES and isinstance(brief.about, MeetingBrief):
         draft = brief.about.sitting.minutes is MinutesState.DRAFT
         label += f"-{words.say('file-draft', number=len(list_redrafts(brief.about)) + 1)}" if draft else ""
+        label += f"-{words.say('download-name-revised')}" if draft and brief.about.has_outdated_draft else ""
         label += f"-{words.say('file-note')}" if brief.about.file is not None and not is_original else ""
     if paper is not None:
         label += f"-{paper.upload.title[:MAX_TITLE] if paper.is_open else paper.upload.id}"

@@ -89,7 +89,7 @@ def in_short(
         (merged.get(label, label), _add_citation(title, item, brief, words))
         for _, item in items
         if not brief.follows_heading(item)
-        for label, title in _list_entries(item, words, unanswered, most)
+        for label, title in _list_entries(item, words, unanswered, most, is_current=is_current)
     )
     lines = _make_lines(titles, len(actions), words, is_abridged=is_abridged)
     if not brief.part_two:
@@ -147,14 +147,18 @@ def _abridge(titles: list[str], words: Words) -> list[str]:
     return [*titles[: MAX_TITLES - 1], words.say("paper-more", count=len(titles) - MAX_TITLES + 1)]
 
 
-def _choose_label(put: PutBrief) -> str:
+def _choose_label(put: PutBrief, *, is_current: bool) -> str:
     label = _LABELS[put.status.state]
+    if label == "unauthorised" and put.status.lacks_cost and not is_current:
+        return "carried"
     return "not-agreed" if label == "referred" and put.conditions.compromise else label
 
 
-def _list_entries(item: ItemBrief, words: Words, unanswered: Container[str], most: int) -> list[Entry]:
+def _list_entries(
+    item: ItemBrief, words: Words, unanswered: Container[str], most: int, *, is_current: bool
+) -> list[Entry]:
     closed = (put for put in item.put if put.outcome is not None)
-    entries = [(_choose_label(put), _format_title(put.decision, words, most)) for put in closed]
+    entries = [(_choose_label(put, is_current=is_current), _format_title(put.decision, words, most)) for put in closed]
     subject = item_title(item, words)
     if item.about is not None:
         subject = _format_title(item.about, words, most, is_declined=item.is_declined)

@@ -87,11 +87,12 @@ def _make_row(action: ActionPoint, brief: MeetingBrief, words: Words) -> dict[st
 
 
 def _describe_status(action: ActionPoint, brief: MeetingBrief, words: Words) -> str:
-    """Give the status as of the document's date, so that it reads the same later."""
+    """Give the status as of the document's date. In minutes, an action is late only if it was at the meeting."""
     moment = as_of(brief)
     if action.done_meeting == brief.meeting.id:
         return words.say("minute-action-closed")
     if not action.done_meeting and action.done_at is not None and action.done_at <= moment:
         return words.say("digest-became-done")
-    today = moment.astimezone(ZoneInfo(brief.terms.time_zone)).date().isoformat()
-    return words.say("due-late" if action.due and action.due < today else "status-open")
+    judged_at = moment if brief.sitting.closed_at is None else brief.meeting.held_at
+    day = judged_at.astimezone(ZoneInfo(brief.terms.time_zone)).date().isoformat()
+    return words.say("due-late" if action.due and action.due < day else "status-open")

@@ -40,7 +40,8 @@ if TYPE_CHECKING:
     from bot.text import Words
     from bot.views.papers.minute_order import Moment
 
-MAX_IN_A_LINE = 7
+MAX_IN_A_LINE = 150
+"""The most characters of names with roles or organisations that are run together."""
 
 
 def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
@@ -58,7 +59,7 @@ def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
         "vacant": [] if has_numbered_vacancy else [words.called(seat.shown_title) for seat in vacant],
     }
     lines: list[Part] = [
-        Para(runs=labelled(words.say(f"minute-list-{group}"), _join(names), words))
+        Para(runs=labelled(words.say(f"minute-list-{group}"), _join(names, words), words))
         for group, names in groups.items()
         if names
     ]
@@ -83,10 +84,9 @@ def _describe_nominations(brief: MeetingBrief, words: Words) -> list[str]:
         return []
     chaired = {find_meeting_chair(brief), brief.holders.get(brief.sitting.presiding)}
     chaired |= {who for people in brief.minuted.item_chairs.values() for who in people}
-    seats = brief.minuted.nominees - {entry.stand_in for entry in brief.around.unconfirmed}
     return [
         words.say("minute-nominated", person=name_member(seat, brief, words), **body_words(brief.terms))
-        for seat in sorted(seats)
+        for seat in sorted(brief.minuted.nominees)
         if brief.holders.get(seat) in chaired
     ]
 
@@ -100,12 +100,13 @@ def describe_disputed_attendance(brief: MeetingBrief, words: Words) -> list[str]
     return [f"{sentence} {words.say('minute-quorum-disputed')}" if brief.minuted.is_quorum_disputed else sentence]
 
 
-def _join(names: Sequence[str]) -> str:
+def _join(names: Sequence[str], words: Words) -> str:
     """Separate the names with commas, or with semicolons if one has a comma of its own outside brackets.
 
     A long list of people with roles or organisations has a line for each.
     """
-    if sum("(" in name or "," in name for name in names) > MAX_IN_A_LINE:
+    detailed = "".join(name for name in names if "(" in name or "," in name)
+    if len(names) > 1 and sum(len(run.words) for run in runs(detailed, words)) > MAX_IN_A_LINE:
         return "".join(f"\n{name}" for name in names)
     line = ("; " if any("," in name.partition("(")[0] for name in names) else ", ").join(names)
     return line[:1].upper() + line[1:]

@@ -13,7 +13,7 @@ from bot.text import body_words, own
 from bot.views.components.rulers import name_directors
 from bot.views.decisions.conflicts import NATURE, after_close
 from bot.views.meetings.items import cite_item, cite_positions
-from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
+from bot.views.papers.minute_names import is_own_chair, name_member, name_person
 from bot.views.papers.runs import runs
 from storage.facts import Conflict, InError, ItemConflict, ItemKind, ItemState, SittingState
 
@@ -45,9 +45,6 @@ def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingB
     elif is_complete and not parts and brief.sitting.state is SittingState.CLOSED:
         sentences += [words.say("item-became-not-taken")] if _ended_before_declarations(brief) else []
         sentences.append(words.say("minute-no-declarations-recorded", scope=scope))
-    silent = filter(None, (find_occupant(seat, brief) for seat in brief.around.unanswered))
-    if names := [name_person(who, brief, words) for who in silent]:
-        sentences.append(words.say("minute-no-declaration", names=words.listing(names)))
     return [*parts, Para(runs=runs(" ".join(sentences), words))] if sentences else parts
 
 

@@ -11,8 +11,9 @@ from bot.rules.days.local_times import day_of
 from bot.text import own
 from bot.views.decisions.funding import add_amounts, add_status
 from bot.views.decisions.status import label_status
-from bot.views.meetings.result_status import name_held_answer, name_ratification
-from bot.views.papers.minute_results import find_dispute, is_unanswered
+from bot.views.meetings.items import numbered_title
+from bot.views.meetings.result_status import name_ratification
+from bot.views.papers.minute_results import find_dispute, is_carried_without_cost, is_unanswered
 from bot.views.papers.runs import runs
 from storage.facts import ItemKind, ItemState
 
@@ -23,6 +24,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.items import ItemBrief
     from bot.services.read_models.meeting import MeetingBrief
     from bot.services.record.budgets import FundingBrief
+    from bot.services.record.decision_status import DecisionStatus
     from bot.text import Words
     from storage.facts import Decision
 
@@ -32,7 +34,9 @@ MAX_TITLE = 150
 def build_spending_table(items: Iterable[ItemBrief], brief: MeetingBrief, words: Words) -> list[Part]:
     """Return the table for these items, or nothing if none of them involves spending."""
     rows = tuple(
-        _make_row(decision, result, funding if len(brief.budgets) > 1 else None, words)
+        _make_row(
+            decision, _name(decision, item, brief, words), result, funding if len(brief.budgets) > 1 else None, words
+        )
         for item in items
         for decision, result, funding in _list_decisions(item, brief, words)
         if decision.names_spending
@@ -71,17 +75,34 @@ def _list_decisions(
 ) -> Iterator[tuple[Decision, str, FundingBrief | None]]:
     for put in item.put:
         status = replace(put, dispute=find_dispute(put.dispute, put.disputed_at, brief)).status
-        yield put.decision, add_amounts(label_status(status, words), put.spending, words), put.funding
+        is_early = status.is_final and put.recorded_outcome is not None
+        result = words.say("result-carried") if is_early else _label(status, words)
+        yield put.decision, add_amounts(result, put.spending, words), put.funding
     item = replace(item, dispute=find_dispute(item.dispute, item.disputed_at, brief))
     if item.about is not None and item.answer is not None and item.item.kind is not ItemKind.NOTING:
         result = name_ratification(item, item.answer, words)
-        yield item.about, add_status(result, item.spending, words), item.funding
-    elif item.about is not None and (result := name_held_answer(item, words)):
-        yield item.about, add_amounts(result, item.spending, words), item.funding
+        spending = (
+            item.spending and replace(item.spending, is_unauthorised=False) if item.about.lacks_cost else item.spending
+        )
+        yield item.about, add_status(result, spending, words), item.funding
     elif item.about is not None and item.status is not None and _is_reported(item, brief):
         is_answered_later = item.ratification is not None
-        result = words.say("status-ratification") if is_answered_later else label_status(item.status, words)
+        result = words.say("status-ratification") if is_answered_later else _label(item.status, words)
         yield item.about, add_amounts(result, item.spending, words), item.funding
+
+
+def _label(status: DecisionStatus, words: Words) -> str:
+    if not is_carried_without_cost(status):
+        return label_status(status, words)
+    carried = words.say("full-stop", sentence=words.say("result-carried"))
+    return words.say("pair", first=carried, second=words.say("cost-not-stated"))
+
+
+def _name(decision: Decision, item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    """Give a short title in full, and otherwise the item under which the wording is quoted."""
+    if len(decision.title) <= MAX_TITLE and "\n" not in decision.title:
+        return own(words.called(decision.title))
+    return numbered_title(item, brief, words, is_alone=True)
 
 
 def _is_reported(item: ItemBrief, brief: MeetingBrief) -> bool:
@@ -91,10 +112,11 @@ def _is_reported(item: ItemBrief, brief: MeetingBrief) -> bool:
     return is_unanswered(item, brief)
 
 
-def _make_row(decision: Decision, result: str, funding: FundingBrief | None, words: Words) -> tuple[Runs, ...]:
+def _make_row(
+    decision: Decision, title: str, result: str, funding: FundingBrief | None, words: Words
+) -> tuple[Runs, ...]:
     """`funding` is given if the reader needs to be told which of several budgets pays."""
     amount = words.money(decision.amount_pence) if decision.amount_pence else words.say("paper-money-unnamed")
-    title = own(words.called(decision.title))
     if funding is not None and funding.name:
         title = words.say("minute-log-budget", title=title, budget=own(funding.name, MAX_TITLE))
     cells = (decision.ref, title, amount, result)

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from bot.services.matters.labels import list_headings
+from bot.services.matters.labels import get_sort_key, list_headings
 from bot.services.people.item_times import list_item_times
 from storage.facts import ItemState
 
@@ -94,6 +94,22 @@ def sort_as_taken(items: Sequence[tuple[int, ItemBrief]], brief: MeetingBrief) -
             )
         above = number
     return [(number, by_number[number]) for number in order]
+
+
+def place_part_two(items: Sequence[tuple[int, ItemBrief]], brief: MeetingBrief) -> list[tuple[int, ItemBrief]]:
+    """Move each confidential item that was left until later back to where its number belongs. Part I only cites it."""
+    labels = brief.labels
+    keys = {ident: get_sort_key(label.cited) if label.is_numbered else () for ident, label in labels.items()}
+    placed: list[tuple[int, ItemBrief]] = []
+    for number, entry in items:
+        key, at = keys[entry.item.id], len(placed)
+        earlier = [keys[other.item.id] for _, other in placed]
+        if entry.confidential is not None and key and any(other > key for other in earlier):
+            before = max((other for other in earlier if other and other <= key), default=None)
+            start = 0 if before is None else earlier.index(before) + 1
+            at = next((place for place in range(start, len(placed)) if earlier[place]), at)
+        placed.insert(at, (number, entry))
+    return placed
 
 
 def _map_main_items(items: Sequence[tuple[int, ItemBrief]]) -> dict[int, int]:

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 
 from bot.papers import Para, Run
 from bot.rules.decision.rights import ORGANISATION_SPLIT
-from bot.rules.facts.findings import Finding, Result, Waiting
+from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import Channel, Choice, MeetingVote
 from bot.rules.forecast.ratified import count_present, count_proxy_votes, count_votes
 from bot.rules.terms.by_class import as_for
@@ -29,7 +29,7 @@ from bot.views.decisions.result import told_once
 from bot.views.decisions.status import describe_status
 from bot.views.decisions.tallies import agreed_there, describe_agreement, describe_turnout, explains_result
 from bot.views.decisions.ties import TIES, describe_declined_casting, explain_tie
-from bot.views.decisions.unchecked_rules import describe_answers, quote_rule
+from bot.views.decisions.unchecked_rules import describe_answers
 from bot.views.meetings.items import cite_item, cite_items
 from bot.views.meetings.motions import describe_support
 from bot.views.meetings.result_status import classify_ratification
@@ -47,6 +47,7 @@ if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from bot.services.read_models.items import ItemBrief, PutBrief
     from bot.services.read_models.meeting import MeetingBrief
+    from bot.services.record.decision_status import DecisionStatus
     from bot.services.record.disputes import Dispute
     from bot.services.record.how_reached import HowReached
     from bot.text import Words
@@ -201,27 +202,23 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words, *, names_
     dispute = find_dispute(put.dispute, put.disputed_at, brief)
     minuted = replace(put, dispute=dispute)
     is_disputed = minuted.status.state is State.DISPUTED
-    is_unconfirmed = Waiting.CONFIRMATION in outcome.waiting_for or outcome.awaits_nomination or outcome.awaits_deputy
-    result = "unconfirmed" if is_unconfirmed else _LABELS.get(outcome.result, "no-decision")
+    result = _LABELS.get(outcome.result, "no-decision")
     if result == "referred" and put.conditions.compromise:
         result = "not-agreed"
     label = _make_result_label("disputed" if is_disputed else result, put, outcome, brief, words)
     details = [_add_amount(decision, words), _describe_method(minuted, outcome, put.terms or brief.terms, words)]
     details.append(words.say("minute-rescinds", ref=put.rescinds) if put.rescinds else "")
     details.append(words.say("minute-continues", ref=put.continues) if put.continues else "")
-    if (is_unconfirmed or is_disputed or put.reached.was_agreed) and has_casting_vote(outcome):
+    if (is_disputed or put.reached.was_agreed) and has_casting_vote(outcome):
         details.append(words.say("minute-casting-vote-used"))
     details += _describe_objections(put, dispute, brief, words)
     details += describe_answers(
         put.rule_answers, put.terms or brief.terms, lambda who: name_person(who, brief, words), words
     )
-    unconfirmed = (rule for rule in (put.terms or brief.terms).unchecked if rule.id in outcome.unchecked_rules)
-    details += [words.say("minute-rule-unconfirmed", rule=quote_rule(rule, words)) for rule in unconfirmed]
-    if minuted.status.awaits_nomination:
-        needed = (finding for finding in outcome.findings if finding.code == "stand-in-needed")
-        details += [words.finding(finding, brief.terms) for finding in needed]
-    elif put.casting_refused_by and outcome.is_refused_entry:
+    if put.casting_refused_by and outcome.is_refused_entry:
         details.append(_describe_refused_tie(put, brief, words))
+    elif is_carried_without_cost(minuted.status):
+        details.append(words.say("full-stop", sentence=words.say("cost-not-stated")))
     elif minuted.status.state not in _SAID_BY_LABEL or put.conditions.compromise:
         details.append(describe_standing(minuted, words))
     if put.agreed and dispute is not None and dispute.denials:
@@ -238,6 +235,11 @@ def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words, *, names_
     if dispute is not put.dispute:
         parts += _make_paragraph([words.say("minutes-since", said=describe_standing(put, words))], words)
     return parts
+
+
+def is_carried_without_cost(status: DecisionStatus) -> bool:
+    """Return whether only the lack of a sum stops Quorate from authorising what the meeting agreed."""
+    return status.state is State.UNAUTHORISED and status.lacks_cost
 
 
 def _describe_method(put: PutBrief, outcome: Outcome, terms: Terms, words: Words) -> str:
@@ -335,10 +337,10 @@ def _make_result_label(result: str, put: PutBrief, outcome: Outcome, brief: Meet
     label = words.say(f"minute-result-{result}")
     if outcome.result is Result.INQUORATE:
         return words.say("minute-not-quorate", result=label)
-    has_figures = result == "unconfirmed" or outcome.lacks_notice
+    has_figures = outcome.lacks_notice
     if outcome.present is None or (outcome.result is Result.UNDETERMINED and not has_figures):
         return words.say("paper-result", result=label)
-    if (put.agreed and outcome.lacks_notice) or (put.reached.was_agreed and has_figures):
+    if has_figures and (put.agreed or put.reached.was_agreed):
         return words.say("minute-by-vote", result=label, figures=words.say("minute-agreed-by-all"))
     if put.agreed:
         return words.say("minute-by-consensus" if result == "resolved" else "paper-result", result=label)
@@ -481,11 +483,6 @@ def _describe_earlier_decision(item: ItemBrief, decision: Decision, brief: Meeti
     subject, details = words.say("minute-the-decision", day=day), [_add_amount(decision, words)]
     if item.answer is not None:
         return _describe_ratification(item, item.answer, decision, brief, words)
-    if (entry := item.unconfirmed_entry) is not None:
-        label = words.say("paper-result", result=words.say("minute-result-unconfirmed"))
-        subject = words.say("minute-to-ratify" if entry.kind == "ratified" else "minute-not-to-ratify", day=day)
-        details.append(_describe_awaited_member(item, brief, words))
-        return [_quote_decision(label, subject, decision, words), *_make_paragraph(details, words)]
     if _is_held_up(item, brief) or is_unanswered(item, brief):
         details += [] if _is_held_up(item, brief) else [_explain_no_answer(item, words)]
     elif item.item.kind is ItemKind.NOTING and item.item.state is ItemState.DONE:
@@ -536,17 +533,6 @@ def _count_answer(vote: MeetingVote, decision: Decision, terms: Terms) -> tuple[
     return tally[Choice.FOR], tally[Choice.AGAINST], tally[Choice.ABSTAIN]
 
 
-def _describe_awaited_member(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
-    entry = item.unconfirmed_entry
-    if entry is None or not entry.awaits_member:
-        return ""
-    key = "finding-stand-in-needed" if entry.nominee else "finding-confirmation-needed"
-    seats = (entry.nominee,) if entry.nominee else entry.awaited_deputies
-    names = words.listing(name_member(seat, brief, words) for seat in seats)
-    needed = words.say(key, seats=names, seats_count=len(seats), **body_words(brief.terms))
-    return words.say("full-stop", sentence=needed)
-
-
 def _describe_ratification(
     item: ItemBrief, answer: Ratification, decision: Decision, brief: MeetingBrief, words: Words
 ) -> list[Part]:
@@ -556,8 +542,7 @@ def _describe_ratification(
     kind = "disputed" if status == "disputed" else "resolved" if answer.ratified else "not-ratified"
     result = words.say(f"minute-result-{kind}")
     label, details = words.say("paper-result", result=result), [_add_amount(decision, words)]
-    if decision.lacks_cost or (item.spending is not None and item.spending.is_unauthorised):
-        details.append(words.say("money-unauthorised"))
+    details.append(_describe_missing_cost(item, decision, words))
     if vote is not None:
         proxied = count_proxy_votes(terms, vote)
         holders = {proxy.grantor: brief.holders.get(proxy.holder) or "" for proxy in vote.proxies}
@@ -586,7 +571,7 @@ def _describe_ratification(
         details += _describe_proxies(used, brief, words, voted=voted)
     if status == "unsigned":
         details.append(words.say("minute-awaits-signature"))
-    elif status in ("provisional", "unconfirmed", "undecided", "vetoed") and item.status is not None:
+    elif status in ("provisional", "undecided", "vetoed") and item.status is not None:
         details.append(describe_status(item.status, words, in_record=True))
     if answer.note:
         details.append(words.say("ratified-note", note=own(answer.note, MAX_QUOTE)))
@@ -598,6 +583,12 @@ def _describe_ratification(
         *_make_paragraph([*details, "" if is_later else challenge], words),
         *_make_paragraph([words.say("minutes-since", said=challenge)] if is_later and challenge else [], words),
     ]
+
+
+def _describe_missing_cost(item: ItemBrief, decision: Decision, words: Words) -> str:
+    if decision.lacks_cost:
+        return words.say("full-stop", sentence=words.say("cost-not-stated"))
+    return words.say("money-unauthorised") if item.spending and item.spending.is_unauthorised else ""
 
 
 def _describe_challenge(dispute: Dispute | None, answer: Ratification, brief: MeetingBrief, words: Words) -> str:
@@ -621,14 +612,11 @@ def _describe_settlements(item: ItemBrief, words: Words) -> list[Part]:
 def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
     """Return the line that says how an item ended, unless the line for one of its motions has said so."""
     state = item.item.state
-    if item.minutes_of is not None and (item.minutes_approved or item.unconfirmed_entry is not None):
-        day = _format_day(item.minutes_of.held_at, brief, words)
-        result = "resolved" if item.minutes_approved else "unconfirmed"
-        label = words.say("paper-result", result=words.say(f"minute-result-{result}"))
+    if item.minutes_of is not None and item.minutes_approved:
+        label = words.say("paper-result", result=words.say("minute-result-resolved"))
         approval = "minute-to-approve-amended" if item.minutes_amended else "minute-to-approve"
         approval = "minute-to-approve-outside" if item.minutes_outside else approval
-        awaited = _make_paragraph([_describe_awaited_member(item, brief, words)], words)
-        return [_make_line(label, words.say(approval, day=day), words), *awaited]
+        return [_make_line(label, words.say(approval, day=_format_day(item.minutes_of.held_at, brief, words)), words)]
     last = next((put.outcome.result for put in reversed(item.put) if put.outcome is not None), None)
     is_formality = item.item.kind is ItemKind.DECLARATIONS or item.item.standing == "welcome"
     is_covered = state is ItemState.ACCEPTED and _is_held_up(item, brief)
@@ -668,11 +656,20 @@ def _choose_unapproved_ending(item: ItemBrief, brief: MeetingBrief) -> str:
     return "minutes-item-not-approved" if was_taken or item.put or item.settlements else "item-became-not-taken"
 
 
+def _was_only_left_undecided(item: ItemBrief) -> bool:
+    """Return whether an item returns because its last motion decided nothing, and not because anyone deferred it."""
+    last = next((put for put in reversed(item.put) if put.outcome is not None), None)
+    if last is None or last.outcome is None or last.outcome.result not in (Result.INQUORATE, Result.NO_CONSENSUS):
+        return False
+    state = item.item.state
+    return state is ItemState.ACCEPTED or (state is ItemState.DEFERRED and bool(last.decision.correction))
+
+
 def _choose_ending(item: ItemBrief, brief: MeetingBrief) -> str:
     state, is_closed = item.item.state, brief.sitting.state is SittingState.CLOSED
     if item.minutes_of is not None:
         key = _choose_unapproved_ending(item, brief) if is_closed else ""
-    elif item.undecided is not None:
+    elif item.undecided is not None or _was_only_left_undecided(item):
         key = ""  # It goes to the next meeting, but this one answered it and did not defer it.
     elif state in (ItemState.DEFERRED, ItemState.REFERRED):
         key = "minute-deferred" if state is ItemState.DEFERRED else "minute-referred"

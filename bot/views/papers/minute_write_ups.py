@@ -12,7 +12,7 @@ if TYPE_CHECKING:
 
 
 def describe_write_up(brief: MeetingBrief, words: Words) -> list[str]:
-    """Say when notice was given if that was outside Quorate, what was added later, and who is not confirmed."""
+    """Say when notice was given if that was outside Quorate, what was added later, and who was not confirmed."""
     sitting, sentences = brief.sitting, []
     if sitting.outside_notice is not None:
         day, cited = (
@@ -24,11 +24,8 @@ def describe_write_up(brief: MeetingBrief, words: Words) -> list[str]:
             f"{given} {words.say('minute-without-notice', cited=cited)}" if sitting.lacks_notice else given
         )
     sentences += _describe_reopening(brief, words)
-    for entry in brief.appointments:
-        if not entry.is_correct:
-            key = "minute-appointment-unconfirmed" if entry.is_correct is None else "minute-appointment-refused"
-            sentences.append(words.say(key, who=name_person(entry.about, brief, words)))
-    return sentences
+    refused = (entry.about for entry in brief.appointments if entry.is_correct is False)
+    return sentences + [words.say("minute-appointment-refused", who=name_person(who, brief, words)) for who in refused]
 
 
 def _describe_reopening(brief: MeetingBrief, words: Words) -> list[str]:

@@ -13,11 +13,14 @@ from typing import TYPE_CHECKING
 from bot.papers import Bullets, Heading, Para
 from bot.rules.parsing.links import PLACE_LIMIT
 from bot.services.agenda.items import is_other_business
+from bot.services.common.visibility import Readers
+from bot.services.read_models.as_recorded import as_recorded, list_awaited
 from bot.text import body_words, linked, own
 from bot.views.decisions.funding import list_balances
 from bot.views.meetings.items import add_number, cite_item, cite_items, is_named_by_heading, item_title, numbered_title
 from bot.views.meetings.papers import describe_changes, papers_lines
-from bot.views.papers.corrected import corrections, list_redrafts
+from bot.views.papers.awaited import add_awaited
+from bot.views.papers.corrected import corrections, list_corrected_drafts, list_redrafts
 from bot.views.papers.head import (
     build_lead,
     by_name,
@@ -34,10 +37,10 @@ from bot.views.papers.minute_interests import describe_interests, has_own_intere
 from bot.views.papers.minute_money import build_spending_table, date_balances, note_later_amounts
 from bot.views.papers.minute_names import name_person
 from bot.views.papers.minute_notes import lay_out_notes
-from bot.views.papers.minute_order import sort_as_taken
+from bot.views.papers.minute_order import place_part_two, sort_as_taken
 from bot.views.papers.minute_results import list_results
 from bot.views.papers.minute_write_ups import describe_outside_approval, describe_write_up
-from bot.views.papers.runs import runs, typed
+from bot.views.papers.runs import labelled, runs, typed
 from storage.facts import ItemKind, ItemState, MinutesState, SittingState, StandingItem
 
 if TYPE_CHECKING:
@@ -46,6 +49,8 @@ if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
     from bot.text import Words
 
+    Numbered = list[tuple[int, ItemBrief]]
+
 REASON = 500
 SECTION_LABEL = re.compile(r"(Part|Section|Rhan|Adran) ([A-Z]|[IVX]+|\d+)\b")
 PLACES = {"there": "present", "discussed": "items"}
@@ -53,8 +58,11 @@ PLACES = {"there": "present", "discussed": "items"}
 
 
 def minutes(brief: MeetingBrief, words: Words) -> Paper:
-    """Return the minutes: attendance, each item, actions, the financial log, approval, and then Part II."""
-    words = words.in_currency(brief.terms.currency)
+    """Return the minutes: attendance, each item, actions, the financial log, approval, and then Part II.
+
+    Results are as they were recorded. `current_minutes` adds the list of those that await a second person.
+    """
+    brief, words = as_recorded(brief), words.in_currency(brief.terms.currency)
     words = by_name(brief, words)
     if brief.sitting.state is SittingState.STOOD_DOWN:
         notice: list[Part] = [_make_sentence("paper-stood-down" if brief.sitting.reason else "minute-cancelled", words)]
@@ -72,7 +80,7 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
     parts += _build_section("actions", _list_actions(brief, words), words)
     parts += _build_section("money", _list_spending(brief, words), words)
     parts += _build_section("corrections", [] if brief.part_two else _list_corrections(brief, words), words)
-    parts += _build_section("next", _describe_next_meeting(brief, words), words)
+    parts += _describe_next_meeting(brief, words)
     parts = [*_keep_last_with_next(parts), *_build_section("approval", _list_approval(brief, words), words)]
     paper = replace(paper_of(brief, "minutes", status(brief, words), parts, words), contents="")
     return add_part_two(paper, _build_part_two(brief, words) if brief.has_part_two else [], brief, words)
@@ -80,6 +88,10 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
 
 def note(brief: MeetingBrief, words: Words) -> Paper:
     """Return the note of decisions, which has the results, actions and attendance but no discussion."""
+    return add_awaited(_build_note(as_recorded(brief), words), brief, list_awaited(brief), words)
+
+
+def _build_note(brief: MeetingBrief, words: Words) -> Paper:
     words = by_name(brief, words)
     parts = build_lead(brief.body, words, words.say("paper-note-only"))
     parts += [*list_time_and_venue(brief, words), *_build_section("short", in_short(brief, words), words)]
@@ -94,7 +106,7 @@ def note(brief: MeetingBrief, words: Words) -> Paper:
 
 def list_record(brief: MeetingBrief, words: Words) -> list[Part]:
     """Return Part I's interests, decisions, actions and attendance, to go with minutes that are written elsewhere."""
-    words = by_name(brief, words)
+    brief, words = as_recorded(brief), by_name(brief, words)
     business: list[Part] = []
     for number, item in sort_as_taken(brief.agenda, brief):
         if item.confidential is not None:
@@ -113,7 +125,7 @@ def list_record(brief: MeetingBrief, words: Words) -> list[Part]:
 
 
 def _is_on_record(item: ItemBrief) -> bool:
-    is_approval = item.minutes_of is not None and (item.minutes_approved or item.unconfirmed_entry is not None)
+    is_approval = item.minutes_of is not None and item.minutes_approved
     is_passed_on = item.item.state in (ItemState.DEFERRED, ItemState.REFERRED)
     has_result = bool(item.put or item.about) or is_approval or is_passed_on
     return has_result or bool(item.interests or item.recused) or item.item.kind is ItemKind.DECLARATIONS
@@ -125,13 +137,24 @@ def status(brief: MeetingBrief, words: Words) -> str:
     since = sitting.approval_dated_at if sitting.minutes == "approved" else sitting.minutes_sent_at
     if since is None:
         return words.say("paper-status-none")
-    accepted = list_redrafts(brief)
-    if sitting.minutes == "none" or (sitting.minutes == "draft" and brief.minuted.replaces_draft):
-        return words.say(f"paper-status-reopened-{sitting.minutes}", day=words.date(max((since, *accepted)), zone))
-    if sitting.minutes == "draft" and accepted:
-        facts = {"number": len(accepted) + 1, "count": len(accepted), "day": words.date(accepted[-1], zone)}
-        return words.say("minute-status-corrected" if brief.part_two else "paper-status-corrected", **facts)
-    return words.say(f"paper-status-{sitting.minutes}", day=words.date(since, zone))
+    if sitting.minutes == "approved":
+        return words.say("paper-status-approved", day=words.date(since, zone))
+    redrafts, corrected = list_redrafts(brief), len(list_corrected_drafts(brief))
+    number, day = len(redrafts) + 1, words.date(max((since, *redrafts)), zone)
+    if sitting.minutes == "none":
+        return words.say("paper-status-reopened-none", day=day)
+    if brief.has_outdated_draft:
+        return words.say("minute-status-outdated", day=day)
+    if brief.minuted.replaces_draft:
+        return words.say("paper-status-reopened-draft", number=number, day=day)
+    if corrected and brief.readers is Readers.MEMBERS:
+        key = "minute-status-corrected" if brief.part_two else "paper-status-corrected"
+        return words.say(key, number=number, count=corrected, day=day)
+    return (
+        words.say("minute-status-updated", number=number, day=day)
+        if redrafts
+        else words.say("paper-status-draft", day=day)
+    )
 
 
 def add_part_two(paper: Paper, parts: list[Part], brief: MeetingBrief, words: Words) -> Paper:
@@ -182,20 +205,43 @@ def _make_heading(title: str, words: Words) -> Heading:
     return Heading(level=2, runs=runs(title, words))
 
 
+def _nest(parts: list[Part], item: ItemBrief, beside: Numbered, brief: MeetingBrief) -> list[Part]:
+    """Give a part a lesser heading than the item that it is under, if that item is among those `beside` it."""
+    heading = brief.labels[item.item.id].heading
+    if all(other.item.id != heading for _, other in beside) or _is_section_title(item, brief):
+        return parts
+    return [replace(part, level=3) if isinstance(part, Heading) else part for part in parts]
+
+
+def _attach_lines(items: Numbered, brief: MeetingBrief) -> list[tuple[int, ItemBrief, list[ItemBrief]]]:
+    """Give each item the lines of plain text that come straight after it on the agenda."""
+    groups: list[tuple[int, ItemBrief, list[ItemBrief]]] = []
+    for number, item in items:
+        above = groups[-1][1] if groups else None
+        is_own = above is not None and above.item.id == item.item.heading and not above.is_withheld
+        is_same_part = above is not None and (above.confidential is None) == (item.confidential is None)
+        is_text = _is_only_text(item, brief) and not (item.is_withheld or _is_section_title(item, brief))
+        if is_own and is_same_part and is_text:
+            groups[-1][2].append(item)
+        else:
+            groups.append((number, item, []))
+    return groups
+
+
 def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
     """Return Part I's items in the order taken, with a line in place of each confidential one.
 
     A sub-item has no line if it would repeat its heading's.
     """
-    parts, items = _list_views("", brief, words), sort_as_taken(brief.agenda, brief)
-    if [number for number, _ in items] != [number for number, _ in brief.agenda]:
+    parts, items = _list_views("", brief, words), place_part_two(sort_as_taken(brief.agenda, brief), brief)
+    if [number for number, _ in items] != [number for number, _ in place_part_two(brief.agenda, brief)]:
         parts.insert(0, _make_sentence("minute-order-changed", words))
     references = {item.item.id: _refer_to_part_two(item, words) for _, item in items if item.confidential is not None}
-    for number, item in _put_other_business_first(items):
+    for number, item, lines in _attach_lines(_put_other_business_first(items), brief):
         if item.confidential is None:
-            parts += _minute_item(number, item, brief, words)
+            parts += _nest(_minute_item(number, item, lines, brief, words), item, brief.agenda, brief)
         elif brief.labels[item.item.id].letter or references[item.item.id] != references.get(item.item.heading or ""):
-            parts += _stand_in_for(item, brief, words)
+            parts += _nest(_stand_in_for(item, brief, words), item, brief.agenda, brief)
     for item in brief.left_off:
         facts = {"title": item_title(item, words), "who": name_person(item.item.left_off_by or "", brief, words)}
         parts += _make_paragraphs([words.say("minute-left-off", **facts)], words)
@@ -261,8 +307,10 @@ def _is_only_text(item: ItemBrief, brief: MeetingBrief) -> bool:
     return item.item.id not in entered_under
 
 
-def _reads_as_title(item: ItemBrief, brief: MeetingBrief) -> bool:
+def _is_section_title(item: ItemBrief, brief: MeetingBrief) -> bool:
     """Return whether a line in capitals, or one such as "Part B", leads straight to an item."""
+    if not _is_only_text(item, brief):
+        return False
     entries = [entry.item for _, entry in brief.agenda]
     following = entries[[entry.id for entry in entries].index(item.item.id) + 1 :]
     if not following or following[0].heading:
@@ -270,11 +318,13 @@ def _reads_as_title(item: ItemBrief, brief: MeetingBrief) -> bool:
     return item.item.title.isupper() or SECTION_LABEL.match(item.item.title) is not None
 
 
-def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
-    if _is_only_text(item, brief) and _reads_as_title(item, brief):  # This decides only its style.
-        return [_make_heading(numbered_title(item, brief, words), words)]
+def _minute_item(number: int, item: ItemBrief, lines: list[ItemBrief], brief: MeetingBrief, words: Words) -> list[Part]:
+    """`lines` are the agenda's own words under the item, which come before anything that the meeting did."""
+    text = _make_paragraphs([numbered_title(line, brief, words) for line in lines], words)
+    if _is_section_title(item, brief):  # This decides only its style.
+        return [_make_heading(numbered_title(item, brief, words), words), *text]
     if _is_only_text(item, brief):
-        return _make_paragraphs([numbered_title(item, brief, words)], words)
+        return [*_make_paragraphs([numbered_title(item, brief, words)], words), *text]
     parts = _open_item(number, item, brief, words)
     parts += _make_paragraphs(describe_changes(item, brief, words, in_full=True), words)
     parts += lay_out_notes(item.item.note, words)
@@ -288,7 +338,7 @@ def _minute_item(number: int, item: ItemBrief, brief: MeetingBrief, words: Words
     if is_empty and item.item.standing and not is_placed and brief.sitting.state is SittingState.CLOSED:
         key = "item-became-not-taken" if item.item.state == "accepted" else "minute-no-other-business"
         parts.append(_make_sentence("minute-welcome" if item.item.standing == "welcome" else key, words))
-    return parts
+    return [parts[0], *text, *parts[1:]]
 
 
 def _refer_to_other_business(brief: MeetingBrief, words: Words) -> list[str]:
@@ -379,7 +429,7 @@ def _describe_next_meeting(brief: MeetingBrief, words: Words) -> list[Part]:
     moment, venue = describe_moment(following.held_at, following.zone, words), brief.minuted.next_venue
     if venue:
         moment = words.say("minute-next-venue", moment=moment, venue=linked(own(venue, PLACE_LIMIT)))
-    return _make_paragraphs([moment], words)
+    return [Para(runs=labelled(words.say("minute-next"), moment, words), look="next")]
 
 
 def _list_approval(brief: MeetingBrief, words: Words) -> list[Part]:
@@ -398,11 +448,13 @@ def _keep_last_with_next(parts: list[Part]) -> list[Part]:
 
 def _build_part_two(brief: MeetingBrief, words: Words) -> list[Part]:
     parts: list[Part] = []
-    for number, item in sort_as_taken(brief.part_two, brief):
-        if item.is_withheld:
-            parts += _describe_withheld(item, brief, words)
-        else:
-            parts += _minute_item(number, item, brief, words)
+    for number, item, lines in _attach_lines(sort_as_taken(brief.part_two, brief), brief):
+        own_parts = (
+            _describe_withheld(item, brief, words)
+            if item.is_withheld
+            else _minute_item(number, item, lines, brief, words)
+        )
+        parts += _nest(own_parts, item, brief.part_two, brief)
     parts += _build_subsection("minute-part-two-actions", build_action_table(brief, words, part_two=True), words)
     items = [item for _, item in brief.part_two if not item.is_withheld]
     balances = list_balances(brief.reader_budgets, words)

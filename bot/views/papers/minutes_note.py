@@ -6,8 +6,9 @@ from dataclasses import replace
 from itertools import dropwhile, takewhile
 from typing import TYPE_CHECKING
 
-from bot.papers import Heading, Para
+from bot.papers import Para
 from bot.papers.kept import said_in
+from bot.papers.paper import find_section
 from bot.services.common.visibility import Readers
 from bot.views.papers import minutes
 from bot.views.papers.head import paper_of
@@ -31,9 +32,9 @@ def build_note(brief: MeetingBrief, sha256: str, words: Words) -> Paper:
     whole = minutes.minutes(brief, words)
     opening = takewhile(lambda part: _has_look(part, "lead"), whole.parts)
     closing: list[Part] = []
-    for part in dropwhile(lambda part: _get_section(part) not in _CLOSING_SECTIONS, whole.parts):
+    for part in dropwhile(lambda part: find_section(part) not in _CLOSING_SECTIONS, whole.parts):
         closing.append(part)
-        if _get_section(part) == "approval" and brief.readers is Readers.MEMBERS:
+        if find_section(part) == "approval" and brief.readers is Readers.MEMBERS:
             closing.append(Para(runs=runs(words.say("minutes-note-hash", hash=sha256), words), keep_with_next=True))
     parts = (
         *opening,
@@ -49,8 +50,8 @@ def quote_record(note: Paper) -> list[str]:
     """Return what a note says about attendance, decisions and actions, for comparing it with another."""
     section, lines = "", []
     for part in note.parts:
-        if isinstance(part, Heading) and part.level == 1:
-            section = part.section
+        if (started := find_section(part)) is not None:
+            section = started
         if section in _RECORD_SECTIONS:
             lines.append(said_in(part))
     return lines
@@ -58,7 +59,3 @@ def quote_record(note: Paper) -> list[str]:
 
 def _has_look(part: Part, look: str) -> bool:
     return isinstance(part, Para) and part.look == look
-
-
-def _get_section(part: Part) -> str:
-    return part.section if isinstance(part, Heading) else ""

@@ -10,11 +10,13 @@ from bot.papers import Bullets, Heading, Para
 from bot.papers.rewriting import map_runs, substitute
 from bot.rules.facts.findings import Finding
 from bot.services.minutes.stored import NATURE_PLACEHOLDER
+from bot.services.read_models.as_recorded import as_recorded, list_awaited
 from bot.services.read_models.stored_minutes import list_results
 from bot.text import clean
 from bot.views.decisions.hindrances import denied, describe_successor, way_out
 from bot.views.papers import minutes
 from bot.views.papers.approval import mark_approved
+from bot.views.papers.awaited import add_awaited, list_refusals
 from bot.views.papers.corrected import corrections
 from bot.views.papers.head import by_name, paper_of
 from bot.views.papers.minute_attendance import describe_disputed_attendance
@@ -39,7 +41,8 @@ def current_minutes(brief: MeetingBrief, words: Words) -> Paper:
     """Return the minutes from the stored copy, or from the record if there is none yet. Use this to show minutes."""
     stored = brief.stored
     if stored is None:
-        return minutes.minutes(brief, words) if brief.file is None else build_note(brief, brief.file.sha256, words)
+        paper = minutes.minutes(brief, words) if brief.file is None else build_note(brief, brief.file.sha256, words)
+        return add_awaited(paper, brief, list_awaited(brief), words)
     if stored.problem:
         refusal = words.finding(Finding(code=stored.problem, met=False, reading="state"), None)
         status = words.say("stored-minutes-unavailable")
@@ -48,6 +51,7 @@ def current_minutes(brief: MeetingBrief, words: Words) -> Paper:
     paper = _fill_natures(copy)
     if brief.sitting.minutes_approved_at is not None:
         paper = map_runs(paper if stored.is_approved else mark_approved(paper, brief, None), _without_mentions)
+    paper = add_awaited(paper, brief, stored.awaited, words)
     return _add_postscript(paper, _list_later_events(brief, stored, copy, by_name(brief, words)), words)
 
 
@@ -73,9 +77,10 @@ def _add_postscript(paper: Paper, lines: list[Runs], words: Words) -> Paper:
 
 
 def _list_later_events(brief: MeetingBrief, stored: ReadersCopy, copy: Copy, words: Words) -> list[Runs]:
-    now = list_results(brief.items)
+    now = list_results(as_recorded(brief, stored.awaited).items)
     changed = {decision for decision, result in now.items() if stored.results.get(decision, result) != result}
     lines = [line for item in brief.items for line in _describe_changes(item, changed, brief, words)]
+    lines += list_refusals(brief, stored.awaited, words)
     lines += filter(None, [describe_outside_approval(brief, words)])
     sent_at = brief.sitting.minutes_sent_at
     if sent_at is not None and any(at >= sent_at for at in brief.minuted.denying.values()):

@@ -93,10 +93,10 @@ async def test_a_section_title_has_no_outcome_or_interest_and_travels_only_with_
     text = await take(world, meeting, {"Eye care scheme": "done", "Flu clinics": "deferred", **done})
     assert read_after(text, "## ITEMS FOR DECISION") == ["## 3. Eye care scheme"]
     assert read_after(text, "## 4. Flu clinics", 3) == ["DEFERRED.", "## ITEMS FOR INFORMATION", "## 5. Finance report"]
-    interest, *rest = read_after(text, "## 6. Pharmacy bid", 4)
+    line, interest, *rest = read_after(text, "## 6. Pharmacy bid", 4)
+    assert line == "Date of next meeting"
     assert interest.endswith("had an interest and could take no part (see item 2).")
-    assert rest[:2] == ["NOTED.", "Date of next meeting"]
-    assert rest[2].startswith("# ")
+    assert rest == ["NOTED.", "# Actions"]
     assert await summarise(world, meeting) == ["Deferred: Flu clinics (item 4)."]
     assert await list_carried(world) == ["Flu clinics", "ITEMS FOR INFORMATION"]
 
@@ -108,9 +108,9 @@ async def test_an_item_that_is_not_reached_says_so_once_and_takes_its_parts(worl
     meeting = await paste_agenda(world, *OPENING, "3. Grants", "Scouts", "Café", "4. Roof", "To note.")
     await start(world, meeting, 9)
     text = await take(world, meeting, {"Grants": "done", "Scouts": "deferred"})
-    assert read_after(text, "## Scouts", 5) == [
+    assert read_after(text, "### Scouts", 5) == [
         *("DEFERRED.", "Café"),
-        *("## 4. Roof", "Not reached at this meeting.", "To note."),
+        *("## 4. Roof", "To note.", "Not reached at this meeting."),
     ]
     assert await summarise(world, meeting) == ["Deferred: Scouts."]
     assert await list_carried(world) == ["Scouts", "Roof", "To note."]
@@ -124,7 +124,7 @@ async def test_an_interest_in_a_part_cites_its_title_and_its_heading_if_that_is_
     text = await take(world, meeting, {"Grants": "done", "Roof": "done"})
     assert any("interest in “Scouts” (" in line for line in text)
     assert any("interest in “To note” (part of item 4) (" in line for line in text)
-    assert "had an interest and could take no part" in read_after(text, "## Scouts")[0]
+    assert "had an interest and could take no part" in read_after(text, "### Scouts")[0]
     welsh = lines(minutes(await look(world, meeting, SECRETARY), CY))
     assert any("yn eitem “Scouts” (" in line for line in welsh)
 
@@ -150,6 +150,18 @@ async def test_a_confidential_item_is_cited_by_a_letter_that_never_changes(world
     posted = plainly(agenda_message(await look(world, meeting), {}, EN).text)
     assert "Confidential item B" in posted
     assert not any(title in posted for title in ("Claim", "Lease", "Sick pay"))
+
+
+async def test_part_one_cites_an_item_that_was_left_until_last_in_the_place_of_its_number(world):
+    meeting = await paste_agenda(world, *OPENING, "3. Roof", "Quotes attached.", "4. Staff", "5. Hall", "6. Car park")
+    await mark(world, meeting, "Staff")
+    await start(world, meeting, 9)
+    text = await take(world, meeting, dict.fromkeys(("Roof", "Hall", "Car park", "Staff"), "done"))
+    assert read_after(text, "## 3. Roof", 4) == [
+        *("Quotes attached.", "NOTED."),
+        *("## 4. One item was taken in Part II (Personal)", "## 5. Hall"),
+    ]
+    assert not any("order in which" in line for line in text)
 
 
 async def test_part_one_of_the_minutes_never_has_a_confidential_title(world):
@@ -213,4 +225,5 @@ async def test_only_a_line_that_is_plainly_a_section_title_is_set_as_a_heading(w
     meeting = await paste_agenda(world, *OPENING, "3. Grants", line, "4. Roof")
     await start(world, meeting, 9)
     text = await take(world, meeting, {"Grants": "done", "Roof": "done"})
-    assert read_after(text, f"{style}{line}") == ["## 4. Roof"]
+    expected = ["NOTED.", f"## {line}"] if style else [line, "NOTED."]
+    assert read_after(text, "## 3. Grants", 3) == [*expected, "## 4. Roof"]

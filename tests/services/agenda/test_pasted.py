@@ -136,9 +136,9 @@ async def test_the_minutes_use_the_numbers_and_a_heading_is_neither_noted_nor_ca
     await declare(world, (await ids(world, meeting))["5(a)"])
     await finish(world, meeting, "1", "2", "3", "4", "4(a)", "4(b)", "5(a)", "6", "7")
     text = list(lines(minutes(await look(world, meeting, SECRETARY), EN)))
-    assert [line[3:] for line in text if line.startswith("## ")] == PASTED
-    assert text[text.index("## 4. Grounds") :][1:3] == ["## a. Warden’s report", "NOTED."]
-    assert text[text.index("## 5. Hall") + 1] == "## a. Warden’s report"
+    assert [line.lstrip("# ") for line in text if line.startswith("##")] == PASTED
+    assert text[text.index("## 4. Grounds") :][1:3] == ["### a. Warden’s report", "NOTED."]
+    assert text[text.index("## 5. Hall") + 1] == "### a. Warden’s report"
     assert any("in item 5(a)" in line for line in text)
 
     following = await world.ask(lambda tx, _: tx.meetings(world.body, after=HELD)[0].id, Query, SECRETARY)
@@ -275,7 +275,7 @@ async def test_bulleted_and_indented_lines_are_sub_items(world, text):
     ]
     await finish(world, meeting, "2", "3", "3.1", "3.2", "4", "4.1", "5")
     text = list(lines(minutes(await look(world, meeting, SECRETARY), EN)))
-    assert text[text.index("## 4. AOB") + 1] == "## 4.1 Website"
+    assert text[text.index("## 4. AOB") + 1] == "### 4.1 Website"
 
 
 async def test_bulleted_and_indented_lines_in_a_numbered_agenda_are_sub_items_with_no_number(world):

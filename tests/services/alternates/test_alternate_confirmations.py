@@ -35,6 +35,7 @@ from tests.support.services.meeting_world import LEAD, SEVEN, attended, begun, c
 from tests.support.services.meetings.following import carried, ratifies
 from tests.support.services.planning import CHAIR, PCPG, planning_group
 from tests.support.services.world import COLLEAGUE, MEETING, OTHER, PEOPLE, SECRETARY, refused
+from tests.support.views.papers.reading import find_list
 
 
 async def announced(world):
@@ -242,8 +243,6 @@ async def test_a_member_who_sent_nobody_stays_in_the_minutes_as_they_were(either
     said = [re.sub(r" \([^)]*\)", "", line) for line in await minuted(either, meeting)]  # Without their roles.
     assert f"Apologies: @{PEOPLE['medicines']}" in said
     assert any(line.startswith("Absent: ") and PEOPLE["third-sector"] in line for line in said)
-    assert [line for line in said if line.startswith("Present: ")] == [
-        "Present: @U01, @U02, @U03, @U04, @U05, @U06, @U07"
-    ]
+    assert find_list("\n".join(said), "Present:") == "Present: @U01, @U02, @U03, @U04, @U05, @U06, @U07"
     assert len([line for line in said if line.startswith("Not counted: ") and "did not send this person" in line]) == 2
     assert (await look(either, meeting)).quorum.present == 7

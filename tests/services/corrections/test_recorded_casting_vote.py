@@ -91,7 +91,7 @@ async def test_a_casting_vote_that_can_no_longer_count_is_not_awaited(world, tmp
     refused(await answer(world, "lead", motion), "nothing-to-confirm")
     text = shown(minutes(await look(world, meeting), words()))
     assert "decided by casting vote" not in text
-    assert "TO BE CONFIRMED" not in text
+    assert "awaits confirmation" not in text
     assert await audit(world, tmp_path) == ""
 
 

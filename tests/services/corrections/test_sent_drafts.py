@@ -14,6 +14,7 @@ from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.support.services import past_meeting_world as past
 from tests.support.services.corrections.correcting import LEAD, confirm, correct, hold_meeting, never_there, read, voted
 from tests.support.services.meeting_world import matters
+from tests.support.services.past_meeting_world import AWAITED
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import SECRETARY
 from tests.support.services.write_up_world import SPENDING, audit, enter_motion, finish_meeting, get_result
@@ -35,20 +36,23 @@ async def write_up(world):
 @pytest.mark.parametrize(("is_correct", "label"), [(True, "RESOLVED (11 for"), (False, "NO DECISION")])
 async def test_a_result_that_is_answered_after_the_draft_was_sent_is_updated_in_it(world, is_correct, label):
     meeting, motion = await write_up(world)
-    assert "TO BE CONFIRMED" in await send(world, meeting)
+    sent = await send(world, meeting)
+    assert ("Draft 1," in sent, AWAITED in sent, "RESOLVED (11 for" in sent) == (True, True, True)
     accepted(await past.answer(world, "lead", motion, is_correct=is_correct))
     minutes = await past.read_minutes(world, meeting)
-    assert (label in minutes, "TO BE CONFIRMED" in minutes, "Recorded since" in minutes) == (True, False, False)
+    assert (label in minutes, AWAITED in minutes, "Recorded since" in minutes) == (True, False, False)
+    assert "Draft 2 of" in minutes
     assert (await world.look(lambda tx: find_stored(tx, world.body, meeting))).in_doubt == ()
 
 
 async def test_a_draft_that_was_sent_while_a_correction_waited_is_updated_if_that_is_refused(world):
     meeting, _ = await hold_meeting(world)
     assert await correct(world, meeting, never_there("medicines"))
-    assert "TO BE CONFIRMED" in await send(world, meeting)
+    assert AWAITED in await send(world, meeting)
     (waiting,) = (await read(world, meeting)).waiting.corrections
     accepted(await world.do(drop_correction_and_store, DropCorrection, LEAD, correction=waiting.id))
-    assert "RESOLVED (9 for" in await past.read_minutes(world, meeting)
+    minutes = await past.read_minutes(world, meeting)
+    assert ("RESOLVED (9 for" in minutes, AWAITED in minutes) == (True, False)
 
 
 async def test_the_draft_that_is_sent_after_reopening_has_the_new_business(world):
@@ -60,7 +64,7 @@ async def test_the_draft_that_is_sent_after_reopening_has_the_new_business(world
     accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
     assert "Revised draft: not yet sent" in await past.read_minutes(world, meeting)
     sent = await send(world, meeting)
-    assert ("That we open on Saturdays." in sent, "Revised draft of" in sent) == (True, True)
+    assert ("That we open on Saturdays." in sent, "Draft 2 of" in sent) == (True, True)
 
 
 async def test_the_first_draft_that_members_see_is_not_called_revised(world):

@@ -43,6 +43,7 @@ from tests.support.services.participation.routes import Business
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY
 from tests.support.services.write_up_world import audit
+from tests.support.views.papers.reading import find_list
 
 MEMBER = "(Council Chief Executive; representing City Council"
 
@@ -170,7 +171,7 @@ async def test_the_member_stays_in_the_minutes_if_the_deputy_was_never_there(wor
     meeting, _, decision = await hold(world, "Vans")
     await close(world, meeting)
     await apply(world, meeting, AttendanceChange(seat=EXECUTIVE, person=COLLEAGUE, state=PresenceState.EXPECTED))
-    assert MEMBER in next(line for line in (await read_minutes(world, meeting)).splitlines() if "Present:" in line)
+    assert MEMBER in find_list(await read_minutes(world, meeting), "Present:")
     assert (await get_count(world, decision))[0] != "carried"
 
 
@@ -275,7 +276,7 @@ async def test_someone_who_was_never_there_did_not_deputise(world, tmp_path, sta
     await apply(world, meeting, in_own_role(state))
     assert (await get_count(world, decision))[0] == "inquorate"
     minutes = await (read_minutes if is_closed else close)(world, meeting)
-    present = next(line for line in minutes.splitlines() if "Present:" in line)
+    present = find_list(minutes, "Present:")
     assert MEMBER in present
     assert COLLEAGUE not in present
     assert await audit(world, tmp_path) == ""
@@ -310,7 +311,7 @@ async def test_not_deputising_leaves_someone_present_in_their_own_role(world):
     cover = AttendanceChange(seat=EXECUTIVE, person=COLLEAGUE, state=PresenceState.ACTING, missed=items)
     assert (await draft(world, meeting, cover)).errors["missed"].code == "correction-missed"
     await apply(world, meeting, AttendanceChange(seat=EXECUTIVE, person=COLLEAGUE, state=PresenceState.EXPECTED))
-    assert COLLEAGUE in next(line for line in (await read_minutes(world, meeting)).splitlines() if "Present:" in line)
+    assert COLLEAGUE in find_list(await read_minutes(world, meeting), "Present:")
 
 
 async def test_a_deputy_for_the_whole_meeting_keeps_the_items_that_they_did_not_miss(world):
@@ -552,7 +553,7 @@ async def hand_over_after_the_opening(world, *titles):
 
 
 async def read_present(world, meeting):
-    return next(line for line in (await read_minutes(world, meeting)).splitlines() if "Present:" in line)
+    return find_list(await read_minutes(world, meeting), "Present:")
 
 
 @pytest.mark.parametrize("seat", [EXECUTIVE, S151])

@@ -31,6 +31,7 @@ from tests.support.services.meeting_world import add, put
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, SECRETARY
 from tests.support.services.write_up_world import audit
+from tests.support.views.papers.reading import find_list
 
 MEMBER = "(Council Chief Executive; representing City Council"
 LEFT = f"{MEMBER}; left after item 2)"
@@ -99,7 +100,7 @@ async def test_a_departure_that_was_recorded_at_the_time_can_be_corrected_to_an_
     meeting, _, decision = await hold(world, is_replaced=True)
     assert f"{MEMBER}; left at 2:20pm, after item 2)" in await close(world, meeting)
     await apply(world, meeting, replace(PRESENT, state=PresenceState.EXPECTED))
-    (present,) = (line for line in (await read_minutes(world, meeting)).splitlines() if "Present:" in line)
+    present = find_list(await read_minutes(world, meeting), "Present:")
     assert MEMBER not in present
     assert await get_count(world, decision) == ("carried", 2, 0)
 

@@ -46,6 +46,7 @@ from tests.support.services.participation.routes import Business, carry
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY, Query
 from tests.support.services.write_up_world import audit, enter_motion, record_hands
+from tests.support.views.papers.reading import find_list
 
 DEPUTY = f"{EXECUTIVE}:{COLLEAGUE}"
 TITLES = ("Beds", "Vans", "Rent")
@@ -74,10 +75,6 @@ async def list_readable(world, items):
     return await world.look(lambda tx: [item for item in items if not is_item_hidden(tx, item, COLLEAGUE)])
 
 
-def get_line(minutes, label):
-    return next((line for line in minutes.splitlines() if line.startswith(label)), "")
-
-
 @pytest.mark.parametrize(("has_seat", "days_late"), [(False, 0), (False, 3), (True, 0)])
 async def test_both_are_ticked_and_the_deputy_counts_on_her_item_only(world, tmp_path, has_seat, days_late):
     meeting, items = await prepare(world, has_seat=has_seat, is_arranged=not days_late)
@@ -94,7 +91,7 @@ async def test_both_are_ticked_and_the_deputy_counts_on_her_item_only(world, tmp
             assert await get_count(world, decision) == ("carried", 2, 0)
         await finish(world, item)
     minutes = await close(world, meeting)
-    assert ", for item 4" in get_line(minutes, "Present:" if has_seat else "In attendance:")
+    assert ", for item 4" in find_list(minutes, "Present:" if has_seat else "In attendance:")
     assert "from item" not in minutes
     assert "The meeting was quorate (2 partners present, 2 required)." in minutes
     assert await audit(world, tmp_path) == ""
@@ -145,7 +142,7 @@ async def test_she_votes_on_a_heading_whose_motion_covers_her_part(world):
     await carry_by_hands(world, decision)
     assert await get_count(world, decision) == ("carried", 2, 0)
     await finish(world, beds)
-    assert ", for item" in get_line(await close(world, meeting), "In attendance:")
+    assert ", for item" in find_list(await close(world, meeting), "In attendance:")
 
 
 @pytest.mark.parametrize("has_come", [True, False])
@@ -235,8 +232,8 @@ async def test_the_member_votes_again_if_the_deputy_leaves_before_her_item_ends(
     await finish(world, rent)
     minutes = await close(world, meeting)
     assert [await get_count(world, motion) for motion in (hers, following)] == [("carried", 2, 0)] * 2
-    assert "(Council Chief Executive; representing City Council)" in get_line(minutes, "Present:")
-    assert ", for item 4; representing City Council; left " in get_line(minutes, "In attendance:")
+    assert "(Council Chief Executive; representing City Council)" in find_list(minutes, "Present:")
+    assert ", for item 4; representing City Council; left " in find_list(minutes, "In attendance:")
     assert "The meeting was quorate (2 partners present, 2 required)." in minutes
 
     late = AttendanceChange(seat=EXECUTIVE, person=COUNCIL, state=PresenceState.PRESENT, missed=(beds,))
@@ -311,7 +308,7 @@ async def test_after_a_members_own_leaving_neither_she_nor_her_deputy_counts_on_
     assert (await open_form(world, meeting)).step.stage is Stage.NOT_QUORATE
     minutes = await close(world, meeting)
     assert await get_count(world, hers) == ("carried", 2, 0)
-    assert re.search(r"representing City Council; left at \S+ (during|after) item 4", get_line(minutes, "Present:"))
+    assert re.search(r"representing City Council; left at \S+ (during|after) item 4", find_list(minutes, "Present:"))
     (deputy,) = re.findall(r"\(deputy for [^)]*\)", minutes)
     assert "item 4" in deputy
     assert "left" not in deputy
@@ -442,7 +439,7 @@ async def test_a_correction_puts_her_in_attendance_and_counts_her_on_her_item(wo
         accepted(await confirm(world, meeting))
     assert [await get_count(world, motion) for motion in (first, second)] == [("carried", 7, 0), ("lost", 6, 1)]
     minutes = await read_minutes(world, meeting)
-    assert ", for item" in get_line(minutes, "In attendance:")
+    assert ", for item" in find_list(minutes, "In attendance:")
     assert "from item" not in minutes
     assert await audit(world, tmp_path) == ""
 
@@ -451,7 +448,7 @@ async def test_a_correction_does_not_seat_a_deputy_who_has_an_interest_too(world
     meeting, _ = await hold_without_the_deputy(world, is_interested=True)
     if await correct(world, meeting, IN_ATTENDANCE):
         accepted(await confirm(world, meeting))
-    assert "deputy for" not in get_line(await read_minutes(world, meeting), "In attendance:")
+    assert "deputy for" not in find_list(await read_minutes(world, meeting), "In attendance:")
 
 
 async def test_an_item_takes_a_second_decision_while_a_deputy_is_unconfirmed(world):

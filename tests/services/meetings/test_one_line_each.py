@@ -39,6 +39,7 @@ from tests.support.services.participation.routes import Business
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, OTHER, SEATS, SECRETARY
 from tests.support.services.write_up_world import audit
+from tests.support.views.papers.reading import find_list
 
 WITHOUT_DENTIST = tuple(seat for seat in SEATS if seat != "dental")
 
@@ -118,7 +119,7 @@ async def test_a_member_is_minuted_as_present_if_a_deputy_votes_on_the_only_item
     world.now += timedelta(minutes=5)
     if is_finished:
         await finish(world, item)
-    (present,) = (line for line in (await close(world, meeting)).splitlines() if line.startswith("Present:"))
+    present = find_list(await close(world, meeting), "Present:")
     assert "(Council Chief Executive; representing City Council)" in present
     assert "(Council s151 Officer; deputy for" in present
     assert await audit(world, tmp_path) == ""
@@ -145,7 +146,7 @@ async def test_a_mistaken_tick_can_be_corrected_after_a_deputy_votes_on_the_only
         accepted(await confirm(world, meeting, CHIEF))
 
     minutes = await (read_minutes if is_closed else close)(world, meeting)
-    (present,) = (line for line in minutes.splitlines() if line.startswith("Present:"))
+    present = find_list(minutes, "Present:")
     assert "(Council Chief Executive;" not in present
     assert "(Council s151 Officer; deputy for" in present
     assert (await world.brief(decision)).outcome.votes_for == 2

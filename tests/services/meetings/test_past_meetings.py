@@ -29,6 +29,7 @@ from tests.support.services.meetings.past_meetings import (
     record_ratification,
 )
 from tests.support.services.past_meeting_world import (
+    AWAITED,
     answer,
     enter,
     list_agenda,
@@ -86,7 +87,7 @@ async def test_one_tap_confirms_the_minutes_ratification_and_motion_of_a_past_me
     assert len(await list_agenda(world, following, "ratification")) == 1
     draft = await read_minutes(world, meeting)
     assert "Notice of the meeting was given outside Quorate on Wednesday 25 November 2026." in draft
-    assert (draft.count("TO BE CONFIRMED"), draft.count("RESOLVED")) == (3, 0)
+    assert (draft.count(AWAITED), draft.count("RESOLVED")) == (1, 3)
     assert [task.owners for task in named(await owed(world), "write-up-confirmation")] == [(LEAD,)]
 
     (request,) = await inbox.messages(LEAD)

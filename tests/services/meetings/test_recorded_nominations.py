@@ -111,7 +111,8 @@ async def test_a_ratification_waits_for_the_leads_one_tap(world, tmp_path, *, ra
     refused(await world.do(answer_write_up, AnswerEntries, PEOPLE["dental"], **confirm), "not-asked-to-confirm")
     await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True)
     assert await world.parcels("write-up-request") == []
-    assert "has not confirmed nominating" in await read_minutes(world, meeting)
+    text = await read_minutes(world, meeting)
+    assert all(part in text for part in ("awaits confirmation by", "has not yet confirmed nominating"))
     await answer(world, meeting, sent=sent)
     brief = await world.brief(decision)
     assert (brief.status.may_act, brief.waiting_answer) == (after, None)
@@ -186,7 +187,7 @@ async def test_a_nomination_stays_once_a_motion_was_decided_under_it(world):
     assert await nominate_instead(world, meeting, "dental") == ["gp", "dental"]
     await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True)
     text = await read_minutes(world, meeting)
-    assert all(part in text for part in ("TO BE CONFIRMED (7 for", "The result depends on it")), text
+    assert all(part in text for part in ("RESOLVED", "awaits confirmation", "not yet confirmed nominating")), text
 
 
 async def test_a_nomination_stays_once_a_ratification_waits_for_it(world):

@@ -27,6 +27,7 @@ from tests.support.services.participation.routes import Business, carry
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import COLLEAGUE, MEETING, PEOPLE, SEATS, SECRETARY
 from tests.support.services.write_up_world import record_hands
+from tests.support.views.papers.reading import find_list
 
 DENTIST = PEOPLE["dental"]
 
@@ -109,7 +110,7 @@ async def test_a_member_who_only_made_room_was_present_throughout(world, steps, 
     minutes = await read_minutes(world, item.meeting)
     assert "(Dental Collaborative Lead)" in minutes
     assert "The meeting was quorate (9 " in minutes
-    deputy = next(line for line in minutes.splitlines() if line.startswith("In attendance:"))
+    deputy = find_list(minutes, "In attendance:")
     assert ", for " in deputy
     assert not any(word in deputy for word in ("from", "until", "left", "except"))
     assert (await world.look(lambda tx: came(tx, item.meeting)))["dental"] is Came.MEMBER

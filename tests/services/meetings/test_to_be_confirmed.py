@@ -14,6 +14,7 @@ from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.tabling import PutDecision, put_decision
+from bot.services.read_models.as_recorded import as_recorded
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.record.confirmers import list_confirmers
 from bot.services.record.rules_input import load_facts
@@ -274,9 +275,9 @@ async def test_an_item_whose_result_waits_is_not_minuted_as_deferred(world):
     await enter_motion(world, meeting, **SPENDING)
     accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
     brief = await look(world, meeting, SECRETARY)
-    item = next(item for item in brief.items if item.put)
+    item = next(item for item in as_recorded(brief).items if item.put)
     minuted = " ".join(run.words for part in list_results(item, brief, ENGLISH) for run in part.runs)
-    assert minuted.startswith("TO BE CONFIRMED (12 for, 0 against):")
+    assert minuted.startswith("RESOLVED, unanimously:")
     assert "DEFERRED" not in minuted
     world.now += timedelta(days=8)
     assert "Winter pressures" in await list_titles(

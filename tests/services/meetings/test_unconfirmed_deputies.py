@@ -73,7 +73,7 @@ async def test_a_ratification_waits_only_if_it_depends_on_the_deputy(
     await close(world, meeting)
     assert await get_result(world, decision) == before
     assert await world.look(lambda tx: map_other_entries(tx, meeting)) == {}, "No one can answer for the member."
-    assert ("The result depends on it" in await read_minutes(world, meeting)) is (before == WAITING)
+    assert ("awaits confirmation by a second person" in await read_minutes(world, meeting)) is (before == WAITING)
     accepted(await answers(world, AWAY, sent=sent))
     assert await get_result(world, decision) == after
     assert votes is None or await count(world, decision) == (votes, 0)

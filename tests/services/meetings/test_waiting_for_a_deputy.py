@@ -41,7 +41,7 @@ async def test_a_motion_is_to_be_confirmed(world):
     assert "1 decision" in await read_last_screen(world, meeting)
     await close(world, meeting)
     minutes = await read_minutes(world, meeting)
-    assert "TO BE CONFIRMED (9 for, 0 against)" in minutes
+    assert minutes.index("awaits confirmation by a second person") < minutes.index("RESOLVED, unanimously")
     assert "(deputy for " in minutes.partition("Not yet confirmed by the member: ")[2].splitlines()[0]
 
 
@@ -52,7 +52,8 @@ async def test_a_ratification_is_in_both_financial_logs(world):
     assert money_lines(await look(world, meeting), words())[0].startswith("Ratification to be confirmed")
     await close(world, meeting)
     minutes = await read_minutes(world, meeting)
-    assert "Ratification to be confirmed" in minutes
+    assert "awaits confirmation by a second person" in minutes
+    assert "Ratified" in minutes.partition("Financial log")[2]
     assert "ratification at the next meeting" not in minutes
 
 

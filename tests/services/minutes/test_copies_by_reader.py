@@ -60,7 +60,7 @@ async def test_the_public_copy_reads_naturally_without_the_names_of_non_members(
     asked = Asked(body=brief.body, terms=brief.terms, now=brief.now, readers=Readers.PUBLIC)
     paper = minutes(await world.look(lambda tx: told_outside(tx, asked, brief)), EN)
     text, deputy = list(lines(paper)), f"unnamed deputy for Person {PEOPLE['third-sector']}"
-    assert next(line for line in text if line.startswith("Present: ")).endswith(f", an {deputy}")
+    assert next(line for line in text if line.startswith("Present: ")).endswith(f"\nan {deputy}")
     assert {"In attendance: Finance, the secretary", f"ACTION 26/1: Book the hall (an {deputy})."} <= set(text)
     assert [word for word in (COLLEAGUE, SECRETARY, ATTENDING["finance"], "Too dear") if word in said_in(paper)] == []
 

@@ -13,7 +13,9 @@ from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, cl
 from bot.text import words
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemState
+from tests.support.services.corrections.correcting import TEN, confirm, correct, hold_meeting, never_there
 from tests.support.services.meeting_world import LEAD, SEVEN, gathered, look, matters
+from tests.support.services.past_meeting_world import read_minutes
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import PEOPLE
 
@@ -65,3 +67,11 @@ async def test_closing_the_meeting_defers_the_current_item_only_if_it_lost_its_q
 )
 async def test_no_other_item_is_put_down_to_an_interest(world, case):
     assert "because of the interests" not in str(minutes(await defer(world, **case), words()))
+
+
+async def test_an_item_that_a_correction_leaves_inquorate_was_not_deferred(world):
+    meeting, _ = await hold_meeting(world, TEN[:8], (), is_signed=False)
+    assert await correct(world, meeting, *map(never_there, TEN[4:8]))
+    accepted(await confirm(world, meeting))
+    text = await read_minutes(world, meeting)
+    assert ("NO DECISION (not quorate)" in text, "DEFERRED" in text) == (True, False)

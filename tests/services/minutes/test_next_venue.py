@@ -12,7 +12,7 @@ from tests.support.views.papers.reading import lines
 
 async def read_next(world, held, **reader):
     shown = list(lines(await stored.read(world, held, **reader)))
-    return shown[shown.index("# Date of next meeting") + 1]
+    return next(line for line in shown if line.startswith("Date of next meeting: "))
 
 
 @pytest.mark.parametrize(

@@ -149,7 +149,7 @@ async def test_the_approved_text_has_every_correction_with_its_answer_and_is_oth
     await send(world, held)
     await request("I left early.", taken=False, words="You stayed.")
     draft = await text(world, held, SECRETARY, part_two=True)
-    assert ("You stayed." in draft, "Recorded since" in draft) == (True, False)
+    assert "You stayed." in draft.partition("Recorded since")[2]
     await request("It was the library.", taken=True)
     await change(world, lambda tx: tx.update_item(held.open_item, note="Members objected strongly."))
     await request("It cost more.", taken=False, words="The invoice says not.")

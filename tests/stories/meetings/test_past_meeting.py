@@ -30,7 +30,8 @@ async def test_a_past_meeting_goes_from_the_call_form_to_its_confirmation(worksp
     assert "A second person will be asked to confirm it." in await secretary.submit(minutes="approved")
     await secretary.go_to("Flu clinics")
     await secretary.put("That we hold flu clinics.", "agreed")
-    assert (await secretary.close_meeting(confirmed="yes")).count("TO BE CONFIRMED") == 2
+    minutes = await secretary.close_meeting(confirmed="yes")
+    assert (minutes.count("awaits confirmation by a second person"), "TO BE CONFIRMED" in minutes) == (1, False)
     assert "That we hold flu clinics" in shown(await workspace.told(LEAD, "Confirm 2 results"))
     await workspace.answer(LEAD, "Confirm 2 results", "entry.confirm")
     await workspace.told(LEAD, "Nothing more to confirm here")

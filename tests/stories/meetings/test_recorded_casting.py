@@ -14,8 +14,7 @@ async def test_the_secretary_finishes_the_meeting_alone_and_the_chair_confirms_w
     secretary = await start_meeting(workspace, "Falls service")
     assert "To be confirmed" in await record_casting_vote(secretary, "Falls service")
     minutes = await secretary.close_meeting()
-    assert "TO BE CONFIRMED (" in minutes
-    assert "RESOLVED" not in minutes
+    assert minutes.index("awaits confirmation by a second person") < minutes.index("RESOLVED, on the")
     assert "Your casting vote: For" in shown(await workspace.told(CHAIR, "Confirm this result"))
     await workspace.answer(CHAIR, "Confirm this result", "entry.confirm")
     await workspace.until(

@@ -15,6 +15,8 @@ from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import PEOPLE, SEATS, SECRETARY
 from tests.support.services.write_up_world import LATER
 
+AWAITED = "awaits confirmation by a second person"
+
 
 async def set_up(world):
     """Adopt terms with no signatory, in which an additional meeting needs 7 clear days' notice, given by 5pm."""

@@ -78,9 +78,9 @@ def test_attendance_says_who_came_late_left_early_or_missed_an_item(draw):
     told = list(lines(draw(with_comings_and_goings(), EN)))
     assert told[told.index("# Attendance") + 1 :][:2] == [
         (
-            "Present: Holder of lead (Cluster Lead), Holder of gp (General Practice Collaborative Lead; from item 3), "
-            "Holder of pharmacy (Community Pharmacy Collaborative Lead; except item 2), "
-            "Ffion Morris (deputy for Holder of pharmacy; from item 2; until 2:21pm, after item 2), "
+            "Present: \nHolder of lead (Cluster Lead)\nHolder of gp (General Practice Collaborative Lead; from item 3)\n"
+            "Holder of pharmacy (Community Pharmacy Collaborative Lead; except item 2)\n"
+            "Ffion Morris (deputy for Holder of pharmacy; from item 2; until 2:21pm, after item 2)\n"
             "Holder of dental (Dental Collaborative Lead; left at 2:22pm, after item 2)"
         ),
         "Apologies: Holder of optometry (Optometry Collaborative Lead)",

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import io
 from dataclasses import replace
+from datetime import timedelta
 from zipfile import ZipFile
 
 import pytest
 from pypdf import PdfReader
 
-from bot.papers import Para
+from bot.papers import Para, Table
 from bot.papers.kept import said_in
 from bot.services.read_models.items import ItemBrief
 from bot.text import words
@@ -18,6 +19,7 @@ from bot.views.papers.approval import mark_approved
 from bot.writers import pdf, word
 from storage.facts import ItemState, MinutesState
 from tests.support.views.meetings import meeting_briefs as at
+from tests.support.views.papers.reading import lines, said
 
 EN = words("en")
 WELSH_LINE = "Mae’r ddogfen hon ar gael yn Gymraeg hefyd."
@@ -60,6 +62,39 @@ def test_a_quorum_that_is_not_a_count_of_the_names_gives_both_figures():
     assert f"({names} present, counting as {names + 1} towards the quorum; 6 required)." in said_in(
         minutes.minutes(brief, EN)
     )
+
+
+@pytest.mark.parametrize(("due", "status"), [("2026-12-02", "Overdue"), ("2026-12-03", "Open"), ("2026-12-05", "Open")])
+def test_an_action_is_overdue_only_if_it_was_on_the_day_of_the_meeting(due, status):
+    brief = at.closed()
+    sitting = replace(brief.sitting, closed_at=at.HELD + timedelta(days=9))
+    paper = minutes.minutes(replace(brief, sitting=sitting, actions=(at.action(due=due),)), EN)
+    actions = next(part for part in paper.parts if isinstance(part, Table))
+    assert said(actions.rows[0][-1]) == status
+
+
+@pytest.mark.parametrize(("points", "cell"), [(1, "Buy a bench."), (20, "3. Winter pressures")])
+def test_the_financial_log_cites_a_long_motion_by_its_item(points, cell):
+    brief, motion = at.closed(), at.put(" ".join(["Buy a bench."] * points), running=False)
+    items = (*brief.items[:2], replace(brief.items[2], put=(motion,)))
+    *_, log = (part for part in minutes.minutes(replace(brief, items=items), EN).parts if isinstance(part, Table))
+    assert said(log.rows[0][1]) == cell
+
+
+@pytest.mark.parametrize(("count", "has_lines"), [(2, False), (6, True)])
+def test_people_with_long_titles_have_a_line_each(count, has_lines):
+    brief = at.closed()
+    stays = tuple(replace(stay, person=brief.holders[stay.seat]) for stay in brief.attendance.stays[:count])
+    attendance = replace(brief.attendance, stays=stays)
+    paper = minutes.minutes(replace(brief, names=at.NAMES, minuted=replace(brief.minuted, attendance=attendance)), EN)
+    assert ("\n" in next(line for line in lines(paper) if line.startswith("Present:"))) is has_lines
+
+
+def test_the_next_meeting_is_a_line_and_not_a_second_heading():
+    brief = at.closed()
+    paper = minutes.minutes(replace(brief, minuted=replace(brief.minuted, next=brief.meeting)), EN)
+    (line,) = (line for line in lines(paper) if "Date of next meeting" in line)
+    assert line.startswith("Date of next meeting: Thursday")
 
 
 @pytest.mark.parametrize("last", ["paper-next", "paper-corrections", "paper-money"])

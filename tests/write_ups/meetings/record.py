@@ -43,6 +43,9 @@ def read_sections(paper: Paper) -> dict[str, list[str]]:
     for part in paper.parts:
         if isinstance(part, Heading):
             lines = sections.setdefault(_read(part.runs), [])
+        elif isinstance(part, Para) and part.look == "next":
+            label, _, moment = _read(part.runs).partition(": ")
+            lines = sections[label] = [moment]
         else:
             lines += _read_lines(part)
     return sections

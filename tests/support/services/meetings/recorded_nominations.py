@@ -6,7 +6,7 @@ from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.recorded_nominations import RecordNomination, record_nomination
 from bot.text import words
-from bot.views.papers.minutes import minutes
+from bot.views.papers.stored_minutes import current_minutes
 from tests.support.services.meeting_world import HELD, LEAD, called, look
 from tests.support.services.world import SECRETARY
 
@@ -36,4 +36,4 @@ async def answer(world, meeting, *, sent, by=LEAD):
 
 
 async def read_minutes(world, meeting):
-    return repr(minutes(await look(world, meeting), words()))
+    return repr(current_minutes(await look(world, meeting), words()))

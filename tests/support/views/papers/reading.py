@@ -2,7 +2,12 @@
 
 from __future__ import annotations
 
+import re
+from itertools import takewhile
+
 from bot.papers import Bullets, Heading, Para
+
+_AFTER_A_LIST = re.compile(r"$|#|(In attendance|Apologies|Absent|Proxies|Vacant):|The meeting |There w")
 
 
 def said(runs):
@@ -21,6 +26,14 @@ def lines(paper):
                 yield from (f"- {said(item)}" for item in part.items)
             case _:
                 yield from (" | ".join(map(said, row)) for row in part.rows)
+
+
+def find_list(minutes, label):
+    """Return one of the lists of attendance as a single line, even if each person has their own, or else ""."""
+    first, *rest = "".join(minutes.partition(f"\n{label}")[1:]).lstrip().splitlines() or [""]
+    if first.strip() != label:
+        return first
+    return first + ", ".join(takewhile(lambda line: not _AFTER_A_LIST.match(line), rest))
 
 
 def headings(paper, level=1):
