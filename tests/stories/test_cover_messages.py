@@ -415,14 +415,14 @@ async def test_an_older_receipt_casts_the_proxy_and_shows_both_votes_until_the_m
     await away.workspace.until(lambda: not count_lasting(), "the proxy to leave the receipt")
 
 
-async def test_the_leads_deputy_is_told_who_can_start_a_vote(away):
+async def test_a_members_deputy_is_told_who_can_start_a_vote(away):
     async def try_to_open():
         await away.slack.command(DEPUTY, away.slack.dm_channel(DEPUTY), "/quorate open")
         page = " ".join(read(away.slack.view(DEPUTY)["blocks"]))
         await away.slack.close(DEPUTY)
         return page
 
-    await ask(away, "period", "deputy", member=CHAIR)
+    await ask(away, "period", "deputy")
     assert "Deputising" not in await try_to_open()
     await answer(away, DEPUTY)
     page = await try_to_open()

@@ -278,6 +278,15 @@ def test_deputies_and_proxies_are_allowed_and_withdrawn_separately():
     assert read(change(written, "deputies", proxies="no")).proxies is None
 
 
+def test_the_powers_of_an_absent_chairs_deputy_are_narrowed_withdrawn_and_given_back():
+    narrowed = change(load("cluster"), "deputies", chair_away="yes")
+    assert read(narrowed).chairs_deputy.named_by_members is False
+    withdrawn = change(narrowed, "deputies", chair_away="no")
+    assert read(withdrawn).chairs_deputy is None
+    assert read(change(withdrawn, "deputies", chair_away="members")).chairs_deputy.named_by_members
+    assert read(change(load("cluster"), "deputies", deputies="no")).chairs_deputy is None
+
+
 def test_a_deadline_is_changed_added_or_removed_and_the_other_tasks_stay():
     before = {duty.name: duty for duty in read(load("cluster")).duties}
     after = {duty.name: duty for duty in read(change(load("cluster"), "tasks", papers="7", minutes="")).duties}

@@ -24,11 +24,19 @@ from bot.services.meetings.coming_back import EndUncoveredAbsence, end_uncovered
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.people.in_body import roles_in
 from bot.services.petitions.single_requests import list_answerers, list_open_requests, store_request
+from bot.services.setup.offers import OfferTerms, offer_terms
 from bot.text import words
+from bot.views.bodies.renewal import terms_offer
 from bot.views.meetings.meeting import notice
 from tests.support.services.alternates.naming import answer, name
+from tests.support.services.bodies.earlier_models import mark_released
 from tests.support.services.meeting_world import LEAD, add, agree, call, called, look
-from tests.support.services.participation.deputies import record, told
+from tests.support.services.participation.deputies import (
+    keep_powers_with_chair,
+    record,
+    terms_without_chairs_deputy,
+    told,
+)
 from tests.support.services.planning import CHAIR, VICE, call_planning_meeting
 from tests.support.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE, SECRETARY, Query, refused, terms_data
 from tests.support.services.write_up_world import audit
@@ -94,14 +102,19 @@ async def test_other_deputies_have_no_such_powers(world, by, scope):
 
 
 async def test_terms_without_the_reading_keep_their_meaning(world):
-    data, world.body = terms_data(), ""
-    del data["chairs_deputy"]
-    data["readings"] = [reading for reading in data["readings"] if reading["name"] != "deputy-carries-on"]
-    await world.adopt(key="older", channel="C0OLDER", terms=data)
+    await keep_powers_with_chair(world)
     await record(world, member=LEAD)
     refused(await ask(world), "no-deputy-needed")
     await answer(world, await name(world, by="lead", scope="named"))
     refused(await world.open(COLLEAGUE), "deputy-may-not-open")
+
+
+async def test_a_cluster_on_the_earlier_model_is_offered_the_reading(world, monkeypatch):
+    earlier = mark_released(monkeypatch, terms_without_chairs_deputy())
+    body = (await world.adopt(key="older", channel="C0OLDER", terms=earlier, plans_year=True)).body
+    assert await world.do(offer_terms, OfferTerms, "", request="", body=body)
+    offer = terms_offer(None, (await world.parcels("terms-offer"))[0]["data"], words()).text
+    assert "A deputy who covers the Lead for a period can start votes" in offer
 
 
 async def test_the_deputy_gains_no_power_over_members_rules_or_erasure(world):

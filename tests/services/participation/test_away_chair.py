@@ -14,7 +14,7 @@ from tests.services.participation.inbox import Inbox, find_task_owners
 from tests.services.votes.helpers.proposals import owed, proposes
 from tests.support.services.alternates.naming import answer, name
 from tests.support.services.meeting_world import LEAD
-from tests.support.services.participation.deputies import record
+from tests.support.services.participation.deputies import keep_powers_with_chair, record
 from tests.support.services.participation.routes import Business, close_awaiting_ruling, name_deputy
 from tests.support.services.world import COLLEAGUE, SECRETARY, refused, terms_data
 
@@ -31,6 +31,7 @@ async def go_away(world, **span):
 
 @pytest.mark.parametrize("is_urgent", [True, False])
 async def test_the_proposer_is_told_if_only_the_chair_can_start_the_vote_and_is_away(world, is_urgent):
+    await keep_powers_with_chair(world)
     await name_deputy(world, COLLEAGUE, **NOW)
     assert (await proposes(world, is_urgent=is_urgent)).asked == (LEAD,)
     await world.do(update_cover, BeginMandates, "", request="", body=world.body)
@@ -39,6 +40,7 @@ async def test_the_proposer_is_told_if_only_the_chair_can_start_the_vote_and_is_
 
 @pytest.mark.parametrize("when", ["at-once", "later", "ill"])
 async def test_the_proposer_is_told_once_if_the_chair_goes_away_before_answering(world, when):
+    await keep_powers_with_chair(world)
     await proposes(world, is_urgent=True)
     if when == "ill":
         await record(world, member=LEAD, **NOW)
@@ -54,6 +56,7 @@ async def test_the_proposer_is_told_of_an_absence_that_no_deputy_covers(world):
     await record(world, member=LEAD, **NOW)
     await proposes(world, is_urgent=True)
     assert await list_warnings(world) == [True]
+    assert (await world.parcels("proposal-sent"))[0]["data"]["can_name_deputy"]
 
 
 async def test_a_secretary_who_may_start_a_vote_gets_the_proposal(world):
@@ -63,8 +66,8 @@ async def test_a_secretary_who_may_start_a_vote_gets_the_proposal(world):
     world.body = (await world.adopt(key="other", channel="C0OTHER", terms=terms)).body
     await name_deputy(world, COLLEAGUE, **NOW)
     made = await proposes(world, is_urgent=True)
-    assert {message["to"] for message in await world.parcels("proposal-made")} == {LEAD, SECRETARY}
-    assert await owed(world) == [(LEAD, SECRETARY)]
+    assert {message["to"] for message in await world.parcels("proposal-made")} == {LEAD, COLLEAGUE, SECRETARY}
+    assert await owed(world) == [(LEAD, COLLEAGUE, SECRETARY)]
     assert await list_warnings(world) == [False]
     declined = await world.do(decline, DeclineProposal, SECRETARY, proposal=made.proposal, reason="Next week")
     assert declined.proposal == made.proposal

@@ -81,6 +81,14 @@ async def test_the_member_is_asked_for_a_confidential_vote_until_the_address_is_
     accepted(await world.vote(decision, deputy))
 
 
+async def test_the_leads_deputy_starts_no_vote_until_the_address_is_confirmed(world):
+    deputy = await enter(world, LEAD)
+    await cover(world, deputy, by="lead", scope="period", last="2026-12-31")
+    assert (await world.open(deputy)).finding.code == "deputy-may-not-open"
+    assert await check(world, deputy) is None
+    await world.opened(by=deputy)
+
+
 async def test_a_deputy_typed_in_at_a_meeting_needs_another_officer(world):
     meeting, deputy = await gathered(world), await enter(world, LEAD)
     item = await make_confidential(world, meeting)

@@ -5,7 +5,7 @@ from bot.services.meetings.absences import ReportAbsence, report_absence
 from bot.services.meetings.officer_cover import EndCoverAsOfficer, RecordAbsence, end_cover_as_officer, record_absence
 from tests.support.services.alternates.naming import answer, name
 from tests.support.services.meeting_world import HELD, LEAD, SEVEN
-from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY
+from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, terms_data
 
 MEMBER = PEOPLE["dental"]
 WITH_DEPUTY = (*(seat for seat in SEVEN if seat != "dental"), f"dental:{COLLEAGUE}")
@@ -40,3 +40,15 @@ async def told(world, kind):
 async def start(world, meeting, present, at=HELD):
     world.now = at
     await world.do(start_meeting, StartMeeting, LEAD, meeting=meeting, present=("lead", *present))
+
+
+def terms_without_chairs_deputy():
+    """Return the cluster's terms as they were before the Lead's powers passed to her deputy."""
+    data = terms_data()
+    del data["chairs_deputy"]
+    data["readings"] = [reading for reading in data["readings"] if reading["name"] != "deputy-carries-on"]
+    return data
+
+
+async def keep_powers_with_chair(world):
+    world.body = (await world.adopt(key="older", channel="C0OLDER", terms=terms_without_chairs_deputy())).body
