@@ -35,7 +35,7 @@ def earlier():
 
 async def older(world, monkeypatch):
     world.body = ""
-    await world.adopt(key="older", channel="C0OLDER", terms=mark_released(monkeypatch, earlier()))
+    await world.adopt(plans_year=True, key="older", channel="C0OLDER", terms=mark_released(monkeypatch, earlier()))
 
 
 async def offered(world):
@@ -60,7 +60,13 @@ async def test_a_cluster_whose_planned_spending_needs_only_a_majority_is_warned_
     data = copy.deepcopy(dict(terms_data()))
     data["classes"][2]["vote"] = copy.deepcopy(data["classes"][0]["vote"])
     world.body = ""
-    await world.adopt(key="older", name="The Older Cluster", channel="C0OLDER", terms=mark_released(monkeypatch, data))
+    await world.adopt(
+        plans_year=True,
+        key="older",
+        name="The Older Cluster",
+        channel="C0OLDER",
+        terms=mark_released(monkeypatch, data),
+    )
     assert await offered(world)
     (warning,) = await check_shipped_terms(world.store, await world.store.bodies())
     assert warning.said.startswith("The Older Cluster has not adopted the corrected terms of reference")
@@ -85,6 +91,7 @@ async def test_only_a_cluster_whose_majority_for_meetings_applies_between_them_i
     for answer, is_offered in (("members", False), ("votes", True)):
         world.body = ""
         await world.adopt(
+            plans_year=True,
             key=answer,
             channel=f"C0{answer.upper()}",
             terms=mark_released(monkeypatch, data),
@@ -101,13 +108,13 @@ async def test_reworded_explanations_cause_no_offer_and_no_warning_and_hide_no_r
         entry |= {key: f"{entry[key]} (earlier)" for key in ("title", "question") if key in entry}
     data["titles"] = {}
     world.body = ""
-    await world.adopt(key="reworded", channel="C0OLDER", terms=mark_released(monkeypatch, data))
+    await world.adopt(plans_year=True, key="reworded", channel="C0OLDER", terms=mark_released(monkeypatch, data))
     assert not await offered(world)
     assert await check_shipped_terms(world.store, await world.store.bodies()) == []
 
     data["proxies"]["per_holder"] = 2
     world.body = ""
-    await world.adopt(key="changed", channel="C0CHANGED", terms=mark_released(monkeypatch, data))
+    await world.adopt(plans_year=True, key="changed", channel="C0CHANGED", terms=mark_released(monkeypatch, data))
     assert await offered(world)
     assert (await world.parcels("terms-offer"))[0]["data"]["changes"] == [["part", "3.2.2", "proxies"]]
 
