@@ -36,12 +36,13 @@ def find_deadline(rhythm: RhythmForm, last: date, held: Collection[date], since:
 def expect_meetings(rhythm: RhythmForm | None, booked: Sequence[date], since: date, last: date) -> Iterator[date]:
     """Yield, up to `last`, the latest likely day of each regular meeting that is still to be booked.
 
-    `booked` has the days of those that are held or booked, in order. With none, the count starts from `since`.
+    `booked` has the days of those that are held or booked, in order. Before them, the count starts from `since`.
     One is expected between two others only if at least half of its usual gap would remain.
     """
     gaps = [round((later - day) / _MONTH) for day, later in pairwise(booked[-_RECENT_GAPS - 1 :])]
     months = max(1, max(gaps, default=_ASSUMED_MONTHS))
-    for start, following in pairwise((*(booked or (since,)), date.max)):
+    starts = booked if booked and booked[0] <= since else (since, *booked)
+    for start, following in pairwise((*starts, date.max)):
         previous = start
         while (day := _find_likely_day(rhythm, start, previous, months)) <= last:
             if day + (day - previous) / 2 > following:

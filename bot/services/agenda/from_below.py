@@ -202,8 +202,11 @@ def _list_due_reviews(tx: Transaction, meeting: MeetingFacts) -> Iterator[tuple[
     """Yield each sub-committee, with its task key, whose terms are due for review at this meeting and not reviewed."""
     day = day_of(meeting.meeting.held_at, ZoneInfo(meeting.terms.time_zone))
     if reviewed_here := list_reviewed_here(tx, meeting.body):
-        last = find_last_review_day(day, list_coming_meetings(tx, Schedule(tx, meeting.body), day + _YEAR))
-        yield from ((body, due.key) for body, due in list_reviews(tx, reviewed_here, last))
+        coming = list_coming_meetings(tx, Schedule(tx, meeting.body), day + _YEAR)
+        days = [other.on for other in coming if other.is_regular and other.takes_business]
+        for body, due in list_reviews(tx, reviewed_here, find_last_review_day(day, coming)):
+            if day <= due.on or all(other > due.on for other in days):  # Otherwise an earlier meeting is in time.
+                yield body, due.key
 
 
 def list_reviewed_here(tx: Transaction, parent: Body) -> list[Body]:

@@ -229,6 +229,19 @@ async def test_the_page_lists_the_year_with_each_meetings_business(partners):
     assert "Asesiad risg blynyddol" in (await read_page(partners, CCG, "cy"))[0]
 
 
+async def test_a_clusters_review_belongs_to_the_last_meeting_of_its_parent(planning):
+    """It is due on 24 November, 71 days after September's meeting and before November's."""
+    await planning.adopt(plans_year=True, channel="C0BELOW", fill=FILL, meetings=())
+    await jumps_to(planning, midday(6, 1))
+    november = await book(planning, 11, 30, SECRETARY)
+    july, september = await book(planning, 7, 13, SECRETARY), await book(planning, 9, 14, SECRETARY)
+    agendas = await list_titles(planning, july, september, november)
+    has_review = [any(title.startswith("Cwm Taf North Cluster") for title in titles) for titles in agendas]
+    assert has_review == [False, True, False]
+    text, _ = await read_page(planning, CHAIR)
+    assert text.index("14 Sep") < text.index("Cwm Taf North Cluster: review of its terms") < text.index("30 Nov")
+
+
 async def test_the_chair_and_secretary_are_told_while_a_meeting_can_still_be_called(world):
     """Five clear days' notice for 31 March must be given by the 25th."""
     await cancel_first_meeting(world)
@@ -287,5 +300,5 @@ def test_only_a_task_that_is_due_by_date_can_have_an_agenda_item():
 )
 def test_a_meeting_is_expected_by_the_end_of_the_usual_gap(rhythm, booked, expected):
     form = rhythm and RhythmForm(kind="ordinary", clause="1", words="It meets.", **rhythm)
-    days = expect_meetings(form, [date(2027, *day) for day in booked], date(2026, 1, 1), date(2027, 7, 31))
+    days = expect_meetings(form, [date(2027, *day) for day in booked], date(2027, 1, 1), date(2027, 7, 31))
     assert [(day.month, day.day) for day in days] == expected
