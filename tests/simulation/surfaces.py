@@ -10,11 +10,13 @@ from functools import cached_property
 from typing import Any, NamedTuple
 
 from bot.papers import Bullets, Paper, Para, Table
+from bot.papers.kept import said_in
 from bot.papers.paper import Runs
 from bot.rules.facts.findings import Refusal
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.duties.committee_page import CommitteeQuery, load_committee_page
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.read_models.as_recorded import list_awaited_under
 from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.read_models.decision_log import LogQuery, Search, search_log
 from bot.services.read_models.documents import Document, DocumentQuery, document
@@ -203,8 +205,13 @@ class Surfaces:
             yield from read_summary("the meeting's summary", read(summary.blocks), decision, number)
         papers = {"the note of decisions": Document.NOTE}
         papers |= {"the draft minutes": Document.MINUTES} if brief.sitting.minutes is MinutesState.NONE else {}
+        item = dict(brief.agenda)[number]
+        is_awaited = not {decision.id, item.item.id}.isdisjoint(list_awaited_under(item))
         for name, kind in papers.items():
-            if paper := self._download(kind, brief.meeting.id):
+            paper = self._download(kind, brief.meeting.id)
+            if paper and is_awaited:  # Its result is as it was recorded, and a note gives its status.
+                assert item.is_withheld or "no one may act or spend on it" in said_in(paper), (name, decision.ref)
+            elif paper and not decision.lacks_cost:  # Minutes give only what the meeting agreed about that.
                 yield from read_summary(f"the summary in {name}", _list_bullets(paper), decision, number)
                 yield from _read_minute(name, paper, decision)
 

@@ -16,6 +16,7 @@ from bot.services.common.write_ups import add_to_batch, queue_receipts
 from bot.services.decisions.meeting_denials import list_business
 from bot.services.meetings.earlier_lists import check_list_is_known
 from bot.services.meetings.quorum import inquorate_there, without_unsent, without_unsent_deputies
+from bot.services.minutes.confirmed import drop_held_news
 from bot.services.minutes.stored import find_stored
 from bot.services.people.at_meeting import (
     announce_at,
@@ -102,6 +103,7 @@ def send_minutes(
 
     save_meeting_drafts(tx, meeting)
     meeting = change(tx, meeting, minutes=MinutesState.DRAFT, minutes_sent_at=tx.now())
+    drop_held_news(tx, meeting)
     tx.log(meeting.body.id, "slack:minutes:sent", {"meeting": meeting.meeting.id})
     if store_copies is not None:
         store_copies(tx, meeting.meeting.id)

@@ -119,17 +119,24 @@ async def test_approved_copies_have_the_list_until_it_is_answered_and_keep_their
     assert await world.look(lambda tx: find_stored(tx, world.body, meeting)) == stored
 
 
-@pytest.mark.parametrize(("is_sent", "is_correct", "count"), [(False, True, 1), (True, True, 0), (False, False, 0)])
-async def test_the_secretary_is_told_of_the_last_confirmation_if_the_draft_is_unsent(world, is_sent, is_correct, count):
+@pytest.mark.parametrize(
+    ("when_sent", "is_correct", "count"),
+    [("no", True, 1), ("before", True, 0), ("afterwards", True, 0), ("no", False, 0)],
+)
+async def test_the_last_confirmation_prompts_an_unsent_draft(world, when_sent, is_correct, count):
     meeting, motions = await write_up(world)
     inbox = Inbox(world, "minutes-ready")
     (request,) = await inbox.texts(SECRETARY)
     assert "Some results await a second person" in request
-    if is_sent:
+    if when_sent == "before":
         await send(world, meeting)
     accepted(await past.answer(world, "lead", motions[0]))
     assert len(await inbox.messages(SECRETARY)) == 1
     accepted(await past.answer(world, "lead", motions[1], is_correct=is_correct))
+    assert len(await inbox.messages(SECRETARY)) == 1
+    if when_sent == "afterwards":
+        await send(world, meeting)
+    world.now += timedelta(minutes=31)
     _, *later = await inbox.texts(SECRETARY)
     assert ["Results confirmed: send the draft minutes" in text for text in later] == [True] * count
 
