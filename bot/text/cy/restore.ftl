@@ -31,9 +31,9 @@ restore-more = Mae rhagor. Teipiwch /quorate decisions i weld beth sydd wedi’i
 
 restore-own-unknown = Efallai nad oes cofnod o’r hyn a wnaethoch yn ddiweddar, hyd yn oed os oes gennych dderbynneb.
 restore-own-lost = Collwyd newid a wnaethoch, neu sy’n ymwneud â chi.
-restore-own-check = Gwiriwch y rhain am newidiadau gennych chi neu amdanoch chi. Ail-wnewch yr hyn sydd ar goll, neu dywedwch wrth yr ysgrifennydd.
+restore-own-check = Ail-wnewch y rhain, neu dywedwch wrth yr ysgrifennydd.
 restore-own-change = { $what ->
-    [votes] Pleidleisiau a phleidleisiau drwy brocsi. Pleidleisiwch eto os caiff pleidlais ei dechrau eto.
+    [votes] Pleidleisiau. Pleidleisiwch eto os caiff pleidlais ei dechrau eto.
     [membership] Penodiadau ac aelodaeth.
     [addresses] Cyfeiriadau e-bost.
     [interests] Buddiannau a dyfarniadau. Cadwch at unrhyw ddyfarniad a gawsoch.
@@ -114,7 +114,7 @@ restore-redo-item = { $what ->
 
 ## Accepting the loss
 
-accept-ask = Ni all Quorate ddweud beth ddigwyddodd ar ôl { $when }. Dewiswch bopeth a ddigwyddodd. Bydd eich enw ar gofnod, ac ni allwch ddadwneud hyn.
+accept-ask = Dewiswch bopeth a ddigwyddodd ar ôl { $when }.
 accept-barred = Busnes y cafodd rhywun ei eithrio ohono
     .hint = Gofynnir i chi pwy.
 accept-bar-withdraw = Rhaid ymneilltuo
@@ -126,6 +126,7 @@ accept-withdrawn = Penderfyniadau brys a dynnwyd yn ôl
 accept-changed = Penderfyniadau a wrthodwyd neu a newidiwyd
     .hint = Ni chaiff neb weithredu ar y rhain nes i swyddog eu cadarnhau.
 accept-checked = A yw hyn yn gyflawn?
+    .hint = Caiff pob pleidlais agored ei thynnu’n ôl, a gellir ei dechrau eto. Bydd eich enw ar gofnod. Ni allwch ddadwneud hyn.
 accept-checked-yes = Ydy, rwyf wedi gwirio
 accept-no-one = Dewiswch pwy a eithriwyd, neu tynnwch hwn o’r rhestr uchod.
 accept-too-many = Dewiswch hyd at { $most }, gan ddechrau â busnes cyfrinachol. Cofnodwch y dyfarniadau eraill yn syth wedyn.

@@ -32,9 +32,9 @@ restore-more = There are more. Type /quorate decisions to see what is on record.
 
 restore-own-unknown = Anything that you did recently may not be on record, even if you have a receipt.
 restore-own-lost = A change that you made, or that concerns you, was lost.
-restore-own-check = Check these for changes by you or about you. Redo what is missing, or tell the secretary.
+restore-own-check = Redo these, or tell the secretary.
 restore-own-change = { $what ->
-    [votes] Votes and proxy votes. Vote again if a vote is started again.
+    [votes] Votes. Vote again if a vote is started again.
     [membership] Appointments and membership.
     [addresses] Email addresses.
     [interests] Interests and rulings. Keep to any ruling that you were given.
@@ -116,7 +116,7 @@ restore-redo-item = { $what ->
 
 ## Accepting the loss
 
-accept-ask = Quorate can’t tell what happened after { $when }. Choose everything that did. Your name is recorded, and you can’t undo this.
+accept-ask = Choose everything that happened after { $when }.
 accept-barred = Business on which someone was barred
     .hint = You’ll be asked who.
 accept-bar-withdraw = Must withdraw
@@ -128,6 +128,7 @@ accept-withdrawn = Urgent decisions that were withdrawn
 accept-changed = Decisions that were refused or changed
     .hint = No one can act on these until an officer confirms them.
 accept-checked = Is this complete?
+    .hint = Every open vote is withdrawn, and can be started again. Your name is recorded. You can’t undo this.
 accept-checked-yes = Yes, I have checked
 accept-no-one = Choose who was barred, or remove this from the list above.
 accept-too-many = Choose at most { $most }, starting with confidential business. Enter the other rulings straight afterwards.

@@ -30,7 +30,7 @@ MAX_BARRED = 20
 def render_questions(asked: LossQuestions, entered: Mapping[str, Sequence[str]], words: Words) -> Block:
     """Ask which business is affected. Once that is chosen, also ask who was barred, and why an item was hidden."""
     when = words.deadline(asked.since, asked.zone)
-    blocks = [section(words.say("accept-ask", when=when), words.say("restore-deadlines"))]
+    blocks = [section(words.say("accept-ask", when=when))]
 
     def ask(name: str, listed: Collection[Business]) -> list[Block]:
         choices = [(business.id, _name(business, asked.zone, words)) for business in listed]
