@@ -17,7 +17,7 @@ async def opened(room, title, **more):
 
 @clause("3.2.6")
 async def the_lead_opens_a_remote_decision(room):
-    """Only the Lead starts votes between meetings. The usual quorum and majorities apply, and the next meeting ratifies."""
+    """Only the Lead or her deputy starts votes between meetings, by the usual rules. The next meeting ratifies."""
     assert "The Lead will decide whether to start this vote." in await room.types("GP", "/quorate open")
     await opened(room, "Flu posters", **{"class": "ordinary"})
     for who in (*SIX, "MEDICINES"):

@@ -20,7 +20,7 @@ async def minutes_and_actions_are_one_record(room):
     await room.taps(VICE, "entry.confirm", on="Jones Ltd")
     minutes = await room.types("SECRETARY", "/quorate minutes")
     for noted in (
-        "Present: @U0DIRECTOROFPUBLICHEALTH (Director of Public Health; Chair; representing Public Health Wales)",
+        "Present: \n@U0DIRECTOROFPUBLICHEALTH (Director of Public Health; Chair; representing Public Health Wales)",
         "(pcpg-2026-1)",
         "RESOLVED",
         "(pcpg-2026-2)",

@@ -104,7 +104,7 @@ async def meeting_in(world, state):
 
 async def declared(world, meeting):
     item = (await matters(world, meeting))[-1].id
-    await world.do(declare_on_item, DeclareOnItem, PEOPLE["gp"], item=item, **INTEREST)
+    await world.do(declare_on_item, DeclareOnItem, PEOPLE["gp"], item=item, kind="personal", nature="A neighbour")
     await world.do(remember_person, RememberPerson, VISITOR, person=Person(team=TEAM, id=VISITOR, name="A visitor"))
     await world.do(invite, Invite, LEAD, item=item, person=VISITOR)
 
