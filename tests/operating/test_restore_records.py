@@ -296,6 +296,7 @@ async def test_postgres_is_checked_before_anything_is_changed(tmp_path, capsys):
 async def test_a_backup_of_an_earlier_release_is_upgraded(release, tmp_path):
     database = Database(kept.opened(release, "sqlite", tmp_path), tmp_path)
     await database.back_up()
+    assert await quorate("migrate", "--database", database.url) == 0
     await database.restore()
     assert not database.held_teams()
     await database.restore(is_lost=True)

@@ -151,6 +151,24 @@ async def test_a_refusal_to_ratify_stands_and_a_lost_ratification_waits_for_an_o
         assert {row["to"] for row in await world.parcels("restore-check")} == ({LEAD, SECRETARY} if ratified else set())
 
 
+async def test_restoring_twice_still_stops_a_changed_decision_and_warns_the_signatory(database):
+    async with open_world(database) as before:
+        await before.adopt()
+        action = await before.opened(title="Boiler", text="That we mend it.", **ACTION)
+        accepted(await before.do(sign, Sign, SIGNATORY, decision=action, signed=True))
+        await database.back_up()
+        cheaper = await before.opened(after=action, amount="£2,000")
+        await before.votes(cheaper, SEATS[1:], Choice.AGAINST)
+        await before.close(cheaper)
+    await database.restore()
+
+    async with restored(database, before) as world:
+        assert SIGNATORY in [row["to"] for row in await world.parcels("restore-notice")]
+        accepted(await accept(world))
+        assert not (await read_status(world, action)).allows_action
+        assert {row["to"] for row in await world.parcels("restore-check")} == {LEAD, SECRETARY}
+
+
 async def test_a_decision_that_was_voted_on_again_is_stopped_until_an_officer_with_no_interest_confirms(database):
     async with open_world(database) as before:
         await before.adopt()

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 from bot.services.bodies.erasure import erase
 from bot.services.bodies.paper_erasure import erase_paper
 from bot.services.restore.affected_people import map_lost_changes
+from bot.services.restore.doubts import KeepDoubts, keep_doubts
 from bot.services.restore.erasures import find_erasures, find_paper_erasures
 from bot.services.restore.history import History, compare_log
 from bot.services.restore.lost_events import list_changed_decisions
@@ -24,7 +25,7 @@ from bot.services.restore.stops import keep_stops, read_stops
 from storage.facts import Act, DecisionState
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping, Sequence
+    from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
     from datetime import datetime
 
     from storage.snapshot import Row, Snapshot
@@ -80,7 +81,7 @@ def is_older_copy(restored: Snapshot, other: Snapshot) -> bool:
 
 
 def plan_from_earlier(restored: Snapshot, earlier: Snapshot) -> list[Step]:
-    """Return the erasures and protections to repeat from a database that an earlier restore replaced.
+    """Return the erasures, protections and doubts to repeat from a database that an earlier restore replaced.
 
     When a newer backup follows an older one, only that database shows what was erased from the newer backup's texts.
     It is ignored in a workspace where it does not continue the backup's logs.
@@ -99,9 +100,12 @@ def plan_from_earlier(restored: Snapshot, earlier: Snapshot) -> list[Step]:
             protections = replace(read_protections(act, restored, earlier), installations=(), deactivated_people=())
             events = {body: history.events for body, history in histories.items()}
             erasures = find_erasures(act, events, restored, earlier).values()
+            results = _find_lost_results(team, chain(*events.values()), restored, earlier)
+            changed = {body: [row["id"] for row in results[body] if row["state"] == "changed"] for body in events}
             steps += [
                 (keep_protections, protections),
                 (keep_stops, read_stops(act, chain(*events.values()), earlier)),
+                (keep_doubts, KeepDoubts(act=act, decisions=changed)),
                 *((erase, command) for in_body in erasures for command in in_body.commands),
                 *((erase_paper, command) for command in find_paper_erasures(act, events, earlier)),
             ]
@@ -123,18 +127,15 @@ def _plan_unknown_loss(
 def _plan_known_loss(
     act: Act, histories: Mapping[str, History], restored: Snapshot, replaced: Snapshot, taken_at: datetime | None
 ) -> Iterator[Step]:
-    decisions = {row["id"]: row for row in replaced.rows("decisions", *_DECISION_COLUMNS, team=act.team)}
-    backed_up = {row["id"]: row for row in restored.rows("decisions", *_DECISION_COLUMNS, team=act.team)}
     keys = {row["id"]: row["key"] for row in restored.rows("bodies", "id", "key", team=act.team)}
     lost_bodies = [row for row in replaced.rows("bodies", team=act.team) if row["id"] not in keys]
     held = {body: history for body, history in histories.items() if history.events or not history.is_complete}
     events = [event for history in held.values() for event in history.events]
     by_body = {body: history.events for body, history in held.items()}
     erasures = find_erasures(act, by_body, restored, replaced)
-    changed = list_changed_decisions(events) | _list_overtaken(act.team, decisions, backed_up, restored, replaced)
-    results, stops = _find_lost_results(decisions, backed_up, changed), read_stops(act, events, replaced)
+    results, stops = _find_lost_results(act.team, events, restored, replaced), read_stops(act, events, replaced)
 
-    yield correct_messages, compare_messages(act, decisions, histories, restored, replaced)
+    yield correct_messages, compare_messages(act, _read_decisions(act.team, replaced), histories, restored, replaced)
     yield keep_protections, read_protections(act, restored, replaced)
     yield keep_stops, stops
     yield from ((erase, command) for in_body in erasures.values() for command in in_body.commands)
@@ -157,6 +158,10 @@ def _plan_known_loss(
         lost = {"decisions": tuple(results[row["id"]]), "since": taken_at.isoformat()}
         lost["people"] = tuple(map_lost_changes(act.team, row["id"], _read_log(row, replaced), replaced))
         yield notify_lost_body, LostBody(act=act, body=row["id"], name=row["name"], channel=row["channel"], **lost)
+
+
+def _read_decisions(team: str, database: Snapshot) -> dict[str, Row]:
+    return {row["id"]: row for row in database.rows("decisions", *_DECISION_COLUMNS, team=team)}
 
 
 def _read_log(body: Row, database: Snapshot) -> Iterator[dict[str, Any]]:
@@ -184,12 +189,14 @@ def _list_overtaken(
 
 
 def _find_lost_results(
-    decisions: Mapping[str, Row], backed_up: Mapping[str, Row], changed: set[str]
+    team: str, events: Iterable[Mapping[str, Any]], restored: Snapshot, replaced: Snapshot
 ) -> dict[str, list[Entry]]:
     """Return, by body, the decisions that the backup lacks, or has as open although they had closed.
 
-    One that had ended before the backup is included if it is in `changed`, whatever the change was.
+    One that had ended before the backup is included if the lost `events` changed it, whatever the change was.
     """
+    decisions, backed_up = _read_decisions(team, replaced), _read_decisions(team, restored)
+    changed = list_changed_decisions(events) | _list_overtaken(team, decisions, backed_up, restored, replaced)
     lost = defaultdict(list)
     for decision in sorted(decisions.values(), key=lambda row: (len(row["ref"]), row["ref"])):
         if decision["id"] not in backed_up and decision.get("is_removed"):

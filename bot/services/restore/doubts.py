@@ -20,7 +20,7 @@ from storage.facts.record_corrections import Hold
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Mapping
 
     from bot.rules.facts.findings import Refusal
     from storage.facts import Decision
@@ -34,6 +34,13 @@ DOUBTED, CONFIRMED = "terminal:restore:decision-doubted", "slack:restore:decisio
 class ConfirmRestored:
     act: Act
     decision: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class KeepDoubts:
+    act: Act
+    decisions: Mapping[str, list[str]]
+    """The IDs of the decisions that had changed, by body."""
 
 
 @service_result
@@ -56,6 +63,11 @@ def doubt_decisions(tx: Transaction, body: str, idents: Iterable[str]) -> None:
         if decision is not None and is_free and can_take_effect(tx, decision):
             tx.update_decision(ident, hold=Hold.RESTORED)
             tx.log(body, DOUBTED, {"ref": decision.ref}, decision=ident)
+
+
+def keep_doubts(tx: Transaction, command: KeepDoubts) -> None:
+    for body, idents in command.decisions.items():
+        doubt_decisions(tx, body, idents)
 
 
 def ask_to_check(tx: Transaction, body: str) -> None:

@@ -21,7 +21,7 @@ class History:
     since: datetime
     """The time of the last event that the backup has."""
     events: tuple[dict[str, Any], ...] = ()
-    """The events that only the replaced database has."""
+    """The events that only the replaced database has, apart from an upgrade's. The backup is upgraded too."""
     is_complete: bool = False
     """Whether those events are known to be all that was lost."""
 
@@ -32,10 +32,12 @@ def compare_log(head: Row, restored: Snapshot, replaced: Snapshot | None) -> His
     if replaced is None:
         return History(since=since)
     shared = _count_shared_events(head, restored, replaced)
-    events = tuple(json.loads(bytes(row["bytes"])) for row in replaced.events_from(team, origin, shared))
+    later = (json.loads(bytes(row["bytes"])) for row in replaced.events_from(team, origin, shared))
+    events = tuple(event for event in later if event["via"]["kind"] != "upgrade")
     # A database that lacks part of the backup is itself an older copy. Later events belong to an earlier restore.
     is_older = any(row["at"] <= since for row in restored.events_from(team, origin, shared))
-    had_gap = any(event["type"] == BACKUP_RESTORED and not event["data"]["complete"] for event in events)
+    # A database that was itself restored does not show what was lost then.
+    had_gap = any(event["type"] == BACKUP_RESTORED for event in events)
     return History(since=since, events=events, is_complete=not (is_older or had_gap))
 
 
