@@ -160,6 +160,8 @@ class Conflict:
     """The secretary who entered it for the member in a vote between meetings, and so never rules on it."""
     part: str | None = None
     """The ID of the sub-item that it came from, if this is a motion under a heading."""
+    is_later: bool | None = None
+    """A restore lost the later business in which it was declared. Only the matter lists it, and not this decision."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -23,11 +23,11 @@ CONFLICTS, NOMINATIONS, PROXIES = (
 _mandates, _actions = t.table_of(t.Mandates), t.table_of(t.ActionPoints)
 _c, _n, _p = CONFLICTS.table.c, NOMINATIONS.table.c, PROXIES.table.c
 
-_SELECT_CONFLICTS = Prepared(CONFLICTS.select().where(_c.decision == bindparam("decision")).order_by(_c.number))
+_ON_DECISIONS = CONFLICTS.select().where(_c.is_later.is_(None))
+_SELECT_CONFLICTS = Prepared(_ON_DECISIONS.where(_c.decision == bindparam("decision")).order_by(_c.number))
 _d = DECISIONS.table.c
 _SELECT_BODY_CONFLICTS = Prepared(
-    CONFLICTS.select()
-    .join(DECISIONS.table, (_d.team == _c.team) & (_d.id == _c.decision))
+    _ON_DECISIONS.join(DECISIONS.table, (_d.team == _c.team) & (_d.id == _c.decision))
     .where(_d.body == bindparam("body"), IS_ON_RECORD)
     .order_by(_c.number)
 )

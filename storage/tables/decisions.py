@@ -191,6 +191,7 @@ class Conflicts(Row, table=True):
     in_error: InError | None = column(Words(InError), nullable=True)
     part: str | None = None
     recorded_by: str | None = None
+    is_later: bool | None = None
     __table_args__ = (
         UniqueConstraint("team", "id"),
         owned("decisions", "decision"),

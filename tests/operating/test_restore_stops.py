@@ -92,6 +92,28 @@ async def test_a_conflicted_chair_and_a_deputy_stay_barred_from_a_confidential_v
         assert [hasattr(vote, "finding") for vote in votes] == [True, True, False]
 
 
+async def test_a_bar_applies_to_a_matter_whose_only_vote_had_closed_and_leaves_its_count(database):
+    async with open_world(database) as before:
+        await before.adopt()
+        decision = await before.opened(confidential="Tender")
+        await before.votes(decision, SEATS)
+        await before.close(decision)
+        closed = await before.brief(decision)
+        await database.back_up()
+        later = await before.opened(after=decision, confidential="Tender", amount="£5,000", date="2026-12-15")
+        accepted(await rule(before, await declare(before, later, "gp")))
+        assert not await can_read(before, decision, GP)
+
+    async with restored(database, before) as world:
+        accepted(await accept(world))
+        assert [await can_read(world, decision, person) for person in (GP, DENTIST)] == [False, True]
+        kept = await world.brief(decision)
+        assert (kept.outcome, kept.conflicts) == (closed.outcome, ())
+        again = await world.opened(after=decision, confidential="Tender", amount="£5,000", date="2026-12-15")
+        assert not await can_read(world, again, GP)
+        assert [hasattr(await world.vote(again, person), "finding") for person in (GP, DENTIST)] == [True, False]
+
+
 async def test_a_bar_on_an_item_sets_aside_an_instructed_proxy_vote_and_an_open_motion_is_withdrawn(database):
     async with open_world(database) as before:
         await before.adopt()

@@ -30,7 +30,7 @@ _PUBLIC_FIELDS = {
     """,
     "Conflict": """
         team id decision seat declared_by kind declared_at ruling ruled_by ruled_at bars_seat bars_person asked
-        raised_by interest in_error part recorded_by
+        raised_by interest in_error part recorded_by is_later
     """,
     "ItemConflict": """
         team id body meeting item seat declared_by kind declared_at ruling ruled_by ruled_at asked raised_by

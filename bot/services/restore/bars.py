@@ -42,7 +42,7 @@ class Bar:
 def keep_bar(tx: Transaction, bar: Bar) -> list[Decision | AgendaItem]:
     """Apply a bar to each matter that lacks it, and return where. The matters may have been joined since."""
     loaded = (load_vote(tx, ident) or load_item(tx, ident) for ident in bar.occasions)
-    subjects = sorted(filter(None, loaded), key=lambda subject: not _is_ahead(tx, subject))
+    subjects = sorted(filter(None, loaded), key=lambda subject: (not _is_ahead(tx, subject), _is_closed(subject)))
     return [subject.record for subject in subjects if _apply(tx, subject, bar)]
 
 
@@ -67,6 +67,10 @@ def _is_ahead(tx: Transaction, subject: Subject[Any]) -> bool:
     return record.state is DecisionState.OPEN if isinstance(record, Decision) else is_item_pending(tx, record)
 
 
+def _is_closed(subject: Subject[Any]) -> bool:
+    return isinstance(subject.record, Decision) and subject.record.state is DecisionState.CLOSED
+
+
 def _apply(tx: Transaction, subject: Subject[Any], bar: Bar) -> bool:
     record = subject.record
     if is_in_force(tx, record.id, bar.person, bar.ruling):
@@ -75,13 +79,14 @@ def _apply(tx: Transaction, subject: Subject[Any], bar: Bar) -> bool:
     entry = next((find_entry(tx, interest.id) for interest in own if interest.in_error is not InError.AGREED), None)
     if entry is None:
         seat = bar.seat or find_seat(tx, subject, bar.person)
-        # An entry on a closed vote would change how it is counted.
-        if seat not in subject.terms.seat_ids or (
-            isinstance(record, Decision) and record.state is DecisionState.CLOSED
-        ):
+        if seat not in subject.terms.seat_ids:
             return False
         entry = subject.make_entry(seat, bar.person, bar.kind, bar.nature)
         entry = replace(entry, declared_at=bar.declared_at or entry.declared_at, raised_by=bar.raised_by)
-        subject.store(entry, choose_ruler(subject.load_occasion(), entry))
+        if _is_closed(subject):  # An entry of the vote's own would change how it is counted.
+            entry = replace(entry, is_later=True, ruling=bar.ruling, ruled_by=bar.ruled_by, ruled_at=tx.now())
+            tx.add_conflict(entry)
+        else:
+            subject.store(entry, choose_ruler(subject.load_occasion(), entry))
     record_ruling(tx, record, entry, bar.ruling, by=bar.ruled_by)
     return True
