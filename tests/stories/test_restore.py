@@ -229,6 +229,7 @@ async def test_without_the_old_database_members_are_warned_and_a_lost_card_says_
     await workspace.told("U0GP", "Anything that you did recently may not be on record")
     await workspace.told("U0SECRETARY", "Recent erasures")
     await story.accept()
+    assert "2 Declarations of interest" in workspace.window("U0LEAD")
     await story.answer_form()
     await slack.press("U0GP", CHANNEL, van_card, "vote.for")
     await workspace.shown_privately("U0GP", LOST)

@@ -40,6 +40,8 @@ class Business:
     ref: str = ""
     number: str = ""
     held_at: datetime | None = None
+    kind: str = ""
+    """What an item is, if Quorate added it and it has no title: an `ItemKind` or a `StandingItem`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -89,7 +91,10 @@ def _name_decision(tx: Transaction, decision: Decision) -> Business:
 
 
 def _name_item(tx: Transaction, item: AgendaItem, number: str, held_at: datetime) -> Business:
-    return Business(id=item.id, title=item_told(tx, item, tx.act.person).title, number=number, held_at=held_at)
+    about = tx.decision(item.decision) if item.decision else None
+    title = item_told(tx, item, tx.act.person).title or (about.ref if about else "")
+    kind = "" if title else item.standing or item.kind
+    return Business(id=item.id, title=title, number=number, held_at=held_at, kind=kind)
 
 
 def name_bar_field(business: str, ruling: str) -> str:

@@ -25,6 +25,13 @@ if TYPE_CHECKING:
 BARS = (Ruling.WITHDRAW, Ruling.SEND_ALTERNATE, Ruling.SPEAK)
 MAX_BARRED = 20
 """How many pieces of business one form can ask about."""
+_TITLES = {
+    "welcome": "item-standing-welcome",
+    "declarations": "item-declarations",
+    "minutes": "item-standing-matters-arising",
+    "matters-arising": "item-standing-matters-arising",
+    "other-business": "item-standing-other-business",
+}
 
 
 def render_questions(asked: LossQuestions, entered: Mapping[str, Sequence[str]], words: Words) -> Block:
@@ -59,7 +66,8 @@ def render_questions(asked: LossQuestions, entered: Mapping[str, Sequence[str]],
 
 def _name(business: Business, zone: str, words: Words) -> str:
     where = business.ref if business.held_at is None else words.past(business.held_at, zone)
-    return " ".join(filter(None, (f"{where}:", business.number, one_line(words.called(business.title)))))
+    title = words.say(_TITLES[business.kind]) if business.kind in _TITLES else one_line(words.called(business.title))
+    return " ".join(filter(None, (f"{where}:", business.number, title)))
 
 
 def render_restart_request(brief: DecisionBrief, _data: Mapping[str, Any], words: Words) -> Message:
