@@ -47,7 +47,7 @@ SHORT_EXCUSED = {
         appointments.outgoing appointments.moved_to appointments.member_since appointments.member_until
         handovers.outgoing mandates.moved_seat mandates.moved_holder
         coverchoices.deputy mandates.called_for mandates.exceptions
-        agendaitems.label agendaitems.letter decisions.stand_in decisions.stand_in_seat
+        agendaitems.label agendaitems.letter agendaitems.task decisions.stand_in decisions.stand_in_seat
     """,
 }
 
