@@ -44,3 +44,14 @@ async def test_another_members_interest_needs_no_description(tmp_path):
         assert expected in (await read_record(council)).find("Declarations")
         await send_own_minutes(screen)
         assert expected in (await read_record(council)).part_one
+
+
+@pytest.mark.parametrize(
+    ("apologies", "line"),
+    [((), "No apologies were recorded."), ((CAT,), "Attendance and apologies were recorded as above.")],
+)
+async def test_the_welcome_points_to_apologies_only_if_there_were_any(tmp_path, apologies, line):
+    async with open_write_up(tmp_path, ("Roads",)) as (council, screen):
+        await start(screen, *apologies)
+        await close(screen, untouched="Dealt with")
+        assert (await read_record(council)).find("Welcome") == line

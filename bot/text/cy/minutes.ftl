@@ -192,6 +192,7 @@ minute-no-declarations-recorded = { $scope ->
 
 minute-cancelled = Canslwyd y cyfarfod hwn.
 minute-welcome = Cofnodwyd presenoldeb ac ymddiheuriadau fel uchod.
+minute-no-apologies = Ni chofnodwyd unrhyw ymddiheuriadau.
 minute-no-other-business = Ni chofnodwyd unrhyw fater arall.
 minute-other-business = { $count ->
     [one] Codwyd { $items } o dan unrhyw fater arall.

@@ -200,6 +200,7 @@ minute-no-declarations-recorded = { $scope ->
 
 minute-cancelled = This meeting was cancelled.
 minute-welcome = Attendance and apologies were recorded as above.
+minute-no-apologies = No apologies were recorded.
 minute-no-other-business = No other business was recorded.
 minute-other-business = { $count ->
     [one] { CAP($items) } was raised as other business.

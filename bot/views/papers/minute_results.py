@@ -250,7 +250,8 @@ def _describe_method(put: PutBrief, outcome: Outcome, terms: Terms, words: Words
         figures = words.say("full-stop", sentence=describe_agreement(outcome, words))
         return f"{figures} {words.say('uncounted-method')}"
     is_divided = bool(outcome.votes_against or outcome.abstentions)
-    if not put.by_show_of_hands or not (is_divided or put.dispute):
+    # A recorded vote is entered as hands, but is often taken by calling names. It has a sentence of its own.
+    if not put.by_show_of_hands or put.is_recorded or not (is_divided or put.dispute):
         return ""
     has_consensus = as_for(terms, put.decision.decision_class).consensus is not None
     is_counted = is_divided or has_consensus or outcome.result is Result.LOST

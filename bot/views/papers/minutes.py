@@ -337,7 +337,8 @@ def _minute_item(number: int, item: ItemBrief, lines: list[ItemBrief], brief: Me
     is_empty = len(parts) == 1 and not has_business
     if is_empty and item.item.standing and not is_placed and brief.sitting.state is SittingState.CLOSED:
         key = "item-became-not-taken" if item.item.state == "accepted" else "minute-no-other-business"
-        parts.append(_make_sentence("minute-welcome" if item.item.standing == "welcome" else key, words))
+        welcome = "minute-welcome" if brief.attendance.apologies else "minute-no-apologies"
+        parts.append(_make_sentence(welcome if item.item.standing == "welcome" else key, words))
     return [parts[0], *text, *parts[1:]]
 
 

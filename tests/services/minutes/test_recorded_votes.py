@@ -67,6 +67,15 @@ def test_the_mark_names_even_a_unanimous_vote_to_outsiders_and_in_the_note(is_re
         assert (RECORDED in text, "For: " in text) == (is_recorded, is_recorded)
 
 
+@pytest.mark.parametrize("is_recorded", [True, False])
+def test_a_recorded_vote_is_not_called_a_show_of_hands(is_recorded):
+    motion = Motion()
+    motion.record(replace(motion.enter(against=["gp"]), is_recorded=is_recorded))
+    text = life.read(motion.life, Document.MINUTES, life.close(motion.life), readers=Readers.OUTSIDE)
+    assert "1 against" in text
+    assert ("A show of hands was taken." in text) is not is_recorded
+
+
 async def test_a_correction_sets_and_clears_the_mark_in_every_document_for_outsiders(world, tmp_path):
     meeting, motion = await hold_meeting(world)
     gp = await get_name(world, "gp")
