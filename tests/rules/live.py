@@ -119,7 +119,7 @@ def on_record(terms, case):
                 holder=proxy.holder,
                 holder_person=people.get(proxy.holder) or "",
                 instruction=proxy.instruct,
-                is_binding=proxy.instruct is not None,
+                is_binding=proxy.instruct is not None and proxy.holder in set(terms.voters) - {grantor},
                 lodged_by=people[grantor] or "",
                 lodged_at=opened + timedelta(seconds=n),
                 state=OfferState.ACCEPTED,
