@@ -43,6 +43,8 @@ class MeetingAhead:
     held_at: datetime | None
     """None if it is only expected, by the day `on`."""
     business: tuple[BusinessDue, ...] = ()
+    is_needed: bool = False
+    """Whether no meeting is booked or expected for this business, which is due on the day `on`."""
 
 
 def load_year_ahead(tx: Transaction, body: Body) -> tuple[MeetingAhead, ...]:
@@ -62,7 +64,13 @@ def load_year_ahead(tx: Transaction, body: Body) -> tuple[MeetingAhead, ...]:
             ),
         )
         for business in plan_year(tx, schedule)
+        if business.meeting or business.lacks_meeting
     ]
+    unplaced = [business for taken_at, business in planned if taken_at is None]
+    needed = (
+        MeetingAhead(on=day, held_at=None, business=tuple(due for due in unplaced if due.due_on == day), is_needed=True)
+        for day in {business.due_on for business in unplaced}
+    )
     planned += _plan_reviews(tx, body, [meeting for meeting in coming if meeting.on <= today + YEAR], coming)
     meetings = (
         MeetingAhead(
@@ -73,7 +81,8 @@ def load_year_ahead(tx: Transaction, body: Body) -> tuple[MeetingAhead, ...]:
         for meeting in coming
         if meeting.on <= today + YEAR
     )
-    return tuple(meeting for meeting in meetings if meeting.held_at or meeting.business or terms.meetings.rhythm)
+    listed = (meeting for meeting in meetings if meeting.held_at or meeting.business or terms.meetings.rhythm)
+    return tuple(sorted((*listed, *needed), key=lambda meeting: meeting.on))
 
 
 def _plan_reviews(

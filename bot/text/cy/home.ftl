@@ -30,6 +30,7 @@ committee-not-yours = Nid ydych ar y pwyllgor hwn. I ymuno, gofynnwch i’w ysgr
 committee-next-meeting = Cyfarfod nesaf: { $moment }
 committee-no-meeting = Dim cyfarfod wedi’i drefnu
 committee-year = Y flwyddyn i ddod
+committee-year-needed = Mae angen cyfarfod erbyn { $day }
 committee-year-expected = Disgwylir erbyn { $day }, heb ei drefnu eto
 committee-year-due = Erbyn { $day }
 committee-year-late = ⚠️ Erbyn { $day }, cyn y cyfarfod hwn

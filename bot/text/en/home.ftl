@@ -45,6 +45,7 @@ committee-not-yours = You’re not on this committee. To join it, ask its secret
 committee-next-meeting = Next meeting { $moment }
 committee-no-meeting = No meeting booked
 committee-year = The year ahead
+committee-year-needed = A meeting is needed by { $day }
 committee-year-expected = Expected by { $day }, not yet booked
 committee-year-due = Due { $day }
 committee-year-late = ⚠️ Due { $day }, before this meeting

@@ -39,7 +39,9 @@ def render_year(page: CommitteePage, words: Words) -> list[Block]:
 def _name_meeting(meeting: MeetingAhead, zone: str, words: Words) -> str:
     if meeting.held_at is not None:
         return words.deadline(meeting.held_at, zone)
-    return words.say("committee-year-expected", day=words.past(meeting.on))
+    return words.say(
+        "committee-year-needed" if meeting.is_needed else "committee-year-expected", day=words.past(meeting.on)
+    )
 
 
 def _name_business(business: BusinessDue, words: Words) -> str:

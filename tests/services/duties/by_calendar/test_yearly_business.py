@@ -229,6 +229,12 @@ async def test_the_page_lists_the_year_with_each_meetings_business(partners):
     assert "Asesiad risg blynyddol" in (await read_page(partners, CCG, "cy"))[0]
 
 
+async def test_the_page_keeps_business_that_was_only_discussed_at_the_last_meeting_in_time(world):
+    await take(world, await book(world, 3, 9), "done")
+    text, _ = await read_page(world)
+    assert f"A meeting is needed by 31 Mar {PLAN} · Due 31 Mar" in text
+
+
 async def test_a_clusters_review_belongs_to_the_last_meeting_of_its_parent(planning):
     """It is due on 24 November, 71 days after September's meeting and before November's."""
     await planning.adopt(plans_year=True, channel="C0BELOW", fill=FILL, meetings=())
