@@ -30,6 +30,8 @@ def presence(brief: MeetingBrief, words: Words, *, seats: bool = True) -> list[s
     if presider is not None:
         key = "meeting-stands-in" if brief.stand_in == presider.seat else "meeting-presiding"
         chair = _name_attendee(brief, presider, words, seats=seats)
+        if presider.state == "acting":  # Their role in brackets would say that they hold it.
+            chair = _add_cover(who(brief, presider.person), presider.seat, brief, words)
         lines.append(words.say(key, who=chair, **body_words(brief.terms)))
     elif brief.sitting.state != "called":
         lines.append(words.say("meeting-nobody-presides"))

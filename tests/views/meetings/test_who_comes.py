@@ -50,6 +50,13 @@ def test_in_the_channel_people_are_called_by_name_and_not_by_a_mention():
     assert "Present as deputy: Ffion Morris (Medicines Management representative)" in read(panel.blocks)
 
 
+def test_a_deputy_in_the_chair_is_not_given_the_role_that_they_cover():
+    meeting = brief(reader=None, names={"U0ALTERNATE1": "Ffion Morris", "U0MEDICINES": "Guto Wyn"})
+    sitting, holders = dataclasses.replace(meeting.sitting, presiding="medicines"), {"medicines": "U0MEDICINES"}
+    panel = AT_MEETINGS["meeting-panel"](dataclasses.replace(meeting, sitting=sitting, holders=holders), {}, SAY)
+    assert "In the chair: Ffion Morris (deputy for Guto Wyn)" in read(panel.blocks)
+
+
 @pytest.mark.parametrize(
     ("code", "language", "said"),
     [
