@@ -53,7 +53,7 @@ from bot.services.people.at_meeting import (
     tell_at,
     unfit_at,
 )
-from bot.services.people.chairs_deputy import list_agreeing_seats, list_covered_offices
+from bot.services.people.chairs_deputy import find_excused_officers, list_agreeing_seats, list_covered_offices
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.proxy_vote_receipts import tell_proxy_voters
@@ -203,8 +203,13 @@ def _enter_item(
 
 
 def agreed_seats(tx: Transaction, house: MeetingFacts) -> frozenset[str]:
-    """Return the seats that have agreed to the current agenda, plus vacant seats, whose agreement is not needed."""
-    changed_at = find_last_change(tx, house)
+    """Return the seats that have agreed to the current agenda, plus those whose agreement is not needed.
+
+    Once it has gone out, someone who returns or is appointed is not awaited until it changes.
+    """
+    changed_at, sent_at = find_last_change(tx, house), house.sitting.agenda_agreed_at
+    if sent_at is not None and (changed_at is None or changed_at <= sent_at):
+        return frozenset(sets_agenda(house.terms))
     agreed = {
         seat
         for agreement in tx.agreements(house.meeting.id)
@@ -212,7 +217,7 @@ def agreed_seats(tx: Transaction, house: MeetingFacts) -> frozenset[str]:
         for seat in (agreement.seat, *house.seats_of(agreement.person))
     }
     vacant = {seat for seat in sets_agenda(house.terms) if house.in_post.get(seat) is None}
-    return frozenset(agreed | vacant)
+    return frozenset(agreed | vacant | find_excused_officers(tx, house))
 
 
 def agenda_waits_for(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:

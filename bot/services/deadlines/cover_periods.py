@@ -57,7 +57,7 @@ def _pass_on_officers_requests(tx: Transaction, body_id: str) -> None:
     for deputy in deputies:
         reassign_proposals(tx, body_id, deputy)
         reassign_requests(tx, body_id, leaver=deputy)
-    if deputies:
+    if deputies or any(absence.person in officers for absence in tx.absences(body_id)):
         ask_those_awaited(tx, body_id, deputies)
 
 

@@ -17,9 +17,9 @@ from bot.services.agenda.agreement import (
 from bot.services.common.cover import MEETING_LENGTH
 from bot.services.meetings.standing_down import agreed_to_stand_down, ask_to_stand_down
 from bot.services.people.at_meeting import load_meeting, tell_at
-from bot.services.people.chairs_deputy import list_agreeing_seats
+from bot.services.people.chairs_deputy import find_excused_officers, list_agreeing_seats
 from bot.services.people.meeting_facts import MeetingFacts
-from storage.facts import Appointment, PlaceKind, SittingState
+from storage.facts import Appointment, Consent, PlaceKind, SittingState
 from storage.message_keys import make_key, name_agenda
 from storage.transaction import Transaction
 
@@ -57,14 +57,20 @@ def _list_asked_about_agenda(tx: Transaction, meeting: MeetingFacts, people: Col
 
 
 def _ask_about_agenda(tx: Transaction, meeting: MeetingFacts, already_asked: set[str]) -> None:
-    """If a vacancy leaves no one awaited, those who have agreed are asked to confirm, which sends the agenda."""
+    """If a vacancy or absence leaves no one awaited, those who agreed are asked to confirm, which sends the agenda.
+
+    That request is keyed by the last agreement, because an edit of the one that they answered would notify no one.
+    """
     missing, late = agenda_waits_for(tx, meeting), [item for item in proposed(tx, meeting) if item.late]
     must_confirm = not missing and bool(sets_agenda(meeting.terms))
     changed_at = max(map(get_change_time, tx.items(meeting.meeting.id)))
+    agreed_at = [row.at for row in tx.agreements(meeting.meeting.id) if row.about is Consent.AGENDA]
+    asked_at = max([changed_at, *agreed_at]) if must_confirm else changed_at
+    excused = set(map(meeting.in_post.get, find_excused_officers(tx, meeting)))
     for person in setters(tx, meeting):
-        if missing and set(missing).isdisjoint(list_agreeing_seats(tx, meeting, person)):
+        if person in excused or (missing and set(missing).isdisjoint(list_agreeing_seats(tx, meeting, person))):
             continue
         if late and not must_confirm:
             ask_setter(tx, meeting, late[-1].id, person)
         elif must_confirm or person not in already_asked:
-            tell_at(tx, "agenda-asked", meeting, person, name_agenda(meeting.meeting.id, changed_at))
+            tell_at(tx, "agenda-asked", meeting, person, name_agenda(meeting.meeting.id, asked_at))

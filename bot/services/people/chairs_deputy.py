@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import datetime
 
+from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.facts.record import Channel
 from bot.rules.terms.parts import Terms
 from bot.services.common.cover import is_in_force, list_cover_at
@@ -58,6 +59,21 @@ def list_opening_actors(tx: Transaction, body: str, terms: Terms, person: str, w
 def list_agreeing_seats(tx: Transaction, meeting: MeetingFacts, person: str) -> tuple[str, ...]:
     """Return the seats for which a person can agree a meeting's agenda or its cancellation."""
     return (*list_covered_offices(tx, meeting.body.id, meeting.terms, person), *meeting.rights_of(person))
+
+
+def find_excused_officers(tx: Transaction, meeting: MeetingFacts) -> set[str]:
+    """Return the seats of officers who are away from now until the meeting, and have no deputy to agree its agenda.
+
+    There are none unless another officer who must agree it is still there.
+    """
+    terms, body = meeting.terms, meeting.body.id
+    officers = {seat for seat in sets_agenda(terms) if seat in terms.may_preside and meeting.in_post.get(seat)}
+    absences = tx.absences(body) if len(officers) > 1 else ()
+    away = {entry.person for entry in absences if entry.includes(tx.now()) and entry.includes(meeting.meeting.held_at)}
+    excused = {seat for seat in officers if meeting.in_post[seat] in away}
+    if excused:
+        excused -= {seat for seat, _ in list_officers_cover(tx, body, terms)}
+    return excused if excused < officers else set()
 
 
 def find_covered_officer(tx: Transaction, body: str, terms: Terms, person: str, at: datetime) -> str:

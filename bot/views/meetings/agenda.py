@@ -186,7 +186,7 @@ def agenda_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         facts.append(_describe_agreement(late, brief, words))
         return render_message(brief, words, words.say("headline-late-settled"), facts, title=title)
     if not _is_reader_awaited(brief):
-        return render_message(brief, words, words.say("agenda-agreed-by-you"), facts, title=title)
+        return render_message(brief, words, words.say("agenda-not-awaited"), facts, title=title)
     if late is None:
         return _ask_about_agenda(brief, words)
     facts += _list_new_titles(brief, words)
@@ -246,7 +246,7 @@ def _ask_about_late_items(brief: MeetingBrief, first: str, words: Words) -> Mess
         return render_message(brief, words, words.say("headline-late-settled"), outcomes)
     if not _is_reader_awaited(brief):
         titles = [item_title(item, words) for item in waiting[:MAX_LATE_ITEMS]]
-        return render_message(brief, words, words.say("agenda-agreed-by-you"), titles)
+        return render_message(brief, words, words.say("agenda-not-awaited"), titles)
     headline, shown = words.say("headline-late-items", count=len(waiting)), waiting[:MAX_LATE_ITEMS]
     blocks = render_message(brief, words, headline, _list_new_titles(brief, words)).blocks
     blocks += [

@@ -20,6 +20,7 @@ from bot.services.decisions import committed
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.proposals import Propose, propose
 from bot.services.duties.owed import to_do
+from bot.services.meetings.agenda_sending import SendAgenda, send_agenda
 from bot.services.meetings.coming_back import EndUncoveredAbsence, end_uncovered_absence
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.people.in_body import roles_in
@@ -27,6 +28,7 @@ from bot.services.petitions.single_requests import list_answerers, list_open_req
 from bot.services.setup.offers import OfferTerms, offer_terms
 from bot.text import words
 from bot.views.bodies.renewal import terms_offer
+from bot.views.meetings.agenda import agenda_asked
 from bot.views.meetings.meeting import notice
 from tests.support.services.alternates.naming import answer, name
 from tests.support.services.bodies.earlier_models import mark_released
@@ -49,9 +51,9 @@ async def fall_ill(world, **facts):
     await record(world, member=LEAD, **facts)
 
 
-async def come_back(world):
+async def come_back(world, member=LEAD):
     absence = await world.look(lambda tx: tx.absences(world.body)[0].id)
-    await world.do(end_uncovered_absence, EndUncoveredAbsence, LEAD, body=world.body, report=absence, meetings=())
+    await world.do(end_uncovered_absence, EndUncoveredAbsence, member, body=world.body, report=absence, meetings=())
 
 
 async def ask(world, person=COLLEAGUE, by=SECRETARY):
@@ -228,6 +230,44 @@ async def test_a_planning_group_agrees_its_agenda_without_its_vice_chair(world):
     assert (await agree(world, meeting, COLLEAGUE)).missing == ()
     await record(world, member=CHAIR)
     refused(await ask(world, OTHER), "no-deputy-needed")
+
+
+async def test_a_vice_chair_agrees_the_agenda_alone_while_the_chair_is_away_with_no_alternate(world):
+    meeting = await call_planning_meeting(world)
+    await add(world, meeting, by=SECRETARY)
+    await record(world, member=CHAIR)
+    assert await list_owners(world, "agenda") == {VICE}
+    assert (await agree(world, meeting, VICE)).missing == ()
+    await come_back(world, CHAIR)
+    assert (await look(world, meeting)).agenda_waits == ()
+
+
+@pytest.mark.parametrize(("away", "facts"), [([CHAIR], {"last": "2026-11-25"}), ([CHAIR, VICE], {})])
+async def test_the_chair_is_awaited_if_she_will_be_back_or_both_are_away(world, away, facts):
+    meeting = await call_planning_meeting(world)
+    for member in away:
+        await record(world, member=member, **facts)
+    assert (await agree(world, meeting, VICE)).missing == ("director-of-public-health",)
+
+
+async def test_a_vice_chair_who_has_agreed_is_asked_to_finish_when_the_chair_falls_ill(world):
+    meeting = await call_planning_meeting(world)
+    await add(world, meeting, by=SECRETARY)
+    await world.do(send_agenda, SendAgenda, SECRETARY, meeting=meeting)
+    world.now += timedelta(hours=1)
+    await agree(world, meeting, VICE)
+    await record(world, member=CHAIR)
+    await sweep(world.store)
+    assert await told(world, "agenda-asked") == sorted([CHAIR, VICE, VICE])
+    await agree(world, meeting, VICE)
+    assert (await look(world, meeting)).sitting.agenda_agreed_at
+
+
+async def test_the_lead_is_not_told_that_she_agreed_what_her_deputy_did(world):
+    await fall_ill(world)
+    meeting = await called(world, by=COLLEAGUE)
+    await agree(world, meeting, COLLEAGUE)
+    assert "needs nothing more from you" in str(agenda_asked(await look(world, meeting, LEAD), {}, words()))
 
 
 @pytest.mark.parametrize("model", ["pcpg", "pmg", "charity", "company", "council", "school"])
