@@ -26,7 +26,7 @@ def test_the_shipped_terms_name_everything_in_welsh(name):
     parts = (*terms.seats, *terms.attendees, *terms.classes.values(), *(one for one in terms.duties if one.title))
     titles = {terms.title, *terms.organisations.values(), *(one.title for one in parts)}
     titles |= {answer for blank in terms.blanks for answer in blank.answers.values()}
-    titles |= {one.title for one in terms.guidance}
+    titles |= {one.title for one in terms.guidance} | {one.agenda for one in terms.duties if one.agenda}
     titles |= {seat["each"]["title"] for seat in read_terms_data(name)["seats"] if "each" in seat}
     assert titles == terms.titles["cy"].keys()
 
