@@ -95,7 +95,7 @@ readings:
   - name: alternate-carries-on
     number: 31
     clause: "3"
-    words: An alternate who covers the Chair or Vice-Chair for a period can arrange meetings and agree agendas in their place.
+    words: An alternate who covers the Chair or Vice-Chair for a period can arrange meetings and agree agendas in their place. If one is away with no alternate, the other agrees agendas alone.
     setting: chairs_deputy
   - name: every-second-month
     number: 8

@@ -64,11 +64,11 @@ def list_agreeing_seats(tx: Transaction, meeting: MeetingFacts, person: str) -> 
 def find_excused_officers(tx: Transaction, meeting: MeetingFacts) -> set[str]:
     """Return the seats of officers who are away from now until the meeting, and have no deputy to agree its agenda.
 
-    There are none unless another officer who must agree it is still there.
+    There are none unless the committee has adopted `chairs_deputy`, and another officer who must agree it is there.
     """
     terms, body = meeting.terms, meeting.body.id
     officers = {seat for seat in sets_agenda(terms) if seat in terms.may_preside and meeting.in_post.get(seat)}
-    absences = tx.absences(body) if len(officers) > 1 else ()
+    absences = tx.absences(body) if terms.chairs_deputy is not None and len(officers) > 1 else ()
     away = {entry.person for entry in absences if entry.includes(tx.now()) and entry.includes(meeting.meeting.held_at)}
     excused = {seat for seat in officers if meeting.in_post[seat] in away}
     if excused:

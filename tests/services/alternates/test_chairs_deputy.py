@@ -250,6 +250,15 @@ async def test_the_chair_is_awaited_if_she_will_be_back_or_both_are_away(world, 
     assert (await agree(world, meeting, VICE)).missing == ("director-of-public-health",)
 
 
+async def test_an_absent_chair_is_awaited_until_the_group_adopts_the_reading(world):
+    terms = terms_data("pcpg")
+    del terms["chairs_deputy"]
+    terms["readings"] = [reading for reading in terms["readings"] if reading["name"] != "alternate-carries-on"]
+    meeting = await call_planning_meeting(world, terms)
+    await record(world, member=CHAIR)
+    assert (await agree(world, meeting, VICE)).missing == ("director-of-public-health",)
+
+
 async def test_a_vice_chair_who_has_agreed_is_asked_to_finish_when_the_chair_falls_ill(world):
     meeting = await call_planning_meeting(world)
     await add(world, meeting, by=SECRETARY)

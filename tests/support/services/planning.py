@@ -29,10 +29,10 @@ PCPG = {seat: f"U7{number:02}" for number, seat in enumerate(SEATS)}
 CHAIR, VICE = PCPG["director-of-public-health"], PCPG["county-director"]
 
 
-async def call_planning_meeting(world):
+async def call_planning_meeting(world, terms=None):
     """Adopt a planning group, call a meeting and return the meeting's ID."""
     world.body = ""
-    facts = {"terms": terms_data("pcpg"), "fill": FILL, "seats": PCPG, "attendees": {}, "meetings": ()}
+    facts = {"terms": terms or terms_data("pcpg"), "fill": FILL, "seats": PCPG, "attendees": {}, "meetings": ()}
     officers = {"secretariat": (SECRETARY,)}
     await world.adopt(key="pcpg", name="Planning group", channel="C0PCPG", officers=officers, **facts)
     for person in PCPG.values():
