@@ -19,7 +19,7 @@ from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.services.votes.show_of_hands import RecordHands
-from storage.facts import AgendaItem, ItemKind, PresenceState
+from storage.facts import AgendaItem, PresenceState
 from storage.facts.record_corrections import AttendanceChange
 from tests.model.database import Database
 from tests.model.product import FILLS, SIGNATORY, START, add_person, enter_hands
@@ -61,7 +61,7 @@ def start_large_meeting(items: int) -> tuple[Database, str, list[AgendaItem]]:
     database.now = HELD
     _run(database, start_meeting, StartMeeting, SECRETARY, meeting=meeting, present=tuple(seats))
     agenda = database.read().items(meeting)
-    return database, meeting, [item for item in agenda if item.kind is ItemKind.MATTER and not item.standing]
+    return database, meeting, [item for item in agenda if item.title in titles]
 
 
 def hold_meeting(motions: int) -> tuple[Database, str]:

@@ -133,6 +133,7 @@ def test_the_demo_begins_anew_where_it_was_with_nothing_of_before(tmp_path):
         process.kill()
 
 
+@pytest.mark.provokes("undeliverable", only="channel_not_found")  # The simulator's messages die with the process.
 def test_the_demo_keeps_its_clock_when_it_is_killed_and_restarted_on_its_database(tmp_path):
     def ask_clock(order):
         process = start(tmp_path, "demo", "--port", "0", "--bot-port", "0", "--database", f"sqlite:///{tmp_path}/a.db")

@@ -99,7 +99,8 @@ async def test_a_running_planning_group_is_offered_the_end_of_its_chairs_confirm
     words = "The chair will be responsible for ensuring any voting is undertaken appropriately."
     terms = mark_released(monkeypatch, {**terms_data("pcpg"), "confirmation": {"clause": "6", "words": words}})
     world.body, people = "", {"seats": planning.PCPG, "attendees": {}, "officers": {"secretariat": (SECRETARY,)}}
-    accepted(await world.adopt(key="pcpg", channel="C0PCPG", terms=terms, fill=planning.FILL, meetings=(), **people))
+    about = {"key": "pcpg", "channel": "C0PCPG", "fill": planning.FILL, "meetings": ()}
+    accepted(await world.adopt(terms=terms, plans_year=True, **about, **people))
     changes = await world.look(lambda tx: list_unadopted_changes(tx, tx.body(world.body)))
     assert [clause for _, clause, *_ in changes] == ["6"]
 
