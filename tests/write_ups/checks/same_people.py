@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+from bot.papers.kept import said_in
 from bot.rules.forecast.ratified import count_votes
 from bot.services.people.came import Came
 from bot.services.people.meeting_facts import MeetingQuery
@@ -96,12 +97,13 @@ def _compare_counts(recorder: Recorder) -> Comparisons:
 def _compare_minutes(recorder: Recorder) -> Comparisons:
     tx = recorder.database.read(SECRETARY)
     brief = meeting_brief(tx, MeetingQuery(act=tx.act, meeting=recorder.meeting, reader=SECRETARY))
-    sections = read_sections(minutes(brief, words("en")))
+    paper = minutes(brief, words("en"))
+    sections, has_note = read_sections(paper), "Not yet confirmed by the member" in said_in(paper)
     yield from _compare_lists(recorder.room, sections["Attendance"])
     yield from _compare_details(recorder.room, dict(read_list(sections["Attendance"], "Present")))
     for business, title in TITLES.items():
         text = "\n".join(next(lines for heading, lines in sections.items() if title in heading))
-        yield from _compare_minute(recorder.room, business, text)
+        yield from _compare_minute(recorder.room, business, text, has_note=has_note)
 
 
 def _compare_lists(room: Room, lines: list[str]) -> Comparisons:
@@ -141,10 +143,14 @@ def _compare_details(room: Room, details: dict[str, str]) -> Comparisons:
     yield "minutes: voters without their organisation", [], unexplained
 
 
-def _compare_minute(room: Room, business: str, text: str) -> Comparisons:
+def _compare_minute(room: Room, business: str, text: str, *, has_note: bool) -> Comparisons:
     votes = list_possible_votes(room)
     is_resolved = re.search("^RESOLVED", text, re.MULTILINE) is not None
-    yield f"minutes: {business} is resolved", is_final(room, business), is_resolved
+    # While a member has not confirmed their deputy, the minutes say what the meeting did, and a note says so.
+    is_awaited = len(votes) > 1 and votes[0].is_carried and not is_final(room, business)
+    yield f"minutes: {business} is resolved", is_final(room, business) or is_awaited, is_resolved
+    if is_awaited:
+        yield f"minutes: {business} awaits confirmation", True, has_note
     yield f"minutes: {business} was reached", True, "Not reached" not in text
     figures = read_figures(text)
     vote = next((vote for vote in votes if vote.figures == figures), votes[0])
