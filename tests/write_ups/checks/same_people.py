@@ -21,7 +21,7 @@ from bot.services.record.status_facts import read_outcome
 from bot.services.registers.asked import Asked
 from bot.services.registers.registers import Register, registers
 from bot.text import words
-from bot.views.papers.minutes import minutes
+from bot.views.papers.stored_minutes import current_minutes
 from tests.model.counting import ABSTAIN, AGAINST, CLUSTER, FOR
 from tests.write_ups.comparing import Differences
 from tests.write_ups.meetings.record import read_sections
@@ -97,7 +97,7 @@ def _compare_counts(recorder: Recorder) -> Comparisons:
 def _compare_minutes(recorder: Recorder) -> Comparisons:
     tx = recorder.database.read(SECRETARY)
     brief = meeting_brief(tx, MeetingQuery(act=tx.act, meeting=recorder.meeting, reader=SECRETARY))
-    paper = minutes(brief, words("en"))
+    paper = current_minutes(brief, words("en"))
     sections, has_note = read_sections(paper), "Not yet confirmed by the member" in said_in(paper)
     yield from _compare_lists(recorder.room, sections["Attendance"])
     yield from _compare_details(recorder.room, dict(read_list(sections["Attendance"], "Present")))
