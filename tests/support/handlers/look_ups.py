@@ -9,7 +9,7 @@ ENDS = (".show", ".explain", ".needed", ".chosen", ".read", ".readings")
 LOOKS = frozenset(
     {"vote.check", "away.open", "decision.new", "interest.declare", "conflict.declare", "task.open", "message.open"}
     | {action for action in ACTIONS if action.endswith(ENDS) or action.startswith(("home.", "committee."))}
-)
+) - {"committee.bring-forward"}  # It changes an agenda.
 
 
 def find_look_ups(screen):
