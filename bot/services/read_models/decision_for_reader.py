@@ -469,7 +469,9 @@ def _describe_opening(tx: Transaction, decision: Decision, terms: Terms) -> dict
 
 
 def _name_covered_officer(tx: Transaction, decision: Decision) -> str:
-    if decision.channel is not Channel.REMOTE or tx.elector_seats(decision.id, decision.opened_by):
+    if decision.channel is not Channel.REMOTE:
+        return ""
+    if any(elector.person == decision.opened_by for elector in tx.electorate(decision.id)):
         return ""
     officer = find_covered_officer(tx, decision.body, tx.terms_on(decision), decision.opened_by, decision.opened_at)
     return user.name if officer and (user := tx.person(officer)) else ""
