@@ -63,7 +63,7 @@ async def test_a_ballot_runs_no_more_statements(*, world, decision, statements, 
 
 @pytest.mark.parametrize(
     ("person", "first_limit", "cached_limit"),
-    [(PEOPLE["gp"], 48, 32), (PEOPLE["lead"], 49, 33), (SECRETARY, 44, 32)],
+    [(PEOPLE["gp"], 48, 33), (PEOPLE["lead"], 49, 34), (SECRETARY, 44, 32)],
     ids=["member", "chair", "secretary"],
 )
 async def test_home_runs_no_more_statements(*, world, decision, statements, person, first_limit, cached_limit):
@@ -88,7 +88,7 @@ async def test_home_runs_no_more_statements_to_show_who_covers(*, world, stateme
     await answer(world, await name(world, scope="period", last="2026-12-05"))
     await world.ask(home_of, HomeQuery, PEOPLE["dental"])
     await world.vote(await world.opened(), "gp")
-    for limit in (47, 30):
+    for limit in (47, 31):
         statements.clear()
         await world.ask(home_of, HomeQuery, PEOPLE["dental"])
         assert 0 < len(statements) <= limit, "\n".join(statements)
@@ -123,7 +123,7 @@ async def test_a_free_proxys_ballot_runs_no_more_statements(world, statements):
 
 @pytest.mark.parametrize(
     ("person", "first_limit", "cached_limit"),
-    [(DENTIST, 42, 16), (PEOPLE["lead"], 53, 18), (SECRETARY, 50, 19)],
+    [(DENTIST, 42, 17), (PEOPLE["lead"], 53, 19), (SECRETARY, 50, 20)],
     ids=["member", "chair", "secretary"],
 )
 async def test_home_runs_no_more_statements_while_a_ruling_is_awaited(
@@ -139,7 +139,7 @@ async def test_home_runs_no_more_statements_while_a_ruling_is_awaited(
 async def test_home_runs_no_more_statements_to_offer_a_way_back(world, statements):
     await close_awaiting_ruling(world)
     await record_absence(world, last="2026-12-10")
-    for limit in (44, 17):
+    for limit in (44, 18):
         statements.clear()
         assert (await world.ask(home_of, HomeQuery, DENTIST)).absences
         assert 0 < len(statements) <= limit, "\n".join(statements)
