@@ -11,7 +11,7 @@ from bot.services.common.roles import Phase, Role
 from bot.services.meetings.calling import CallingBrief, CallingQuery, calling
 from bot.services.people.at_meeting import days_off, load_meeting, out_of_phase
 from bot.services.people.in_body import bodies_of, roles_in
-from bot.services.people.looking_at_meetings import MayQuery, why_not
+from bot.services.people.meeting_refusals import MayQuery, why_not
 from bot.services.people.presets import rank_committees
 from bot.services.petitions.meeting_requests import AskingQuery, find_extra_meeting_kind, list_callers, where_to_ask
 from bot.services.read_models.register import BodiesQuery, bodies_to_open_in, may_open_in

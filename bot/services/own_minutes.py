@@ -14,7 +14,8 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.minutes.corrections import WORDS_LIMIT, AnswerCorrection, answer_correction, list_as_accepted
 from bot.services.minutes.minutes import SendMinutes, approved_already, send_minutes
 from bot.services.minutes.stored import find_stored, log_stored
-from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.read_models.left_out import list_contents
 from bot.services.read_models.storing_minutes import store_new_draft
 from bot.services.record.minutes_file import MinutesFile

@@ -20,11 +20,10 @@ from bot.services.decisions.extending import (
     extend_vote,
     find_extension_limit,
 )
-from bot.services.decisions.paper_changes import check_may_change_papers, tell_of_change
+from bot.services.decisions.paper_changes import check_may_change_papers, record_changed_papers, tell_of_change
 from bot.services.decisions.papers import attach_papers, check_room, store_files
 from bot.services.decisions.titles import EditTitle, check_new_title, check_title_editable, edit_title
 from bot.services.people.on_decision import offices
-from bot.services.record.changed_papers import record_changed_papers
 from bot.services.record.rules_input import load_facts
 from bot.services.record.withdrawals import check_free_to_end, check_withdrawal
 from storage.facts import Act

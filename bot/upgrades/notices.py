@@ -10,8 +10,8 @@ from bot.services.common.cover import list_current_cover
 from bot.services.common.messages import notify_about_body
 from bot.services.decisions.committed import ask_committed
 from bot.services.people.confidence import can_read_decision
+from bot.services.people.officer_messages import tell_those_in_charge
 from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.places import tell_those_in_charge
 from bot.services.record.spending import is_committed_amount_due
 from bot.services.registers.changed_balances import Cause, ChangedBalancesQuery, list_changed_balances
 from storage.facts import MandateKind

@@ -174,7 +174,6 @@ def test_only_a_few_files_name_a_message_to_redraw():
         # A sender that lost its lease may have overwritten newer words.
         "storage/store.py",
         # A ballot redraws only the messages of the people who are named.
-        "bot/services/record/deputy_votes.py",
         "bot/services/decisions/quorum_warnings.py",
         "bot/services/record/displaced_votes.py",
     }, "Messages follow their subject. If nothing is stored or logged about it, call tx.changed."

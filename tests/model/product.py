@@ -8,9 +8,9 @@ from typing import NamedTuple
 
 from bot.services.bodies.adoption import AdoptBody, adopt_body
 from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.services.bodies.outside_addresses import give_address
 from bot.services.decisions.budgets import EnterBudget, enter_budget
 from bot.services.duties.owed import to_do
-from bot.services.people.addresses import give_address
 from bot.services.people.at_meeting import load_meeting
 from bot.services.read_models.items import items_of
 from bot.services.record.budgets import budgets_of

@@ -18,10 +18,11 @@ from bot.services.bodies.erasure import Erase, WordsErased, erase
 from bot.services.bodies.handovers import AnswerHandover, answer_handover, change_places
 from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.bodies.newcomers import welcome_members
+from bot.services.bodies.outside_addresses import add_outside_person, store_invitee
 from bot.services.common import crowds
 from bot.services.interests.publication_notices import announce_publishing
-from bot.services.people.addresses import add_outside_person, are_independent
-from bot.services.people.by_email import check_invitees, store_invitee
+from bot.services.people.addresses import are_independent
+from bot.services.people.by_email import check_invitees
 from bot.services.reminders import calendars
 from bot.services.web import address_changes as changes
 from bot.services.web import browsers, slack_accounts

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from bot.services.people.at_meeting import load_meeting, store_presence
+from bot.services.people.at_meeting import load_meeting
+from bot.services.people.sitting_changes import store_presence
 from storage.facts import PresenceState
 from tests.support.outside.pages import find_huw, run
 from tests.support.outside.phone import Phone

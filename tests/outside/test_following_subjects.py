@@ -12,12 +12,12 @@ from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.bodies.erasure import Erase, erase
 from bot.services.bodies.matters import MarkMatter, mark_matter
+from bot.services.bodies.outside_addresses import end_address
 from bot.services.conflicts.abstaining import AskToAbstain, ask_to_abstain
 from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
 from bot.services.decisions.signature import Sign, sign
 from bot.services.decisions.titles import EditTitle, edit_title
 from bot.services.meetings.moving import MoveMeeting, move_meeting
-from bot.services.people.addresses import end_address
 from bot.views.messages import AT_MEETINGS, RENDER
 from storage.queries.redraws import HISTORY
 from tests.support.outside.post_room import NIA, open_post_room

@@ -26,6 +26,7 @@ from bot.rules.facts.record import Channel, Choice
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.services.bodies.contacts import REPLIES, KeepContact, keep_contact
+from bot.services.bodies.outside_addresses import end_address
 from bot.services.common import crowds
 from bot.services.common.files import Wanted, send_file
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
@@ -34,7 +35,6 @@ from bot.services.decisions.signature import Sign, sign
 from bot.services.decisions.vote_reminders import Asked, queue_vote_reminder
 from bot.services.meetings.absences import DEPUTY, ReportAbsence, report_absence
 from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.people.addresses import end_address
 from bot.services.reminders.calendar_entries import entries_of
 from bot.services.reminders.digests import DigestBrief, DigestLine
 from bot.services.reminders.notices import ChooseNotices, choose_notices

@@ -21,7 +21,8 @@ from bot.services.duties.single_task import RemindOwners, remind_owners
 from bot.services.meetings.absences import ReportAbsence, report_absence
 from bot.services.meetings.agenda_editing import AddItems, add_items
 from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
-from bot.services.people.at_meeting import load_meeting, tell_at
+from bot.services.people.at_meeting import load_meeting
+from bot.services.people.meeting_messages import tell_at
 from bot.services.record.confirmation_requests import REQUEST, request_confirmations
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy

@@ -9,7 +9,8 @@ from datetime import datetime
 from bot.rules.facts.record import Channel
 from bot.services.decisions.opening import open_decision
 from bot.services.decisions.proposal import OpenDecision
-from bot.services.people.at_meeting import load_meeting, tell_at
+from bot.services.people.at_meeting import load_meeting
+from bot.services.people.meeting_messages import tell_at
 from tests.support.outside.pages import act_of, count_rows, demo, find_huw, phone, run
 from tests.support.outside.phone import HUW, Phone, list_codes
 from tests.support.services.world import Query

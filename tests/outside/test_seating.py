@@ -12,7 +12,7 @@ from slack_sdk.errors import SlackApiError
 from bot.handlers.core.outside_names import replace_outside_ids
 from bot.handlers.core.pickers import add_second_lists, fold_second_lists
 from bot.services.bodies.new_people import ForNewPerson, check_new_person
-from bot.services.people.addresses import add_outside_person, end_address, give_address
+from bot.services.bodies.outside_addresses import add_outside_person, end_address, give_address
 from bot.slack_simulator.api.chat import compose
 from bot.slack_simulator.blocks.surfaces import check_view
 from bot.slack_simulator.errors import SlackError

@@ -6,9 +6,9 @@ import pytest
 
 from bot.jobs import report_signatory_contacts
 from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.bodies.outside_addresses import store_invitee
 from bot.services.bodies.terms_versions import add_contact
 from bot.services.decisions.signature import Sign, Signed, sign
-from bot.services.people.by_email import store_invitee
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.people import NameOfficers, SeatPeople, name_officers, seat_people

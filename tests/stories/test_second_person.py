@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 
 from bot.interview.cases import list_checks
-from bot.services.people.addresses import give_address
+from bot.services.bodies.outside_addresses import give_address
 from bot.services.setup.activation import AnswerDraft, answer_draft
 from tests.stories.helpers.second_person import answer_examples
 from tests.support.interview.secretary import EN

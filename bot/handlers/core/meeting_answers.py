@@ -22,8 +22,9 @@ from bot.services.meetings.agenda_sending import is_with_others
 from bot.services.meetings.running import ItemSettled
 from bot.services.minutes.corrections import CorrectionAnswered, NotesAmended
 from bot.services.people.current_meeting import is_in_progress
-from bot.services.people.looking_at_meetings import MayQuery, read_known_terms, why_not
+from bot.services.people.looking_at_meetings import read_known_terms
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.people.meeting_refusals import MayQuery, why_not
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
 from bot.services.read_models.meetings import MeetingsQuery, meetings_meant
 from bot.text import Words, own

@@ -42,21 +42,14 @@ from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
 from bot.services.matters.headings import list_parts
 from bot.services.matters.resemblance import Wording
-from bot.services.people.at_meeting import (
-    actors_at,
-    change,
-    first_met,
-    load_meeting,
-    out_of_phase,
-    post_agenda,
-    refuse_at,
-    tell_at,
-    unfit_at,
-)
+from bot.services.people.at_meeting import actors_at, first_met, load_meeting, out_of_phase, unfit_at
 from bot.services.people.chairs_deputy import find_excused_officers, list_agreeing_seats, list_covered_offices
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.meeting_messages import post_agenda, tell_at
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.proxy_vote_receipts import tell_proxy_voters
+from bot.services.people.sitting_changes import change
 from bot.services.record.matter_links import Links, NewBusiness
 from storage.facts import Act, Agreement, Consent, ItemKind, ItemState
 from storage.message_keys import name_agenda

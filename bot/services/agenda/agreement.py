@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import may_set_agenda, sets_agenda
 from bot.services.agenda.items import is_other_business
 from bot.services.agenda.paper_dates import list_links
-from bot.services.people.at_meeting import change, retell_at, tell_at
 from bot.services.people.chairs_deputy import add_deputies
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.meeting_messages import retell_at, tell_at
+from bot.services.people.sitting_changes import change
 from storage.facts import Consent, ItemKind, ItemState
 from storage.message_keys import make_key, name_agenda, name_late_item
 

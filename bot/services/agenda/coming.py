@@ -31,9 +31,10 @@ from bot.services.agenda.schedule import Schedule
 from bot.services.agenda.standing import is_place_for_minutes
 from bot.services.agenda.unfinished import plan_matter, plan_referral, was_to_be_confirmed
 from bot.services.agenda.yearly_business import plan_yearly_moves
-from bot.services.people.at_meeting import change, load_meeting, unsettled
+from bot.services.people.at_meeting import load_meeting, unsettled
 from bot.services.people.meeting_hours import TOGETHER
 from bot.services.people.seats import judged_as_of
+from bot.services.people.sitting_changes import change
 from bot.services.record.outcomes import A_WORD
 from bot.services.record.referrals import list_referrals
 from bot.services.record.unchecked_rules import list_awaited_rules

@@ -17,13 +17,9 @@ from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase, Role
 from bot.services.matters.headings import list_parts
-from bot.services.people.at_meeting import (
-    load_meeting,
-    out_of_phase,
-    refuse_at,
-    roles_at,
-)
+from bot.services.people.at_meeting import load_meeting, out_of_phase, roles_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_refusals import refuse_at
 from storage.facts import Act, SittingState
 from storage.queries.inbox import service_result
 

@@ -21,7 +21,7 @@ from bot.services.matters.headings import find_motion_scope, find_scope, list_pa
 from bot.services.people.at_meeting import (
     load_meeting,
 )
-from bot.services.record.minutes_file import report_confidential_item
+from bot.services.record.minutes_file_questions import report_confidential_item
 from bot.services.votes.petitions import hide_petition
 from storage.facts import DecisionState, ItemState
 

@@ -12,15 +12,12 @@ from bot.services.agenda.notes import NOTE_LIMIT, merge_notes
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
-from bot.services.people.at_meeting import (
-    limit_to_own_messages,
-    load_meeting,
-    refuse_at,
-    unfit_at,
-)
+from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.in_body import acting_in
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.meeting_messages import limit_to_own_messages
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.moves import find_seat
 from bot.services.people.recusals import list_declared_at
 from bot.services.people.stays import load_attendance

@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING
 from bot.rules.parsing.notes import clean_notes
 from bot.services.agenda.notes import check_notes, is_joined, merge_notes, store_note
 from bot.services.agenda.order import is_listed
-from bot.services.people.at_meeting import tell_at, unfit_at
+from bot.services.people.at_meeting import unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_messages import tell_at
 from storage.facts import MinutesState, SittingState
 
 if TYPE_CHECKING:

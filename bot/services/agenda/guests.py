@@ -7,9 +7,10 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.invitations import BELONGING
 from bot.services.common.outside_copies import select_outside
-from bot.services.people.at_meeting import load_meeting, roles_at, tell_at
+from bot.services.people.at_meeting import load_meeting, roles_at
 from bot.services.people.current_meeting import find_current_meeting
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.meeting_messages import tell_at
 from storage.facts import Act, PersonKind, SittingState
 from storage.facts.around_meetings import Pass, PassState
 from storage.message_keys import make_key, name_repeat

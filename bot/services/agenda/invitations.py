@@ -10,15 +10,11 @@ from bot.services.agenda.items import too_late
 from bot.services.common.permissions import INVITERS, not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
-from bot.services.people.at_meeting import (
-    load_meeting,
-    refuse_at,
-    roles_at,
-    tell_at,
-    unfit_at,
-)
+from bot.services.people.at_meeting import load_meeting, roles_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.meeting_messages import tell_at
+from bot.services.people.meeting_refusals import refuse_at
 from storage.facts import Act, Invitation, PersonKind
 from storage.facts.around_meetings import InvitationChange, InvitationState
 from storage.queries.inbox import service_result

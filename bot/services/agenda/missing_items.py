@@ -28,9 +28,10 @@ from bot.services.common.fields import (
 )
 from bot.services.common.refusals import refuse_unknown
 from bot.services.matters.labels import Label, get_sort_key, has_own_numbering, is_part_of, label_items, list_headings
-from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_hours import was_observed
+from bot.services.people.meeting_refusals import refuse_at
 from storage.facts import Act
 
 if TYPE_CHECKING:

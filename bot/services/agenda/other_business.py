@@ -13,8 +13,9 @@ from bot.services.agenda.agreement import proposed
 from bot.services.agenda.items import find_item_deadline
 from bot.services.agenda.leftovers import has_title
 from bot.services.agenda.order import place_item
-from bot.services.people.at_meeting import change, unfit_at
+from bot.services.people.at_meeting import unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.sitting_changes import change
 from storage.facts import ItemState, StandingItem
 
 if TYPE_CHECKING:

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.order import is_listed
 from bot.services.agenda.upload_readers import can_read_upload, list_item_uploads
-from bot.services.people.at_meeting import load_meeting, tell_at
+from bot.services.people.at_meeting import load_meeting
+from bot.services.people.meeting_messages import tell_at
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import ItemState, SittingState
 

@@ -11,9 +11,10 @@ from bot.services.agenda.agreement import note_edit, setters
 from bot.services.agenda.items import lies_ahead
 from bot.services.agenda.order import is_listed
 from bot.services.agenda.paper_dates import count_missing, date_links
-from bot.services.people.at_meeting import PAPERS_CHANGED, days_off, name_papers_offer, tell_at, unfit_at
+from bot.services.people.at_meeting import PAPERS_CHANGED, days_off, name_papers_offer, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_hours import dispersed
+from bot.services.people.meeting_messages import tell_at
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import SittingState
 

@@ -15,19 +15,13 @@ from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, cl
 from bot.services.common.permissions import PERMISSIONS, not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
-from bot.services.people.at_meeting import (
-    change,
-    find_first_agenda_post,
-    load_meeting,
-    out_of_phase,
-    post_agenda,
-    refuse_at,
-    roles_at,
-    unfit_at,
-)
+from bot.services.people.at_meeting import find_first_agenda_post, load_meeting, out_of_phase, roles_at, unfit_at
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_hours import TOGETHER
+from bot.services.people.meeting_messages import post_agenda
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.sitting_changes import change
 from storage.facts import Act, ItemKind
 from storage.queries.inbox import service_result
 

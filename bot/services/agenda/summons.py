@@ -22,8 +22,9 @@ from bot.services.common.agenda_posts import list_agenda_posts
 from bot.services.common.refusals import refuse_unknown
 from bot.services.matters.headings import find_scope
 from bot.services.matters.labels import label_items, list_headings
-from bot.services.people.at_meeting import days_off, load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import days_off, load_meeting, unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.record.outcomes import list_motions
 from storage.facts import Act, DecisionState, ItemKind, StandingItem
 from storage.queries.inbox import service_result

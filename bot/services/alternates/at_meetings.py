@@ -12,12 +12,13 @@ from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify, notify_each_time
 from bot.services.common.permissions import not_met
 from bot.services.common.write_ups import has_card
-from bot.services.people.at_meeting import after_votes, list_notified_seats, load_meeting, open_at, tell_at
+from bot.services.people.at_meeting import after_votes, list_notified_seats, load_meeting, open_at
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.came import sent_enough
 from bot.services.people.in_body import may_sit
 from bot.services.people.meeting_cover import list_ended_since
 from bot.services.people.meeting_hours import dispersed
+from bot.services.people.meeting_messages import tell_at
 from bot.services.people.recusals import recusals_on, recusals_on_item
 from bot.services.people.seats import judged_as_of
 from bot.services.people.unconfirmed_alternates import latest, unsent

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from bot.rules.facts.findings import Refusal
+from bot.services.alternates.cover_choices import record_choice
 from bot.services.alternates.cover_facts import CoverFacts, load_cover_facts
 from bot.services.alternates.ending_mandates import end
 from bot.services.alternates.mandate_spans import Span, meet, span_of
@@ -14,7 +15,6 @@ from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.matters.interests import get_interest_id
 from bot.services.people.away import list_absences
-from bot.services.people.cover_choices import record_choice
 from storage.facts import Act, Body, Mandate, MandateKind
 from storage.facts.absences import CoverAnswer
 from storage.message_keys import make_key

@@ -12,6 +12,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
 from bot.rules.terms.counting_seats import list_own_seats
 from bot.services.alternates.applied_mandates import join_open_votes
+from bot.services.alternates.cover_choices import record_choice
 from bot.services.alternates.mandate_messages import (
     list_cut_short,
     on_record,
@@ -28,7 +29,6 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.address_checks import request_address_checks
 from bot.services.people.at_meeting import days_off
 from bot.services.people.came import sent_enough
-from bot.services.people.cover_choices import record_choice
 from bot.services.people.in_body import may_sit
 from bot.services.people.meeting_notices import send_missed_notices
 from bot.services.people.on_decision import actor_without_seat

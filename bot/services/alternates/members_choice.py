@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from bot.rules.conduct.acting import asks_for_authority
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.alternates.candidates import People, candidates
+from bot.services.alternates.cover_choices import record_choice
 from bot.services.alternates.ending_mandates import end
 from bot.services.alternates.mandate_spans import Span
 from bot.services.alternates.mandates import cannot_act, offer_mandate, seat_in
@@ -20,7 +21,6 @@ from bot.services.common.messages import list_members, notify_about_body
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.away import list_absences
-from bot.services.people.cover_choices import record_choice
 from bot.services.people.in_body import roles_in
 from storage.facts import Act, Body, Mandate, MandateKind
 from storage.facts.absences import CoverAnswer, CoverChoice

@@ -9,6 +9,7 @@ from bot.rules.conduct.acting import asks_for_authority
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
 from bot.services.alternates.applied_mandates import call_named_deputies
+from bot.services.alternates.cover_choices import record_choice
 from bot.services.alternates.offers import end_nomination
 from bot.services.alternates.settling_cover import settle_cover
 from bot.services.alternates.vote_deputies import check_nominee, record_answer, seat_settled, store_nomination
@@ -18,7 +19,6 @@ from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.permissions import check_permission, check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
-from bot.services.people.cover_choices import record_choice
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import recusals_on
 from bot.services.people.seats import signs_for

@@ -13,9 +13,11 @@ from bot.services.matters.headings import find_scope
 from bot.services.matters.shared_interests import (
     list_item_interests,
 )
-from bot.services.people.at_meeting import list_notified_seats, load_meeting, open_at, refresh_panel, store_presence
+from bot.services.people.at_meeting import list_notified_seats, load_meeting, open_at
 from bot.services.people.attendance import AttendanceList, load_attendance_list
+from bot.services.people.meeting_messages import refresh_panel
 from bot.services.people.recusals import as_conflict, find_replaced_members, list_declared_at, recusals, recusals_on
+from bot.services.people.sitting_changes import store_presence
 from bot.services.record.displaced_votes import void_displaced_votes
 from bot.services.record.outcomes import ended
 from bot.services.record.roll import list_mandates

@@ -9,15 +9,11 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.messages import retire_request
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
-from bot.services.people.at_meeting import (
-    after_votes,
-    change,
-    load_meeting,
-    refuse_at,
-    retell_at,
-    unfit_at,
-)
+from bot.services.people.at_meeting import after_votes, load_meeting, unfit_at
 from bot.services.people.chair_order import find_absentees
+from bot.services.people.meeting_messages import retell_at
+from bot.services.people.meeting_refusals import refuse_at
+from bot.services.people.sitting_changes import change
 from storage.facts import Act, SittingState
 from storage.facts.around_meetings import Chairing
 from storage.queries.inbox import service_result

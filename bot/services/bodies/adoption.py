@@ -13,13 +13,14 @@ from bot.rules.parsing.addresses import straighten
 from bot.rules.terms.reading import TermsError, read_terms
 from bot.services.bodies.holders import Place, Term, enrol
 from bot.services.bodies.left_rules import notify_left_rules
+from bot.services.bodies.outside_addresses import store_invitee
 from bot.services.bodies.parent_naming import PlaceBelow, place_below
 from bot.services.bodies.short_names import KEY, free_key
 from bot.services.bodies.terms_versions import add_contact, first_version
 from bot.services.common.fields import CLOCKS_CHANGE, FieldErrors, check_words, clean_text, read_deadline
 from bot.services.imports.preview import Preview, build_preview
 from bot.services.imports.taking_in import EarlierTaken, TakeEarlier, take_earlier
-from bot.services.people.by_email import check_invitees, list_invitees, store_invitee
+from bot.services.people.by_email import check_invitees, list_invitees
 from bot.services.people.places import offices_of
 from storage.facts import Act, Body, Meeting, PersonKind, PlaceKind
 from storage.message_keys import make_key

@@ -16,7 +16,8 @@ from bot.services.common.messages import describe_body, notify, notify_channel, 
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.in_body import bodies_of
-from bot.services.people.places import roles_in, tell_those_in_charge
+from bot.services.people.officer_messages import tell_those_in_charge
+from bot.services.people.places import roles_in
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState, PersonKind

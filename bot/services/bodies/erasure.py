@@ -10,12 +10,12 @@ from bot.papers import Paper
 from bot.papers.kept import said_in, unpacked
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.bodies.erasure_preview import ErasurePreview, Remains, list_places, list_remains, make_token
+from bot.services.bodies.outside_addresses import unlink_account
 from bot.services.common.fields import REASON_LIMIT, TEXT_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.sent_files import recall_erased_files
 from bot.services.minutes.erasing import Erasure, erase_from_minutes, erase_from_paper, find_in_minutes
-from bot.services.people.addresses import unlink_account
 from bot.services.people.in_body import bodies_for, has_active_part
 from bot.services.people.places import roles_in
 from storage.facts import Act

@@ -34,12 +34,12 @@ from bot.services.bodies.handover_requests import (
     seconders,
 )
 from bot.services.bodies.office_moves import OFFICE_PLACES
+from bot.services.bodies.outside_addresses import approve_address
 from bot.services.bodies.seating import UNANSWERED, Succession
 from bot.services.common.fields import FieldErrors
 from bot.services.common.messages import notify_about_body
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.people.addresses import approve_address
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import signing_office
 from storage.facts import Act, Body

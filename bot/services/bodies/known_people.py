@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from bot.rules.parsing.letters import beginning
 from bot.services.bodies.channels import person_left
 from bot.services.bodies.leavers import end_closed_accounts_cover
+from bot.services.bodies.outside_addresses import store_person
 from bot.services.common.fields import clean_text
-from bot.services.people.addresses import store_person
 from bot.services.people.in_body import bodies_for
 from storage.facts import Act, Person, PersonKind
 from storage.queries.inbox import service_result

@@ -9,6 +9,7 @@ from datetime import datetime
 from bot.rules.facts.record import Channel
 from bot.services.alternates.applied_mandates import LIMIT, call_named_deputies
 from bot.services.alternates.cover_answers import record_ending
+from bot.services.alternates.cover_choices import record_choice
 from bot.services.alternates.mandate_messages import refresh_mandate_messages, tell_mandate
 from bot.services.alternates.offers import end_choices_of, end_nomination, end_proxy
 from bot.services.alternates.settling_cover import settle_cover
@@ -16,7 +17,6 @@ from bot.services.alternates.vote_stand_ins import end_leavers_stand_in
 from bot.services.common.cover import HOLDER_LEFT, MEMBER_LEFT, is_current, list_meeting_cover
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify
-from bot.services.people.cover_choices import record_choice
 from bot.services.people.held_meetings import list_held
 from bot.services.people.moves import find_seat
 from storage.facts import (

@@ -16,10 +16,11 @@ from bot.services.decisions.casting_vote import follow_step, review_ties
 from bot.services.decisions.entry_answers import settle_entry
 from bot.services.meetings.attendance import noted
 from bot.services.meetings.beginning import notify_chairs
-from bot.services.people.at_meeting import JUST_AFTER, after_votes, change, load_meeting, open_at
+from bot.services.people.at_meeting import JUST_AFTER, after_votes, load_meeting, open_at
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import dispersed, was_observed
 from bot.services.people.presiding import presides_there
+from bot.services.people.sitting_changes import change
 from bot.services.record.facts import DecisionFacts
 from bot.services.record.rules_input import load_facts
 from storage.facts import Appointment, Decision

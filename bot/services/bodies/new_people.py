@@ -10,11 +10,11 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.addresses import email_typed, find_unsendable, has_stray_words
 from bot.services.bodies.known_people import NAME_LIMIT
+from bot.services.bodies.outside_addresses import add_outside_person
 from bot.services.common.fields import FieldErrors, check_words, clean_text, explain_bad_email
 from bot.services.common.messages import notify_about_body
 from bot.services.common.visibility import Shown, can_see
 from bot.services.people.address_checks import list_confirmers, list_waiting
-from bot.services.people.addresses import add_outside_person
 from bot.services.people.by_email import check_namesake, list_slack_users
 from bot.services.people.in_body import has_part, roles_in
 from bot.services.people.names import plain_name

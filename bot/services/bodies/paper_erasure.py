@@ -14,9 +14,8 @@ from bot.services.bodies.erasure import WordsErased, check_authority
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.common.sent_files import recall_erased_paper
-from bot.services.decisions.paper_changes import tell_of_change
+from bot.services.decisions.paper_changes import record_changed_papers, tell_of_change
 from bot.services.people.at_meeting import load_meeting
-from bot.services.record.changed_papers import record_changed_papers
 from storage.facts import Act, DecisionState
 from storage.proof.matching import Phrase
 

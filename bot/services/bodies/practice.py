@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from bot.rules.engine.decide import judge_votes
 from bot.rules.facts.findings import Finding, Refusal, Result
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
-from bot.services.common.outside_copies import copy_outside
+from bot.services.common.copying_outside import copy_outside
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.proposals import may_open_some
 from bot.services.people.on_decision import actors, doubled_seats

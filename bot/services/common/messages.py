@@ -8,9 +8,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
+from bot.services.common.copying_outside import copy_outside
 from bot.services.common.cover import is_current, is_in_force, list_accepted_cover
+from bot.services.common.decided_alone import is_decided_alone
 from bot.services.common.interest_receipts import release_receipts
-from bot.services.common.outside_copies import copy_outside, list_outside
+from bot.services.common.outside_copies import list_outside
 from bot.services.common.write_ups import (
     HELD_WITH_MOTION,
     HELD_WITHOUT_CARD,
@@ -202,11 +204,6 @@ def retire_closed_request(tx: Transaction, kind: str, about: str, person: str, *
     earlier = tx.parcel(make_key(kind, about, person))
     if earlier is not None and earlier.data.get(flag):
         retire_request(tx, kind, about, person)
-
-
-def is_decided_alone(tx: Transaction, decision: Decision) -> bool:
-    """Return whether one person takes the decision. The channel then gets only its card, and no separate result."""
-    return tx.terms_on(decision).channels[decision.channel].alone
 
 
 def refresh_result(tx: Transaction, decision: Decision, *, is_announced: bool = False) -> None:

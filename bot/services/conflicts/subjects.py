@@ -31,9 +31,10 @@ from bot.services.decisions.ruling_effects import (
 )
 from bot.services.decisions.successors import can_bar_seat
 from bot.services.matters.headings import list_governed_motions
-from bot.services.people.at_meeting import load_meeting, refuse_at
+from bot.services.people.at_meeting import load_meeting
 from bot.services.people.item_rulings import is_open_to_ruling, list_part_entries
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.occasion import Occasion
 from bot.services.people.on_decision import get_seat_holders, right_to_vote
 from bot.services.people.presiding import Presiding, presides_there

@@ -24,8 +24,10 @@ from bot.services.meetings.show_of_hands import record_count, record_show_of_han
 from bot.services.meetings.tabling import DecisionPut, PutDecision, put_decision
 from bot.services.meetings.untouched import fingerprint, list_untouched_parts
 from bot.services.meetings.vote_requests import open_in_slack
-from bot.services.people.at_meeting import load_meeting, open_at, refuse_at, tell_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, open_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_messages import tell_at
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.record.outcomes import ended, list_motions
 from bot.services.votes.counts import RecordCount
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, HandsRecorded, RecordHands, find_show_of_hands

@@ -17,7 +17,8 @@ from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_unknown
 from bot.services.console.opening_items import OpenItem, open_item
 from bot.services.matters.interests import list_interests
-from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.record.outcomes import list_motions
 from storage.facts import Act, ItemKind, ItemState, StandingItem
 

@@ -9,7 +9,8 @@ from bot.services.agenda.standing import is_welcome
 from bot.services.alternates.seat_returns import return_seats
 from bot.services.meetings.running import find_next_item
 from bot.services.meetings.untouched import finish_untouched
-from bot.services.people.at_meeting import change, load_meeting, unsettled
+from bot.services.people.at_meeting import load_meeting, unsettled
+from bot.services.people.sitting_changes import change
 from storage.facts import ItemState, SittingState
 
 if TYPE_CHECKING:

@@ -12,8 +12,9 @@ from bot.services.common.fields import FieldErrors
 from bot.services.common.refusals import refuse_unknown
 from bot.services.console.note_drafts import find_draft
 from bot.services.minutes.corrections import AmendNotes, NotesAmended, amend_notes
-from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_refusals import refuse_at
 from storage.facts import Act, SittingState
 
 if TYPE_CHECKING:

@@ -15,7 +15,7 @@ from bot.services.corrections.opening_list import correct_opening_list
 from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, guest_key, note_acting, note_others
 from bot.services.meetings.beginning import Begin, Preside, begin, preside
 from bot.services.meetings.deputy_cover import Cover, find_plain_cover, list_covers
-from bot.services.people.at_meeting import list_notified_seats, load_meeting, store_presence
+from bot.services.people.at_meeting import list_notified_seats, load_meeting
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.away import find_away
 from bot.services.people.chair_order import find_alternate_chairs, has_equal_chairs, rank_chairs
@@ -23,6 +23,7 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.recusals import find_replaced_at
 from bot.services.people.room import THERE
 from bot.services.people.secretaries import map_secretary_lines
+from bot.services.people.sitting_changes import store_presence
 from bot.services.record.roll import list_mandates
 from storage.facts import Act, Mandate, MandateKind, PresenceState
 from storage.facts.record_corrections import AttendanceChange

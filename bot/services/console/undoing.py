@@ -10,8 +10,9 @@ from bot.services.agenda.deferred_parts import pass_on_deferral
 from bot.services.common.refusals import refuse_unknown
 from bot.services.console.opening_items import OpenItem
 from bot.services.meetings.running import ItemTaken
-from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.record.outcomes import list_motions
 from storage.facts import ItemState
 

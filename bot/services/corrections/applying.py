@@ -30,13 +30,13 @@ from bot.services.people.at_meeting import open_at
 from bot.services.people.confidence import can_read_decision
 from bot.services.record.confirmers import choose_meeting_confirmers
 from bot.services.record.disputes import changes_result, matters
-from bot.services.record.named_votes import mark_recorded_vote
 from bot.services.record.outcomes import list_motions, outcome_now
 from bot.services.record.participants import list_participants, list_ratifiers
 from bot.services.record.ratification_roll import load_as_held
 from bot.services.record.referrals import find_passing_result, is_taken_over
 from bot.services.record.rules_input import load_facts
 from bot.services.record.second_person import has_avoided_rule
+from bot.services.votes.show_of_hands import mark_recorded_vote
 from storage.facts import DecisionState, ItemState
 from storage.facts.around_meetings import Claim, Denies
 from storage.facts.record_corrections import (

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.forecast.ratified import RULING_NEEDED
 from bot.services.common.messages import refresh_result
-from bot.services.common.write_ups import remove_from_sent_receipts
+from bot.services.common.write_up_messages import remove_from_sent_receipts
 from bot.services.corrections.ratifications import list_questions, log_answer, void_answer
 from bot.services.decisions.ratification import hold_answer, needs_confirming, record_answer, release_answer
 from bot.services.meetings.quorum import inquorate_there

@@ -24,8 +24,9 @@ from bot.services.corrections.waiting import (
 )
 from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.services.minutes.minutes import approved_already
-from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.confidence import can_read_decision
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.record.ratification_roll import load_as_held
 from bot.services.votes.counts import BY_ORGANISATION
 from storage.facts.record_corrections import (

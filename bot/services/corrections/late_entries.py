@@ -12,8 +12,9 @@ from bot.services.corrections.checks import check_seat_can_pass
 from bot.services.corrections.drafts import CorrectionsSaved, Drafted, build_draft, list_missing, store_draft
 from bot.services.corrections.interests import list_declared
 from bot.services.corrections.waiting import enter_corrections
-from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.record.ratification_roll import load_as_held
 from storage.facts.record_corrections import InterestChange, RecordCorrection
 

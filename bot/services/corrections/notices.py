@@ -23,7 +23,8 @@ from bot.services.decisions.signature import REQUEST as SIGNATURE_REQUEST
 from bot.services.decisions.signature import ask_signatories, signatories
 from bot.services.decisions.spending_notices import list_spenders
 from bot.services.minutes.corrections import REDRAFTED, list_as_accepted
-from bot.services.people.at_meeting import load_meeting, tell_at
+from bot.services.people.at_meeting import load_meeting
+from bot.services.people.meeting_messages import tell_at
 from bot.services.people.presiding import presider
 from bot.services.people.stays import ARRIVED
 from bot.services.record.disputes import is_stopped, waits_for

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.common.write_ups import RECEIPT, remove_from_batch
+from bot.services.common.write_up_messages import remove_from_batch
+from bot.services.common.write_ups import RECEIPT
 from bot.services.corrections.ratifications import list_questions
 from bot.services.decisions import committed
 from bot.services.decisions.ratification import announce_answer, send_stop_notices

@@ -14,8 +14,11 @@ from bot.services.corrections.drafts import load_for_correction
 from bot.services.corrections.waiting import list_waiting
 from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.services.minutes.write_up_answers import reopen_refused_items
-from bot.services.people.at_meeting import announce_at, change, refuse_at, unsettled
+from bot.services.people.at_meeting import unsettled
 from bot.services.people.held_meetings import list_held
+from bot.services.people.meeting_messages import announce_at
+from bot.services.people.meeting_refusals import refuse_at
+from bot.services.people.sitting_changes import change
 from storage.facts import MinutesState, SittingState
 from storage.facts.record_corrections import CorrectionState
 from storage.queries.inbox import service_result

@@ -30,9 +30,10 @@ from bot.services.matters.interests import has_interest
 from bot.services.meetings.quorum import inquorate_there, without_unsent
 from bot.services.minutes.corrections import WORDS_LIMIT, amended
 from bot.services.minutes.minutes import update_draft
-from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.confidence import can_read_decision, decision_told
 from bot.services.people.meeting_hours import before_its_time
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.stays import ARRIVED
 from bot.services.record.confirmers import are_partners_unanimous, is_answerable, list_authors
 from bot.services.record.disputes import is_disputed

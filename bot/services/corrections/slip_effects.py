@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.deferred_parts import pass_on_deferral
 from bot.services.common.messages import notify, refresh_card, send_confidential_copies
-from bot.services.common.write_ups import HELD_WITHOUT_CARD, find_held_batch, queue_receipts, remove_from_batch
+from bot.services.common.write_up_messages import queue_receipts, remove_from_batch
+from bot.services.common.write_ups import HELD_WITHOUT_CARD, find_held_batch
 from bot.services.corrections.ratification_slips import follow_answer_slip
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.closing import find_result_recipients

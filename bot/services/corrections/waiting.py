@@ -18,7 +18,8 @@ from bot.services.corrections.slip_holds import leaves_wrong_hold
 from bot.services.corrections.slips import is_slip
 from bot.services.decisions.late_interests import discard_warnings, warn_of_later_bars
 from bot.services.minutes.minutes import update_draft
-from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.record.ratification_log import is_vote_secret
 from bot.services.record.ratification_roll import load_as_held
 from storage.canonical import canonical

@@ -13,22 +13,23 @@ from bot.rules.facts.record import THIRD_EDITION, Capacity, Channel
 from bot.rules.forecast.early import may_close_early
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.crowds import is_crowd
+from bot.services.common.decided_alone import is_decided_alone
 from bot.services.common.messages import (
     announce,
     get_body,
-    is_decided_alone,
     list_deputies,
     notify,
     refresh_card,
     send_confidential_copies,
 )
-from bot.services.common.write_ups import find_held_batch, hold_motion
+from bot.services.common.write_up_messages import hold_motion
+from bot.services.common.write_ups import find_held_batch
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.successors import reseat_interests
-from bot.services.people.binding_votes import store_binding
+from bot.services.people.binding_votes import load_proxies
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.early_close import compute_wait_end, find_last_answer, must_stay_open
@@ -288,3 +289,10 @@ def _find_hands_with_lead(tx: Transaction, facts: DecisionFacts, outcome: Outcom
         if outcome.refused.get(seat) == NOT_THE_LEAD and lead is not None and lead.choice is hand.choice:
             people.add(hand.cast_by)
     return people
+
+
+def store_binding(tx: Transaction, decision: Decision) -> None:
+    """Store the proxies of a closing decision as they are counted, so that a recount reads them in the same way."""
+    for stored, counted in zip(tx.proxies(decision.id), load_proxies(tx, decision), strict=True):
+        if stored != counted:
+            tx.bind_proxy(counted)

@@ -10,8 +10,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.parsing.currencies import format_sum
 from bot.rules.terms.bands import find_class_for_cost
 from bot.services.record.disputes import is_in_force
-from bot.services.record.entries import will_be_in_force
-from bot.services.record.outcomes import can_replace, find_rescinded, list_versions
+from bot.services.record.outcomes import can_replace, find_rescinded, list_versions, will_be_in_force
 from bot.services.record.spending_reports import with_cost
 
 if TYPE_CHECKING:

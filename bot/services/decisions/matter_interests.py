@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel, Ruling
 from bot.services.agenda.item_interests import apply_to_item
+from bot.services.alternates.cover_choices import record_choice
 from bot.services.alternates.settling_cover import settle_cover
 from bot.services.decisions.casting_vote import EndTie, end_due_tie
 from bot.services.decisions.late_interests import warn_of_later_bars
@@ -25,7 +26,6 @@ from bot.services.matters.shared_interests import (
     list_ruled_matters,
 )
 from bot.services.people.bars import find_recorded_lift
-from bot.services.people.cover_choices import record_choice
 from bot.services.people.on_decision import seats_of
 from bot.services.people.presiding import Presiding, presiding_over
 from bot.services.people.ruling_requests import forward_requests

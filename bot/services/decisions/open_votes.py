@@ -7,9 +7,8 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.money import find_money_class
 from bot.rules.facts.findings import Finding, Result
 from bot.services.common.spending import is_spending
-from bot.services.record.entries import is_being_written_up, will_be_in_force
 from bot.services.record.lost_before import bare
-from bot.services.record.outcomes import ended, list_versions, opened_again
+from bot.services.record.outcomes import ended, is_being_written_up, list_versions, opened_again, will_be_in_force
 from storage.facts import DecisionState
 
 if TYPE_CHECKING:

@@ -16,11 +16,14 @@ from bot.services.decisions.proposals import openers
 from bot.services.decisions.reopening import list_everybody, tell_those_who_acted
 from bot.services.people.confidence import can_read_decision
 from bot.services.people.on_decision import SECRETARIAT, offices
-from bot.services.record.changed_papers import record_changed_papers
+from bot.services.record.changed_papers import PAPERS_CHANGED
+from bot.services.record.rules_input import load_facts
 from storage.facts import Act
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from bot.rules.terms.parts import Terms
     from storage.facts import Decision
     from storage.facts.proposals import Proposal
@@ -104,3 +107,33 @@ def tell_of_change(
         others = list_everybody(tx, decision) | {seat.person for seat in tx.electorate(decision.id) if seat.person}
     data = {"by": tx.act.person, "added": added, "removed": is_removal, "note": note}
     tell_those_who_acted(tx, VOTE_CHANGED, decision, data, besides=others, about=tx.new_id())
+
+
+def record_changed_papers(
+    tx: Transaction, decision: Decision, uploads: Sequence[str], *, is_removal: bool, by: str = ""
+) -> None:
+    """Record a change to an open vote's papers, if anyone else has voted. `by` defaults to the actor."""
+    if not uploads:
+        return
+    by = by or tx.act.person
+    voters = _map_voters(tx, decision)
+    if set(voters.values()) <= {by}:
+        return
+    tx.update_decision(decision.id, has_changed_papers=True)
+    data = {"ref": decision.ref, "uploads": list(uploads), "by": by, "removed": is_removal}
+    tx.log(decision.body, PAPERS_CHANGED, {**data, "voted": len(voters)}, decision=decision.id)
+
+
+def _map_voters(tx: Transaction, decision: Decision) -> dict[str, str]:
+    """Return who chose each seat's vote or response so far."""
+    facts = load_facts(tx, decision)
+    used = {vote.proxy for vote in facts.proxy_votes}
+    voters = {}
+    for proxy in facts.proxies_in_force:
+        if proxy.instruction is not None:
+            voters[proxy.grantor] = proxy.lodged_by
+        elif proxy.id in used:
+            voters[proxy.grantor] = proxy.holder_person
+    if facts.consenting:
+        return voters | {seat: answer.person for seat, answer in facts.consensus.items()}
+    return voters | {ballot.seat: ballot.cast_by for ballot in facts.ballots}

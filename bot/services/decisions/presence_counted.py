@@ -13,7 +13,8 @@ from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import MeetingVote
 from bot.rules.forecast.ratified import count_proxy_votes
 from bot.services.common.messages import notify, refresh_notification
-from bot.services.common.write_ups import add_to_batch, find_held_batch, queue_receipts
+from bot.services.common.write_up_messages import add_to_batch, queue_receipts
+from bot.services.common.write_ups import find_held_batch
 from bot.services.matters.headings import find_scope
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.proxy_instructions import find_motion_vote, map_instructions

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Result
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.messages import announce, list_deputies, list_members, notify, refresh_result
-from bot.services.common.write_ups import remove_from_sent_receipts
+from bot.services.common.write_up_messages import remove_from_sent_receipts
 from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.meeting_denials import apply_earlier_denials
 from bot.services.decisions.presence_counted import tell_ratified

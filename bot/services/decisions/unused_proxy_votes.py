@@ -6,7 +6,8 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.forecast.ratified import count_proxy_votes
-from bot.services.common.write_ups import RECEIPT, Batch, list_held_batches, queue_receipts
+from bot.services.common.write_up_messages import queue_receipts
+from bot.services.common.write_ups import RECEIPT, Batch, list_held_batches
 from bot.services.decisions.presence_counted import list_absent_proxies
 from bot.services.matters.headings import find_scope
 from bot.services.people.proxy_instructions import find_motion_vote, map_instructions

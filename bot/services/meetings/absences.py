@@ -13,6 +13,7 @@ from bot.rules.facts.findings import Refusal
 from bot.services.alternates.absence_messages import describe_deputy
 from bot.services.alternates.absent_holders import warn_of_absence, warn_of_missed_vote
 from bot.services.alternates.cover_answers import choose_deputy, choose_no_one
+from bot.services.alternates.cover_choices import record_choice
 from bot.services.alternates.ending_mandates import end
 from bot.services.alternates.lodged_votes import can_instruct
 from bot.services.alternates.mandate_messages import get_confirmation_kind, tell_mandate
@@ -41,7 +42,6 @@ from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.meetings.proxy_votes import ProxyVotesLodged, check_items, lodge_own_votes, update_open_motions
 from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.away import describe_missed_meetings, list_absences
-from bot.services.people.cover_choices import record_choice
 from bot.services.people.proxy_instructions import find_instructions
 from bot.services.people.proxy_vote_receipts import has_apologies_message
 from bot.services.record.awaited_rulings import forward_all_requests

@@ -35,9 +35,11 @@ from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.agenda_check import AgendaCheck, LineAnswers, apply_answers, build_check, check_answers
 from bot.services.meetings.agenda_renaming import check_not_in_notice, check_title, find_title_links, rename
-from bot.services.people.at_meeting import change, load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_hours import is_agenda_past
+from bot.services.people.meeting_refusals import refuse_at
+from bot.services.people.sitting_changes import change
 from storage.facts import Act, Consent, ItemKind
 from storage.queries.inbox import service_result
 

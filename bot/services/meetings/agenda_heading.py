@@ -9,7 +9,7 @@ from bot.rules.facts.findings import Refusal
 from bot.services.agenda.agreement import note_edit
 from bot.services.common.fields import FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.meetings.agenda_editing import AgendaEdited, load_editable
-from bot.services.people.at_meeting import change
+from bot.services.people.sitting_changes import change
 from storage.facts import Act
 
 if TYPE_CHECKING:

@@ -19,9 +19,11 @@ from bot.services.agenda.agreement import (
 from bot.services.agenda.coming import prepared, update_agendas
 from bot.services.common.permissions import not_met
 from bot.services.meetings.agenda_editing import EDIT, load_editable
-from bot.services.people.at_meeting import load_meeting, post_agenda, refuse_at, tell_at
+from bot.services.people.at_meeting import load_meeting
 from bot.services.people.chairs_deputy import list_agreeing_seats
 from bot.services.people.meeting_hours import is_agenda_past
+from bot.services.people.meeting_messages import post_agenda, tell_at
+from bot.services.people.meeting_refusals import refuse_at
 from storage.facts import Act
 from storage.message_keys import make_key, name_agenda
 from storage.queries.inbox import service_result

@@ -16,9 +16,10 @@ from bot.services.agenda.agreement import (
 )
 from bot.services.common.cover import MEETING_LENGTH
 from bot.services.meetings.standing_down import agreed_to_stand_down, ask_to_stand_down
-from bot.services.people.at_meeting import load_meeting, tell_at
+from bot.services.people.at_meeting import load_meeting
 from bot.services.people.chairs_deputy import find_excused_officers, list_agreeing_seats
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.meeting_messages import tell_at
 from storage.facts import Appointment, Consent, PlaceKind, SittingState
 from storage.message_keys import make_key, name_agenda
 from storage.transaction import Transaction

@@ -20,14 +20,9 @@ from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
 from bot.services.meetings.attendance import note, noted
 from bot.services.meetings.ratification import find_pending_ratifications
-from bot.services.people.at_meeting import (
-    after_votes,
-    announce_at,
-    load_meeting,
-    refuse_at,
-    retell_at,
-    tell_at,
-)
+from bot.services.people.at_meeting import after_votes, load_meeting
+from bot.services.people.meeting_messages import announce_at, retell_at, tell_at
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.unconfirmed_alternates import latest, without_withdrawn
 from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.confirmation_requests import request_confirmations

@@ -14,18 +14,14 @@ from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.messages import retire_request
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.quorum import quorum_at
-from bot.services.people.at_meeting import (
-    load_meeting,
-    refuse_at,
-    retell_at,
-    tell_at,
-    unfit_at,
-)
+from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.chair_order import find_absentees
 from bot.services.people.coming_vacancies import list_vacated_seats
 from bot.services.people.looking_at_meetings import find_expected_chair
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.meeting_messages import retell_at, tell_at
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.proxy_instructions import add_unheld, apply_instructions, has_lodged_votes
 from bot.services.people.proxy_vote_receipts import has_apologies_message, will_confirm_apologies

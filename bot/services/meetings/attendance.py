@@ -14,6 +14,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.counting_seats import map_second_seats
 from bot.services.alternates.absence_messages import set_apologies_sent
 from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, put_out, take_seat, vouch
+from bot.services.alternates.cover_choices import record_choice
 from bot.services.alternates.seat_returns import (
     follow_rulings,
     is_replaced,
@@ -34,29 +35,19 @@ from bot.services.meetings.apologies import ask_absent, sent_apologies, welcome_
 from bot.services.meetings.mistaken_hands import has_voted_personally, set_aside_hands
 from bot.services.meetings.vote_requests import ask_members_present
 from bot.services.people.address_checks import request_address_checks
-from bot.services.people.at_meeting import (
-    change,
-    limit_to_own_messages,
-    list_notified_seats,
-    load_meeting,
-    named_for,
-    open_at,
-    out_of_phase,
-    refresh_panel,
-    refuse_at,
-    store_presence,
-    unfit_at,
-)
+from bot.services.people.at_meeting import list_notified_seats, load_meeting, named_for, open_at, out_of_phase, unfit_at
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.away import list_absences
 from bot.services.people.chair_order import find_absentees
-from bot.services.people.cover_choices import record_choice
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import dispersed
+from bot.services.people.meeting_messages import limit_to_own_messages, refresh_panel
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.proxy_notices import update_proxy_notices
 from bot.services.people.proxy_vote_receipts import has_apologies_message
 from bot.services.people.ruling_requests import forward_meeting_requests
 from bot.services.people.secretaries import map_secretary_lines
+from bot.services.people.sitting_changes import change, store_presence
 from bot.services.people.stays import NOT_THERE, find_attenders, list_doubtful_stays
 from bot.services.record.displaced_votes import ask_freed_deputies, void_displaced_votes
 from bot.services.record.roll import list_mandates

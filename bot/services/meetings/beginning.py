@@ -19,24 +19,17 @@ from bot.services.matters.headings import list_parts
 from bot.services.meetings.apologies import sent_apologies
 from bot.services.meetings.attendance import Noted, note, noted, own_place
 from bot.services.meetings.hand_over import check_hand_over, list_earlier_item_chairs
-from bot.services.people.at_meeting import (
-    after_votes,
-    change,
-    load_meeting,
-    named_for,
-    open_at,
-    refuse_at,
-    tell_at,
-    unfit_at,
-    unsettled,
-)
+from bot.services.people.at_meeting import after_votes, load_meeting, named_for, open_at, unfit_at, unsettled
 from bot.services.people.away import find_away
 from bot.services.people.elected_officers import list_elected
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import dispersed, not_its_time
+from bot.services.people.meeting_messages import tell_at
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.officer_seats import map_opening_officers
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.short_notice import find_lack_of_consent
+from bot.services.people.sitting_changes import change
 from bot.services.record.outcomes import list_motions
 from bot.services.record.roll import take_roll
 from storage.facts import Act, PresenceState, SittingState

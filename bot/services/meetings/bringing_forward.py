@@ -14,8 +14,8 @@ from bot.services.agenda.unfinished import Move
 from bot.services.agenda.yearly_business import plan_year
 from bot.services.common.permissions import not_met
 from bot.services.meetings.agenda_editing import EDIT, AgendaEdited, load_editable
-from bot.services.people.at_meeting import refuse_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_refusals import refuse_at
 from storage.facts import Act
 
 if TYPE_CHECKING:

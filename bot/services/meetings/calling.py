@@ -36,12 +36,14 @@ from bot.services.meetings.past_meetings import (
     judge_notice,
     preview_notice,
 )
-from bot.services.people.at_meeting import announce_at, change, days_off, first_met, load_meeting, tell_at
+from bot.services.people.at_meeting import days_off, first_met, load_meeting
 from bot.services.people.chairs_deputy import find_covered_officer, list_arranging_actors
 from bot.services.people.in_body import bodies_for
+from bot.services.people.meeting_messages import announce_at, tell_at
 from bot.services.people.meeting_notices import noticed, send_notices_to_appointee
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.short_notice import map_members
+from bot.services.people.sitting_changes import change
 from bot.services.petitions.meeting_requests import answer_with, asked_for, list_callers
 from bot.services.petitions.single_requests import grant_requests, lock_requests
 from bot.services.record.ratification_meetings import name_next_meeting

@@ -9,24 +9,23 @@ from bot.rules.calendar.consent import can_be_waived
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
-from bot.services.people.at_meeting import change, load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.people.meeting_messages import tell_at
 from bot.services.people.meeting_notices import noticed
-from bot.services.people.short_notice import (
-    find_lack_of_consent,
-    judge_consent,
-    map_members,
-    read_short_notice,
-    tell_about_consent,
-)
+from bot.services.people.meeting_refusals import refuse_at
+from bot.services.people.short_notice import find_lack_of_consent, judge_consent, map_members, read_short_notice
+from bot.services.people.sitting_changes import change
 from storage.facts import Act
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
+    from collections.abc import Collection, Iterable, Mapping
 
     from bot.rules.terms.parts import Terms
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.transaction import Transaction
+
+MESSAGE = "short-notice"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -97,3 +96,16 @@ def answer_short_notice(tx: Transaction, command: AnswerShortNotice) -> ShortNot
                 tx, meeting, (other for other in noticed(tx, meeting) if other != person), is_lacking=True
             )
     return ShortNoticeAnswered(meeting=meeting.meeting.id)
+
+
+def tell_about_consent(
+    tx: Transaction, meeting: MeetingFacts, people: Iterable[str], *, is_lacking: bool = False
+) -> None:
+    """Tell people that their consent was recorded, or that there is too little. Each is said once per date."""
+    about = _name_message(meeting, len(tx.movings(meeting.meeting.id)), is_lacking=is_lacking)
+    for person in people:
+        tell_at(tx, MESSAGE, meeting, person, about)
+
+
+def _name_message(meeting: MeetingFacts, moves: int, *, is_lacking: bool) -> str:
+    return f"{meeting.meeting.id}:{moves}:{'lacking' if is_lacking else 'recorded'}"

@@ -15,9 +15,11 @@ from bot.services.alternates.seat_returns import follow_rulings, map_departed_me
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.attendance import noted
-from bot.services.people.at_meeting import JUST_AFTER, load_meeting, open_at, refuse_at, store_presence, unfit_at
+from bot.services.people.at_meeting import JUST_AFTER, load_meeting, open_at, unfit_at
 from bot.services.people.item_times import list_item_times
 from bot.services.people.meeting_hours import was_observed
+from bot.services.people.meeting_refusals import refuse_at
+from bot.services.people.sitting_changes import store_presence
 from bot.services.people.stays import ARRIVED
 from bot.services.people.unconfirmed_alternates import not_sent
 from bot.services.record.outcomes import list_motions

@@ -16,8 +16,9 @@ from bot.services.decisions.meeting_denials import apply_earlier_denials
 from bot.services.decisions.presence_counted import tell_counted
 from bot.services.meetings.closing_checks import check_may_close, not_heard, tell_earlier_voters
 from bot.services.meetings.hand_over import check_chair_is_free
-from bot.services.people.at_meeting import JUST_AFTER, load_meeting, refuse_at
+from bot.services.people.at_meeting import JUST_AFTER, load_meeting
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.record.entries import hold_if_unchecked
 from bot.services.record.roll import take_roll
 from bot.services.votes.counts import check_count_stands

@@ -10,7 +10,8 @@ from bot.services.agenda.declarations import declarations_item, silent_seats
 from bot.services.agenda.items import note_outcome
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.running import ItemSettled, SettleItem, not_yet, settle_item
-from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.people.meeting_refusals import refuse_at
 from storage.facts import Act, AgendaItem, ItemKind, ItemState
 from storage.facts.around_meetings import NothingDeclared
 from storage.queries.inbox import service_result

@@ -11,7 +11,10 @@ from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.attendance import note, noted
-from bot.services.people.at_meeting import change, load_meeting, refuse_at, roles_at, tell_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, roles_at, unfit_at
+from bot.services.people.meeting_messages import tell_at
+from bot.services.people.meeting_refusals import refuse_at
+from bot.services.people.sitting_changes import change
 from storage.facts import Act, PersonKind, PresenceState, SittingState
 from storage.queries.inbox import service_result
 

@@ -11,7 +11,7 @@ from bot.services.meetings.closing_checks import money_taken_back
 from bot.services.meetings.ending_votes import close_now
 from bot.services.meetings.hand_over import check_chair_is_free
 from bot.services.meetings.tabling import check_may_put
-from bot.services.people.at_meeting import refuse_at
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.show_of_hands import (

@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
 from bot.services.common.permissions import not_met
-from bot.services.people.at_meeting import tell_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_messages import tell_at
 from bot.services.record.outcomes import list_motions
 from bot.services.record.roll import take_roll
 from storage.facts import ItemKind, ItemState

@@ -23,18 +23,13 @@ from bot.services.meetings.consent import (
 )
 from bot.services.meetings.moved_absences import follow_deputies, move_apologies
 from bot.services.meetings.venue import VenueChanged, change_venue, check_may_change_venue
-from bot.services.people.at_meeting import (
-    announce_at,
-    change,
-    days_off,
-    load_meeting,
-    out_of_phase,
-    refuse_at,
-    tell_at,
-)
+from bot.services.people.at_meeting import days_off, load_meeting, out_of_phase
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.meeting_messages import announce_at, tell_at
 from bot.services.people.meeting_notices import list_told_of_changes
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.short_notice import map_members, read_short_notice
+from bot.services.people.sitting_changes import change
 from bot.services.record.ratification_meetings import has_answered, name_next_meeting
 from storage.facts import Act
 from storage.facts.around_meetings import Moving

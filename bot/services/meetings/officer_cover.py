@@ -10,6 +10,7 @@ from bot.rules.terms.parts import Terms
 from bot.services.alternates.absence_messages import describe_deputy, find_deputy, list_left_out
 from bot.services.alternates.absent_holders import warn_of_absence
 from bot.services.alternates.cover_answers import record_ending
+from bot.services.alternates.cover_choices import record_choice
 from bot.services.alternates.ending_mandates import end, list_ending_with
 from bot.services.alternates.mandate_answers import MandateEnded
 from bot.services.alternates.mandate_spans import PERIOD, UNTIL_BACK, Span, meet, read_span
@@ -28,12 +29,11 @@ from bot.services.meetings.absences import AbsenceRecorded, build_absence, descr
 from bot.services.meetings.apologies import ask_absent, sent_apologies
 from bot.services.meetings.attendance import note, noted
 from bot.services.meetings.coming_back import ask_for_returned_votes, lock_meetings_ahead, lock_running_meeting
-from bot.services.people.at_meeting import change
 from bot.services.people.away import describe_missed_meetings
-from bot.services.people.cover_choices import record_choice
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import acting_for, seats_of
 from bot.services.people.places import in_charge
+from bot.services.people.sitting_changes import change
 from storage.facts import (
     Act,
     Body,

@@ -27,8 +27,9 @@ from bot.services.meetings.ratification import (
     store_answer,
 )
 from bot.services.meetings.reported_attendance import map_ruled_seats, record_reported_attendance
-from bot.services.people.at_meeting import JUST_AFTER, change, load_meeting
+from bot.services.people.at_meeting import JUST_AFTER, load_meeting
 from bot.services.people.confidence import decision_told
+from bot.services.people.sitting_changes import change
 from bot.services.record.awaited_rulings import unanswered
 from bot.services.record.disputes import disputed
 from bot.services.record.ratification_meetings import may_be_asked, meeting_since, no_meeting

@@ -12,8 +12,11 @@ from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.apologies import ask_absent, sent_apologies
 from bot.services.meetings.attendance import Noted, has_attended, note_reply, noted, own_place
-from bot.services.people.at_meeting import change, load_meeting, refuse_at, tell_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.attendance import load_attendance_list
+from bot.services.people.meeting_messages import tell_at
+from bot.services.people.meeting_refusals import refuse_at
+from bot.services.people.sitting_changes import change
 from storage.facts import Act, MandateKind, PresenceState, SittingState
 
 if TYPE_CHECKING:

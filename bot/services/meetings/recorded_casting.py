@@ -10,8 +10,9 @@ from bot.rules.facts.record import CastingEnd, Choice
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.casting_vote import end_tie, follow_step
-from bot.services.people.at_meeting import load_meeting, refuse_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.record.confirmers import list_authors
 from bot.services.record.entries import ENTRY_EVENTS, add_entry_step
 from bot.services.record.outcomes import opened_again

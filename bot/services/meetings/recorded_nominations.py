@@ -10,7 +10,9 @@ from bot.services.alternates.standing_in import NameStandIn, name_stand_in
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.meetings.attendance import Noted, noted
-from bot.services.people.at_meeting import after_votes, load_meeting, refuse_at, retell_at, tell_at, unfit_at
+from bot.services.people.at_meeting import after_votes, load_meeting, unfit_at
+from bot.services.people.meeting_messages import retell_at, tell_at
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.unconfirmed_alternates import latest, map_nominees
 from bot.services.record.meeting_entries import list_entries
 from storage.facts import Act, DecisionState

@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.conduct.acting import may_be_free
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.order import is_listed
+from bot.services.alternates.cover_choices import record_choice
 from bot.services.alternates.ending_mandates import end
 from bot.services.alternates.lodged_votes import build_instruction, has_begun, store_instruction
 from bot.services.alternates.mandate_answers import presume_accepted
@@ -32,12 +33,14 @@ from bot.services.meetings.proxy_votes import (
     list_decided_items,
     update_open_motions,
 )
-from bot.services.people.at_meeting import change, load_meeting, refuse_at, tell_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
 from bot.services.people.attendance import load_attendance_list
-from bot.services.people.cover_choices import record_choice
+from bot.services.people.meeting_messages import tell_at
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.proxy_instructions import REST, Instructions, find_instructions, load_instructions
 from bot.services.people.proxy_items import is_votable, list_with_headings
 from bot.services.people.proxy_vote_receipts import mark_disowned, send_receipt
+from bot.services.people.sitting_changes import change
 from bot.services.record.rules_input import load_facts
 from storage.facts import (
     Act,

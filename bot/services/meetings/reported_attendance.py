@@ -9,9 +9,10 @@ from typing import TYPE_CHECKING
 from bot.services.alternates.seat_returns import choose_deputies, list_emptied_seats, map_seat_changes, unseat_deputy
 from bot.services.matters.interests import list_interests
 from bot.services.meetings.attendance import note
-from bot.services.people.at_meeting import JUST_AFTER, change, load_meeting, open_at
+from bot.services.people.at_meeting import JUST_AFTER, load_meeting, open_at
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.recusals import list_deputy_rulings
+from bot.services.people.sitting_changes import change
 from bot.services.record.ratification_roll import load_as_held
 from bot.services.record.ratification_votes import find_ratification_item
 from storage.facts import PresenceState, SittingState

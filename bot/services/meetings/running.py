@@ -26,7 +26,7 @@ from bot.services.common.interest_receipts import release_receipts
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
-from bot.services.common.write_ups import release_batches, reuse_summary
+from bot.services.common.write_up_messages import release_batches, reuse_summary
 from bot.services.decisions.casting_vote import review_ties
 from bot.services.decisions.late_interests import release_warnings_at_close
 from bot.services.decisions.signature import bring_vetoes_forward
@@ -47,16 +47,10 @@ from bot.services.meetings.untouched import (
 )
 from bot.services.people.at_meeting import (
     actors_at,
-    announce_at,
-    change,
     first_met,
     load_meeting,
     open_at,
     out_of_phase,
-    refresh_panel,
-    refuse_at,
-    retell_at,
-    tell_at,
     unfit_at,
     unsettled,
 )
@@ -64,8 +58,11 @@ from bot.services.people.attendance import load_attendance_list
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
+from bot.services.people.meeting_messages import announce_at, refresh_panel, retell_at, tell_at
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, check_times, record_times
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.sitting_changes import change
 from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.decided_parts import find_deciding_motion
 from bot.services.record.missed_told import tell_missed

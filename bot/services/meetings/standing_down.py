@@ -13,19 +13,13 @@ from bot.services.alternates.mandate_messages import retire_past_cover
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
-from bot.services.people.at_meeting import (
-    announce_at,
-    change,
-    load_meeting,
-    out_of_phase,
-    refuse_at,
-    retell_at,
-    tell_at,
-    unfit_at,
-)
+from bot.services.people.at_meeting import load_meeting, out_of_phase, unfit_at
 from bot.services.people.chairs_deputy import add_deputies, list_agreeing_seats
 from bot.services.people.meeting_hours import has_day_passed
+from bot.services.people.meeting_messages import announce_at, retell_at, tell_at
 from bot.services.people.meeting_notices import list_told_of_changes
+from bot.services.people.meeting_refusals import refuse_at
+from bot.services.people.sitting_changes import change
 from bot.services.record.ratification_meetings import has_answered, name_next_meeting
 from storage.facts import Act, Agreement, Consent, SittingState
 from storage.queries.inbox import service_result

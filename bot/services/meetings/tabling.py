@@ -57,18 +57,12 @@ from bot.services.meetings.replacing import (
     list_offered,
 )
 from bot.services.meetings.vote_requests import open_in_slack
-from bot.services.people.at_meeting import (
-    actors_at,
-    first_met,
-    load_meeting,
-    open_at,
-    refuse_at,
-    unfit_at,
-)
+from bot.services.people.at_meeting import actors_at, first_met, load_meeting, open_at, unfit_at
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_dates import date_at_meeting
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time, dispersed
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.dispute_stage import check_item_not_in_dispute, check_motion_not_in_dispute
 from bot.services.record.matter_links import (

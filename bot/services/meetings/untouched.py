@@ -12,8 +12,9 @@ from bot.services.agenda.order import is_listed
 from bot.services.matters.headings import find_followed_heading, list_parts
 from bot.services.matters.labels import label_items, list_headings
 from bot.services.meetings.earlier_lists import restore_list
-from bot.services.people.at_meeting import change, unsettled
+from bot.services.people.at_meeting import unsettled
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.sitting_changes import change
 from bot.services.record.decided_parts import find_deciding_motion
 from bot.services.record.outcomes import decided_under, list_motions, put_before
 from bot.services.record.referrals import led_to

@@ -7,9 +7,11 @@ from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import PLACE_LIMIT, links_typed
 from bot.services.common.fields import check_words, clean_text
-from bot.services.people.at_meeting import announce_at, change, tell_at, unfit_at
+from bot.services.people.at_meeting import unfit_at
 from bot.services.people.meeting_hours import dispersed
+from bot.services.people.meeting_messages import announce_at, tell_at
 from bot.services.people.meeting_notices import list_told_of_changes
+from bot.services.people.sitting_changes import change
 from bot.services.record.ratification_meetings import has_answered
 from storage.facts.around_meetings import Moving
 from storage.queries.inbox import service_result

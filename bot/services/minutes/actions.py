@@ -17,8 +17,10 @@ from bot.services.minutes.action_history import CHANGED, DONE, ENTERED, REOPENED
 from bot.services.minutes.action_numbers import REMOVED, is_number_fixed
 from bot.services.minutes.arising import can_arise
 from bot.services.people.absent_partners import absent_partners, partner_of
-from bot.services.people.at_meeting import load_meeting, refuse_at, retell_at, roles_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, roles_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_messages import retell_at
+from bot.services.people.meeting_refusals import refuse_at
 from storage.facts import EVERYONE, Act, ActionPoint
 from storage.message_keys import make_key
 from storage.queries.inbox import service_result

@@ -11,9 +11,12 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import FieldErrors
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
-from bot.services.people.at_meeting import announce_at, change, days_off, load_meeting, refuse_at, retell_at, unfit_at
+from bot.services.people.at_meeting import days_off, load_meeting, unfit_at
 from bot.services.people.meeting_facts import MeetingFacts
+from bot.services.people.meeting_messages import announce_at, retell_at
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.on_decision import SECRETARIAT
+from bot.services.people.sitting_changes import change
 from storage.facts import Act, MinutesState
 from storage.facts.around_meetings import CopyWay, MinutesCopy
 from storage.message_keys import make_key

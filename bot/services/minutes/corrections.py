@@ -17,8 +17,10 @@ from bot.services.common.visibility import Shown, can_see
 from bot.services.meetings.venue import amend_venue, check_minuted_venue
 from bot.services.minutes.minutes import approved_already, name_draft
 from bot.services.minutes.stored import find_stored
-from bot.services.people.at_meeting import load_meeting, members, refuse_at, retell_at, roles_at, tell_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, members, roles_at, unfit_at
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_messages import retell_at, tell_at
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, amend_times, check_times
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.approved_drafts import refresh_approval_requests

@@ -6,7 +6,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from bot.services.minutes.copies import copying_of, keep_copy
-from bot.services.people.at_meeting import load_meeting, retell_at
+from bot.services.people.at_meeting import load_meeting
+from bot.services.people.meeting_messages import retell_at
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act
 from storage.facts.around_meetings import CopyWay

@@ -12,30 +12,22 @@ from bot.services.common.crowds import told_alone
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Phase
-from bot.services.common.write_ups import add_to_batch, queue_receipts
+from bot.services.common.write_up_messages import add_to_batch, queue_receipts
 from bot.services.decisions.meeting_denials import list_business
 from bot.services.meetings.earlier_lists import check_list_is_known
 from bot.services.meetings.quorum import inquorate_there, without_unsent, without_unsent_deputies
 from bot.services.minutes.confirmed import drop_held_news
 from bot.services.minutes.stored import find_stored
-from bot.services.people.at_meeting import (
-    announce_at,
-    change,
-    load_meeting,
-    members,
-    out_of_phase,
-    refuse_at,
-    retell_at,
-    tell_at,
-    unfit_at,
-    without_unconfirmed_nominee,
-)
+from bot.services.people.at_meeting import load_meeting, members, out_of_phase, unfit_at, without_unconfirmed_nominee
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.covered_business import map_meeting_deputies
 from bot.services.people.items_done import tick
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
+from bot.services.people.meeting_messages import announce_at, retell_at, tell_at
 from bot.services.people.meeting_notices import list_members_and_deputies
+from bot.services.people.meeting_refusals import refuse_at
+from bot.services.people.sitting_changes import change
 from bot.services.record.approved_drafts import refresh_approval_requests
 from bot.services.record.deputy_doubts import list_unconfirmed_seats
 from bot.services.record.entries import hold_entry

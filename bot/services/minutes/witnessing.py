@@ -6,7 +6,9 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.services.common.refusals import refuse_unknown
-from bot.services.people.at_meeting import load_meeting, refuse_at, retell_at, unfit_at
+from bot.services.people.at_meeting import load_meeting, unfit_at
+from bot.services.people.meeting_messages import retell_at
+from bot.services.people.meeting_refusals import refuse_at
 from storage.facts import Act
 from storage.queries.inbox import service_result
 

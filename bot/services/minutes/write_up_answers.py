@@ -13,7 +13,9 @@ from bot.services.decisions.meeting_denials import confirm_proxy_vote
 from bot.services.decisions.ratification import release_answer
 from bot.services.minutes.confirmed import tell_if_all_confirmed
 from bot.services.minutes.minutes import is_approval_unchecked, record_approval, update_draft
-from bot.services.people.at_meeting import load_meeting, refuse_at, roles_at, tell_at
+from bot.services.people.at_meeting import load_meeting, roles_at
+from bot.services.people.meeting_messages import tell_at
+from bot.services.people.meeting_refusals import refuse_at
 from bot.services.record.approved_drafts import find_draft_to_approve
 from bot.services.record.confirmation_requests import list_requests, map_other_entries, request_confirmations
 from bot.services.record.confirmers import can_take_effect, list_entry_confirmers, list_entry_givers

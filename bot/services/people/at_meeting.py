@@ -1,4 +1,4 @@
-"""A person's role and permissions at a meeting, with helpers to refuse an act there and to notify people."""
+"""Load a meeting, and work out a person's role and permissions there."""
 
 from __future__ import annotations
 
@@ -8,13 +8,11 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import named_until
 from bot.rules.conduct.meetings import sets_agenda
-from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.facts.findings import Finding
 from bot.services.common.agenda_posts import list_agenda_posts
 from bot.services.common.cover import is_in_force, list_accepted_cover, list_meeting_cover, list_register
 from bot.services.common.crowds import told_alone
-from bot.services.common.outside_copies import copy_outside
 from bot.services.common.permissions import PERMISSIONS, check_role, not_met
-from bot.services.common.refusals import refuse_in
 from bot.services.common.roles import Phase, Role
 from bot.services.people.came import begun_for, sent_enough
 from bot.services.people.chairs_deputy import list_covered_offices
@@ -33,12 +31,9 @@ from storage.facts import (
     Mandate,
     MandateKind,
     PlaceKind,
-    Presence,
-    PresenceState,
     Sitting,
     SittingState,
 )
-from storage.message_keys import make_key, name_agenda
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Container, Mapping
@@ -92,16 +87,6 @@ def without_unconfirmed_nominee(tx: Transaction, meeting: MeetingFacts) -> Meeti
     """Return the meeting's facts without a nomination that the Chair has yet to confirm."""
     confirmed = put_there(tx, meeting.terms, meeting.meeting.id, meeting.holders, answers=(True,))
     return replace(meeting, put_there=meeting.put_there & confirmed, nominee_answers=(True,))
-
-
-def change(tx: Transaction, house: MeetingFacts, **changes: object) -> MeetingFacts:
-    """Store changes to a meeting's `Sitting`, creating the row if necessary, and return the updated facts."""
-    sitting = replace(house.sitting, **changes)  # type: ignore[arg-type]  # names and values are those of Sitting
-    if house.stored:
-        tx.update_sitting(house.meeting.id, **changes)
-    else:
-        tx.add_sitting(sitting)
-    return replace(house, sitting=sitting, stored=True)
 
 
 def roles_at(tx: Transaction, house: MeetingFacts, person: str) -> frozenset[Role]:
@@ -200,11 +185,6 @@ def first_met(findings: list[Finding]) -> Finding:
     return next((finding for finding in findings if finding.met), findings[0])
 
 
-def refuse_at(tx: Transaction, act: str, finding: Finding, house: MeetingFacts) -> Refusal:
-    """Log that an act on a meeting was refused, and tell the person why."""
-    return refuse_in(tx, act, finding, body=house.body.id)
-
-
 def open_at(tx: Transaction, meeting: str) -> tuple[Decision, ...]:
     """Return the decisions put to this meeting that are still open."""
     motions = (tx.decision(tabled.decision) for tabled in tx.tabled_at(meeting))
@@ -228,43 +208,6 @@ def unsettled(items: tuple[AgendaItem, ...]) -> tuple[AgendaItem, ...]:
     return tuple(item for item in items if item.state is ItemState.ACCEPTED)
 
 
-def refresh_panel(tx: Transaction, house: MeetingFacts) -> None:
-    """Post the meeting's panel in the channel, or update it without waiting behind redraws."""
-    key = make_key("meeting-panel", house.meeting.id)
-    _queue_message(tx, "meeting-panel", house, house.body.channel, key, share=True)
-
-
-def limit_to_own_messages(tx: Transaction, meeting: MeetingFacts, member: str) -> None:
-    """Say that a member's reply about a meeting shows only to them, the channel and the secretariat."""
-    tx.limit_redraws(member, meeting.body.channel, *tx.officers(meeting.body.id, SECRETARIAT))
-
-
-def post_agenda(
-    tx: Transaction,
-    house: MeetingFacts,
-    at: datetime,
-    *,
-    is_update: bool = False,
-    with_papers: bool = False,
-    agreed_by: tuple[str, ...] = (),
-) -> bool:
-    """Post the agenda in the channel, and send it to each member, deputy and standing attendee.
-
-    A very large committee's members get a copy only if an item is confidential. Returns whether members got one.
-    For those in `agreed_by`, the copy replaces their request to agree it.
-    """
-    about = name_agenda(house.meeting.id, at)
-    posts = " ".join(dict.fromkeys((*list_agenda_posts(house.sitting), at.isoformat())))
-    change(tx, house, agenda_posts=posts, agenda_edited_at=None)
-    data = {"update": True} if is_update else {"with_papers": True} if with_papers else {}
-    announce_at(tx, "agenda", house, about, **data)
-    told = list_agenda_recipients(tx, house)
-    for person in dict.fromkeys((*told, *list_meeting_deputies(tx, house), *list_direct_attendees(tx, house))):
-        own = {"has_agreed": True} if person in agreed_by else {}
-        tell_at(tx, "agenda", house, person, about, **data, **own)
-    return bool(told)
-
-
 def list_agenda_recipients(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
     """Return the members who get their own copy of the agenda."""
     has_confidential = any(item.confidential is not None for item in tx.items(meeting.meeting.id))
@@ -283,38 +226,6 @@ def name_papers_offer(meeting: MeetingFacts) -> str:
 
 def find_first_agenda_post(meeting: MeetingFacts) -> datetime | None:
     return min(map(datetime.fromisoformat, list_agenda_posts(meeting.sitting)), default=None)
-
-
-def announce_at(tx: Transaction, kind: str, house: MeetingFacts, about: str = "", **data: object) -> None:
-    """Queue a message about a meeting for the body's channel."""
-    _queue_message(tx, kind, house, house.body.channel, make_key(kind, about or house.meeting.id), data=data)
-    copy_outside(tx, kind, house.body.id, about or house.meeting.id, {"meeting": house.meeting.id, **data})
-
-
-def tell_at(tx: Transaction, kind: str, house: MeetingFacts, person: str, about: str = "", **data: object) -> None:
-    """Queue a direct message about a meeting for one person."""
-    about = about or house.meeting.id
-    _queue_message(tx, kind, house, person, make_key(kind, about, person), data=data)
-
-
-def retell_at(tx: Transaction, kind: str, house: MeetingFacts, person: str, about: str = "", **data: object) -> None:
-    """Queue an update of a person's message about a meeting, after its request has been answered."""
-    about = about or house.meeting.id
-    _queue_message(tx, kind, house, person, make_key(kind, about, person), data=data, share=True)
-
-
-def _queue_message(
-    tx: Transaction,
-    kind: str,
-    meeting: MeetingFacts,
-    to: str,
-    key: str,
-    *,
-    data: Mapping[str, object] | None = None,
-    share: bool = False,
-) -> None:
-    payload = {"meeting": meeting.meeting.id, **(data or {})}
-    tx.post(kind, body=meeting.body.id, to=to, key=key, data=payload, share=share)
 
 
 def members(house: MeetingFacts) -> tuple[str, ...]:
@@ -362,24 +273,3 @@ def put_there(
     if hand_over is not None and tx.presided(meeting, hand_over.at) in {terms.chair, *seats}:
         seats.add(hand_over.seat)
     return frozenset(seats)
-
-
-def store_presence(
-    tx: Transaction, meeting: MeetingFacts, seat: str, person: str, state: PresenceState, *, now: datetime
-) -> None:
-    """Add one entry to the attendance list, and log it."""
-    fact = Presence(
-        team=meeting.meeting.team,
-        id=tx.new_id(),
-        meeting=meeting.meeting.id,
-        seat=seat,
-        person=person,
-        state=state,
-        recorded_by=tx.act.person,
-        at=after_votes(tx, meeting.meeting.id, now),
-    )
-    tx.add_presence(fact)
-    is_outside_slack = not seat and tx.person(person) is None
-    who = {"guest": tx.text(person)} if is_outside_slack else {"person": person}
-    data = {"meeting": meeting.meeting.id, "of_seat": seat, "state": state.value, **who}
-    tx.log(meeting.body.id, "slack:meeting:presence", data)

@@ -25,13 +25,6 @@ def _bind(proxy: LodgedProxy) -> LodgedProxy:
     return replace(proxy, is_binding=True, state=OfferState.ACCEPTED, answered_at=proxy.answered_at or proxy.lodged_at)
 
 
-def store_binding(tx: Transaction, decision: Decision) -> None:
-    """Store the proxies of a closing decision as they are counted, so that a recount reads them in the same way."""
-    for stored, counted in zip(tx.proxies(decision.id), load_proxies(tx, decision), strict=True):
-        if stored != counted:
-            tx.bind_proxy(counted)
-
-
 def has_binding_vote(tx: Transaction, decision: Decision, seat: str) -> bool:
     """Return whether a seat's member has given a binding vote. A ruling or the terms' limit may still set it aside."""
     proxies = load_proxies(tx, decision)

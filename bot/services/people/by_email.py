@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding
 from bot.rules.parsing.addresses import straighten, to_sendable
 from bot.services.common.fields import check_words, clean_text
-from bot.services.people.addresses import add_outside_person, approve_address
 from bot.services.people.names import plain_name
 from storage.facts import Person, PersonKind
 
@@ -85,15 +84,3 @@ def check_invitees(tx: Transaction, chosen: Iterable[tuple[str, str]]) -> dict[s
         else:
             known.setdefault(plain_name(name), Person(team=tx.team, id="", name=name, kind=PersonKind.OUTSIDE))
     return errors
-
-
-def store_invitee(tx: Transaction, person: str) -> str:
-    """Return the person's ID, storing them first if their address is new."""
-    if (invitee := parse_invitee(person)) is None:
-        return person
-    name, email = invitee
-    if (address := tx.address_by_email(email)) is not None:
-        return address.person
-    ident = add_outside_person(tx, name=name, email=email).id
-    approve_address(tx, ident)  # A set-up comes from two people, or from whoever runs the server.
-    return ident

@@ -1,4 +1,4 @@
-"""Store what is entered about the cover for an absence, and combine those entries into one answer."""
+"""Combine what was entered about the cover for an absence into one answer."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from storage.facts.absences import CoverAnswer, CoverChoice
-from storage.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -21,32 +20,6 @@ class Wishes:
     """The deputies who are not to be asked again."""
     entered_by: frozenset[str] = frozenset()
     """Those on whose word the member is away."""
-
-
-def record_choice(
-    tx: Transaction,
-    body: str,
-    member: str,
-    subject: str,
-    answer: CoverAnswer,
-    *,
-    deputy: str | None = None,
-    authority: bool | None = None,
-) -> None:
-    """Store an entry. Only a member can choose a deputy, even if the choice waited for that deputy to accept."""
-    choice = CoverChoice(
-        team=tx.team,
-        id=tx.new_id(),
-        body=body,
-        member=member,
-        subject=subject,
-        answer=answer,
-        deputy=deputy,
-        authority=authority,
-        said_by=member if answer is CoverAnswer.DEPUTY else tx.act.person,
-        at=tx.now(),
-    )
-    tx.add_cover_choice(choice)
 
 
 def combine_choices(choices: Iterable[CoverChoice], *, is_refused: bool = False) -> Wishes:

@@ -1,4 +1,4 @@
-"""Find who rules on an interest in an agenda item, and until when."""
+"""Find who rules on an interest in an agenda item, and until when, or on any declared interest now."""
 
 from __future__ import annotations
 
@@ -6,8 +6,9 @@ from typing import TYPE_CHECKING
 
 from bot.services.matters.headings import find_scope, has_business_ahead, list_parts
 from bot.services.matters.interests import awaits_answer, get_interest_id, list_entries
+from bot.services.people.at_meeting import load_meeting
 from bot.services.people.occasion import Occasion
-from bot.services.people.presiding import choose_ruler
+from bot.services.people.presiding import choose_ruler, presiding_over
 from storage.facts import AgendaItem, Conflict, ItemConflict, ItemKind, SittingState
 
 if TYPE_CHECKING:
@@ -57,3 +58,14 @@ def list_part_entries(tx: Transaction, entry: ItemConflict) -> list[tuple[Agenda
     entries = {other.item: other for other in tx.item_conflicts(entry.meeting) if get_interest_id(other) == interest}
     parts = list_parts(tx.items(entry.meeting), entry.item) if len(entries) > 1 else []
     return [(part, entries[part.id]) for part in parts if part.id in entries and has_business_ahead(tx, part)]
+
+
+def find_ruler(tx: Transaction, entry: Conflict | ItemConflict) -> str | None:
+    """Return who can rule on this entry now. None if no one can, or if the terms leave it to the member."""
+    if isinstance(entry, Conflict):
+        decision = tx.decision(entry.decision)
+        if decision is None or (terms := tx.terms_on(decision)).conflicts.members_decide:
+            return None
+        return presiding_over(tx, decision, terms, entry).person
+    meeting = load_meeting(tx, entry.meeting, lock=False)
+    return None if meeting is None or meeting.terms.conflicts.members_decide else asked_to_rule(tx, meeting, entry)

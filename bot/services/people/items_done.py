@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.people.at_meeting import change, load_meeting, unsettled
+from bot.services.people.at_meeting import load_meeting, unsettled
+from bot.services.people.sitting_changes import change
 from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:

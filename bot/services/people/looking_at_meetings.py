@@ -1,14 +1,11 @@
-"""Work out a viewer's roles at a meeting, and whether they may open a form about it."""
+"""Work out a viewer's roles at a meeting, and who is expected to chair it."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.terms.parts import Terms
 from bot.services.common.looking import get_viewer_roles
-from bot.services.common.permissions import check_role
-from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.common.visibility import BODY_ROLES
 from bot.services.people.at_meeting import load_meeting, roles_at
@@ -16,21 +13,10 @@ from bot.services.people.covered_business import map_meeting_deputies
 from bot.services.people.in_body import rank_offices
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.seats import signing_office
-from storage.facts import Act
 
 if TYPE_CHECKING:
-    from bot.rules.facts.findings import Finding
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.transaction import Transaction
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class MayQuery:
-    """A permission check at a meeting. `to` is the name of the act in the permissions table."""
-
-    act: Act
-    meeting: str
-    to: str
 
 
 def seen_at(tx: Transaction, house: MeetingFacts, person: str, channel: str = "") -> frozenset[Role]:
@@ -57,14 +43,6 @@ def presides_or_will(house: MeetingFacts, offices: tuple[str, ...] = ()) -> str 
     """Return the person in the chair or, before the meeting, the Chair's stand-in or else the first of `offices`."""
     seat = house.stand_in or next(iter(offices or house.terms.may_preside), "")
     return house.presider or house.holders.get(seat)
-
-
-def why_not(tx: Transaction, query: MayQuery) -> Finding | None:
-    """Return why the user's roles don't permit an act at a meeting, ignoring timing, or None if they do."""
-    meeting = load_meeting(tx, query.meeting, lock=False)
-    if meeting is None:
-        return refuse_unknown("no-such-meeting-here").finding
-    return check_role(query.to, roles_at(tx, meeting, query.act.person), meeting.terms, presiding=meeting.chair_seat)
 
 
 def read_known_terms(tx: Transaction, query: MeetingQuery) -> Terms | None:

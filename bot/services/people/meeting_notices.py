@@ -12,8 +12,8 @@ from bot.services.people.at_meeting import (
     list_meeting_deputies,
     load_meeting,
     members,
-    tell_at,
 )
+from bot.services.people.meeting_messages import tell_at
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import ItemState, SittingState
 from storage.message_keys import name_agenda, name_scheduled_meeting

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding
-from bot.services.people.at_meeting import change
 from bot.services.people.meeting_hours import LONGEST, was_observed
+from bot.services.people.sitting_changes import change
 
 if TYPE_CHECKING:
     from datetime import datetime

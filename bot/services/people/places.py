@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Any
 
 from bot.rules.schema.basics import Actor, Office
 from bot.rules.schema.duty_slots import PARENT, PARENT_CHAIR
-from bot.services.common.messages import notify_about_body
 from bot.services.common.roles import Role
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import signing_office
@@ -18,7 +17,6 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
 
     from bot.rules.terms.parts import Terms
-    from storage.facts import Body
     from storage.transaction import Transaction
 
 _MEMBERS = "members"
@@ -85,15 +83,6 @@ def in_charge(tx: Transaction, body: str, terms: Terms) -> tuple[frozenset[str],
     holders = tx.holders(body)
     chairs = (holders.get(seat) for seat in terms.may_preside)
     return frozenset(person for person in chairs if person), frozenset(tx.officers(body, SECRETARIAT))
-
-
-def tell_those_in_charge(tx: Transaction, kind: str, body: Body, about: str, data: Mapping[str, object]) -> int:
-    """Send a message to the secretaries, or else those who may take the chair. Return how many were sent it."""
-    chairs, secretariat = in_charge(tx, body.id, tx.terms(body.terms))
-    recipients = sorted((secretariat or chairs) - {str(data.get("person", ""))}) or sorted(chairs)
-    for person in recipients:
-        notify_about_body(tx, kind, body, person, about, data=data)
-    return len(recipients)
 
 
 def list_numbered_seats(terms: Terms) -> tuple[str, ...]:

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from bot.services.common.cover import list_meeting_cover
-from bot.services.people.at_meeting import retell_at
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import dispersed
+from bot.services.people.meeting_messages import retell_at
 from storage.facts import Mandate, MandateKind, OfferState, SittingState
 from storage.message_keys import make_key
 from storage.transaction import Transaction

@@ -5,8 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.services.people.at_meeting import load_meeting, retell_at
+from bot.services.people.at_meeting import load_meeting
 from bot.services.people.confidence import is_item_hidden
+from bot.services.people.meeting_messages import retell_at
 from bot.services.people.proxy_instructions import list_live_instructions
 from storage.facts import SittingState
 from storage.message_keys import is_key_of, make_key, name_repeat

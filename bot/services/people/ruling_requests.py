@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from bot.rules.conduct.acting import can_deputies_vote
-from bot.services.common.messages import is_decided_alone, notify, notify_about_body
+from bot.services.common.decided_alone import is_decided_alone
+from bot.services.common.messages import notify, notify_about_body
 from bot.services.matters.interests import awaits_answer, get_interest_id
 from bot.services.people.at_meeting import load_meeting, open_at
 from bot.services.people.confidence import can_read_item, item_told

@@ -1,4 +1,4 @@
-"""Work out whether a meeting at short notice has enough consent, and tell the members about it.
+"""Work out whether a meeting at short notice has enough consent.
 
 Consent comes from those who were members when notice was given, so a later appointment changes nothing.
 """
@@ -11,20 +11,18 @@ from typing import TYPE_CHECKING
 from bot.rules.calendar.consent import can_be_waived, check_consent
 from bot.rules.calendar.notice import check_notice
 from bot.rules.terms.counting_seats import map_second_seats
-from bot.services.people.at_meeting import days_off, tell_at
+from bot.services.people.at_meeting import days_off
 from bot.services.people.on_decision import find_second_seats
 from bot.services.people.seats import held_on
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping
+    from collections.abc import Collection, Mapping
     from datetime import datetime
 
     from bot.rules.facts.findings import Finding
     from bot.rules.terms.parts import Terms
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.transaction import Transaction
-
-MESSAGE = "short-notice"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -73,16 +71,3 @@ def find_lack_of_consent(tx: Transaction, meeting: MeetingFacts) -> Finding | No
     """Return a finding if a meeting at short notice has lost the consent that it needs, or else None."""
     short = read_short_notice(tx, meeting)
     return None if short is None or short.finding.met else short.finding
-
-
-def tell_about_consent(
-    tx: Transaction, meeting: MeetingFacts, people: Iterable[str], *, is_lacking: bool = False
-) -> None:
-    """Tell people that their consent was recorded, or that there is too little. Each is said once per date."""
-    about = _name_message(meeting, len(tx.movings(meeting.meeting.id)), is_lacking=is_lacking)
-    for person in people:
-        tell_at(tx, MESSAGE, meeting, person, about)
-
-
-def _name_message(meeting: MeetingFacts, moves: int, *, is_lacking: bool) -> str:
-    return f"{meeting.meeting.id}:{moves}:{'lacking' if is_lacking else 'recorded'}"

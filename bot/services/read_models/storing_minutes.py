@@ -37,7 +37,8 @@ from bot.services.read_models.minutes_editions import list_editions, without_lat
 from bot.services.read_models.stored_minutes import is_current, is_only_confirmed, list_in_doubt, list_results
 from bot.services.record.checkpoints import latest_checkpoint
 from bot.services.record.draft_updates import DraftUpdate
-from bot.services.record.minutes_file import MinutesFile, ask_about_file
+from bot.services.record.minutes_file import MinutesFile
+from bot.services.record.minutes_file_questions import ask_about_file
 from storage.facts import Act, Conflict, ItemConflict, MinutesState
 
 if TYPE_CHECKING:

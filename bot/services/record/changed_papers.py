@@ -1,4 +1,4 @@
-"""Record and read the changes to a vote's papers that were made after others had voted."""
+"""Read the changes to a vote's papers that were made after others had voted."""
 
 from __future__ import annotations
 
@@ -6,11 +6,7 @@ import json
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from bot.services.record.rules_input import load_facts
-
 if TYPE_CHECKING:
-    from collections.abc import Sequence
-
     from storage.facts import Decision
     from storage.transaction import Transaction
 
@@ -25,36 +21,6 @@ class ChangedPaper:
     is_removal: bool
     voted: int
     """How many members had already voted."""
-
-
-def record_changed_papers(
-    tx: Transaction, decision: Decision, uploads: Sequence[str], *, is_removal: bool, by: str = ""
-) -> None:
-    """Record a change to an open vote's papers, if anyone else has voted. `by` defaults to the actor."""
-    if not uploads:
-        return
-    by = by or tx.act.person
-    voters = _map_voters(tx, decision)
-    if set(voters.values()) <= {by}:
-        return
-    tx.update_decision(decision.id, has_changed_papers=True)
-    data = {"ref": decision.ref, "uploads": list(uploads), "by": by, "removed": is_removal}
-    tx.log(decision.body, PAPERS_CHANGED, {**data, "voted": len(voters)}, decision=decision.id)
-
-
-def _map_voters(tx: Transaction, decision: Decision) -> dict[str, str]:
-    """Return who chose each seat's vote or response so far."""
-    facts = load_facts(tx, decision)
-    used = {vote.proxy for vote in facts.proxy_votes}
-    voters = {}
-    for proxy in facts.proxies_in_force:
-        if proxy.instruction is not None:
-            voters[proxy.grantor] = proxy.lodged_by
-        elif proxy.id in used:
-            voters[proxy.grantor] = proxy.holder_person
-    if facts.consenting:
-        return voters | {seat: answer.person for seat, answer in facts.consensus.items()}
-    return voters | {ballot.seat: ballot.cast_by for ballot in facts.ballots}
 
 
 def list_changed_papers(tx: Transaction, decision: Decision) -> tuple[ChangedPaper, ...]:

@@ -1,4 +1,4 @@
-"""Tell a member of their deputy's vote, and decide whether their own can replace it."""
+"""Find the member for whom a deputy voted, and decide whether their own vote can replace it."""
 
 from __future__ import annotations
 
@@ -9,8 +9,10 @@ from bot.services.people.binding_votes import has_binding_vote
 from bot.services.record.rules_input import load_facts
 from bot.services.record.voteless import find_instructed_seats
 from storage.facts import CastBallotFact, Decision, Statement
-from storage.message_keys import make_key, name_ballot
 from storage.transaction import Transaction
+
+MEMBER_RESTORED = "member-restored"
+"""A deputy's vote gave way to the member's earlier one."""
 
 
 def get_voter(vote: CastBallotFact | Statement) -> str:
@@ -46,13 +48,3 @@ def is_only_response(tx: Transaction, decision: Decision, vote: CastBallotFact |
     if vote.capacity is not Capacity.ALTERNATE or not has_binding_vote(tx, decision, vote.seat):
         return False
     return vote.seat in find_instructed_seats(tx.terms_on(decision), load_facts(tx, decision))
-
-
-def tell_member_covered(tx: Transaction, decision: Decision, vote: CastBallotFact | Statement) -> None:
-    """If a deputy cast this vote, tell their member, and take the buttons off the member's own request."""
-    member = find_member_covered(tx, decision, vote)
-    if member is not None and not is_only_response(tx, decision, vote):
-        data = {"vote": vote.id, "person": get_voter(vote)}
-        key = make_key("deputy-voted", name_ballot(decision.id, vote.id))
-        tx.post("deputy-voted", body=decision.body, to=member, key=key, decision=decision.id, data=data)
-        tx.redraw(decision=decision.id, to=member)

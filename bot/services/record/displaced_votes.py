@@ -6,12 +6,13 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.acting import get_deputy_limit
 from bot.services.common.messages import notify, notify_each_time
+from bot.services.record.deputy_votes import find_member_covered, get_voter, is_only_response
 from bot.services.record.owing_votes import list_asked, owing
 from bot.services.record.rules_input import load_facts
 from bot.services.record.set_aside_votes import OVER_LIMIT, restore_votes
 from bot.services.record.voteless import find_seats_over_limit
-from storage.facts import DecisionState, OfferState
-from storage.message_keys import make_key, name_over_limit
+from storage.facts import CastBallotFact, DecisionState, OfferState, Statement
+from storage.message_keys import make_key, name_ballot, name_over_limit
 
 if TYPE_CHECKING:
     from collections.abc import Collection
@@ -109,3 +110,13 @@ def ask_freed_deputies(tx: Transaction, decision: Decision, *, was_over: Collect
             restore_votes(tx, decision, {offer.seat})
             if offer.seat not in load_facts(tx, decision).responded:
                 notify(tx, "reminder", decision, offer.person, about, data={"seat": offer.seat, "place_free": True})
+
+
+def tell_member_covered(tx: Transaction, decision: Decision, vote: CastBallotFact | Statement) -> None:
+    """If a deputy cast this vote, tell their member, and take the buttons off the member's own request."""
+    member = find_member_covered(tx, decision, vote)
+    if member is not None and not is_only_response(tx, decision, vote):
+        data = {"vote": vote.id, "person": get_voter(vote)}
+        key = make_key("deputy-voted", name_ballot(decision.id, vote.id))
+        tx.post("deputy-voted", body=decision.body, to=member, key=key, decision=decision.id, data=data)
+        tx.redraw(decision=decision.id, to=member)

@@ -5,11 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Choice
-from bot.services.common.write_ups import add_to_batch
+from bot.services.common.write_up_messages import add_to_batch
 from bot.services.record.confirmation_requests import request_confirmations
-from bot.services.record.outcomes import is_unconfirmed, opened_again, outcome_now
 from bot.services.record.proxy_doubts import list_awaited_on_motion
 from bot.services.record.ratification_log import build_vote_fields
 from bot.services.record.rules_input import load_facts
@@ -130,20 +128,3 @@ def _store_entry(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry) ->
     tx.log(
         meeting.body.id, "slack:write-up:to-confirm", {**data, **details, "by": entry.recorded_by}, decision=decision
     )
-
-
-def is_being_written_up(tx: Transaction, decision: Decision) -> bool:
-    """Return whether a result is to be confirmed, and its meeting is still being entered. The write-up can go on."""
-    tabled = tx.tabled(decision.id) if is_unconfirmed(tx, decision) else None
-    return tabled is not None and tabled.meeting == tx.sitting_now(decision.body)
-
-
-def will_be_in_force(tx: Transaction, decision: Decision) -> bool:
-    """Return whether confirming a result would put it in force."""
-    outcome = outcome_now(tx, load_facts(tx, decision).as_confirmed)
-    return outcome is not None and outcome.result is Result.CARRIED and not opened_again(tx, decision)
-
-
-def awaits_confirmation_to_stand(tx: Transaction, decision: Decision) -> bool:
-    """Return whether a decision would be in force, but for the second person's confirmation."""
-    return is_unconfirmed(tx, decision) and will_be_in_force(tx, decision)

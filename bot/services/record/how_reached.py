@@ -20,9 +20,9 @@ from bot.services.people.proxy_instructions import find_motion_vote, list_set_as
 from bot.services.people.recusals import list_declared_on, recusals
 from bot.services.record.called_votes import can_call_vote
 from bot.services.record.changed_papers import ChangedPaper, list_changed_papers
+from bot.services.record.deputy_votes import MEMBER_RESTORED
 from bot.services.record.named_votes import was_agreed_without_count
 from bot.services.record.rules_input import load_facts
-from bot.services.record.set_aside_votes import MEMBER_RESTORED
 from storage.facts import DecisionState, OfferState, StepKind
 
 if TYPE_CHECKING:

@@ -15,7 +15,7 @@ from bot.services.matters.interests import list_interests
 from bot.services.matters.resemblance import Wording
 from bot.services.people.confidence import decision_told
 from bot.services.record.disputes import is_in_force
-from bot.services.record.entries import awaits_confirmation_to_stand
+from bot.services.record.outcomes import awaits_confirmation_to_stand
 from bot.services.record.rescissions import can_rescind, mentions_rescinding
 from bot.services.record.similar_matters import (
     can_read,

@@ -23,7 +23,7 @@ def can_name_voters(tx: Transaction, motion: Decision) -> bool:
 
 def is_recorded_vote(tx: Transaction, decision: Decision) -> bool:
     tabled = tx.tabled(decision.id)
-    return tabled is not None and decision.id in _list_marked(tx, tabled.meeting) and can_name_voters(tx, decision)
+    return tabled is not None and decision.id in list_marked(tx, tabled.meeting) and can_name_voters(tx, decision)
 
 
 def was_agreed_without_count(tx: Transaction, motion: Decision) -> bool:
@@ -46,14 +46,6 @@ def _is_entered_as_agreed(tx: Transaction, motion: Decision, tabled: Tabled) -> 
     return tabled.counted is False or has_lost_consensus
 
 
-def mark_recorded_vote(tx: Transaction, meeting: str, motion: str, *, is_recorded: bool) -> None:
-    """Set or clear the mark. The caller has locked the meeting, and logs the change."""
-    marked = _list_marked(tx, meeting)
-    wanted = marked | {motion} if is_recorded else marked - {motion}
-    if wanted != marked:
-        tx.update_sitting(meeting, named_votes=" ".join(sorted(wanted)) or None)
-
-
-def _list_marked(tx: Transaction, meeting: str) -> set[str]:
+def list_marked(tx: Transaction, meeting: str) -> set[str]:
     sitting = tx.sitting(meeting)
     return set((sitting.named_votes or "").split()) if sitting else set()

@@ -336,3 +336,20 @@ def overtaken(tx: Transaction, decision: Decision, rule: str) -> Finding | None:
 def is_rescinded_by(decision: Decision, successors: Sequence[Decision]) -> bool:
     """Return whether the first decision to take this one's place rescinded it."""
     return bool(successors and successors[0].rescinds and not decision.rescinds)
+
+
+def is_being_written_up(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a result is to be confirmed, and its meeting is still being entered. The write-up can go on."""
+    tabled = tx.tabled(decision.id) if is_unconfirmed(tx, decision) else None
+    return tabled is not None and tabled.meeting == tx.sitting_now(decision.body)
+
+
+def will_be_in_force(tx: Transaction, decision: Decision) -> bool:
+    """Return whether confirming a result would put it in force."""
+    outcome = outcome_now(tx, load_facts(tx, decision).as_confirmed)
+    return outcome is not None and outcome.result is Result.CARRIED and not opened_again(tx, decision)
+
+
+def awaits_confirmation_to_stand(tx: Transaction, decision: Decision) -> bool:
+    """Return whether a decision would be in force, but for the second person's confirmation."""
+    return is_unconfirmed(tx, decision) and will_be_in_force(tx, decision)

@@ -21,8 +21,8 @@ from bot.rules.terms.by_class import has_secret_ballots
 from bot.services.common.permissions import not_met
 from bot.services.matters.interests import find_interest
 from bot.services.people.attendance import load_attendance_list
+from bot.services.people.item_rulings import find_ruler
 from bot.services.people.recusals import list_unanswered_at
-from bot.services.record.ruling_notices import find_ruler
 from storage.facts import ItemKind, ItemState
 
 if TYPE_CHECKING:

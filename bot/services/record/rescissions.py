@@ -7,8 +7,13 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.services.record.disputes import is_disputed, is_in_force
-from bot.services.record.entries import is_being_written_up
-from bot.services.record.outcomes import find_rescinded, list_replacements, list_versions, outcome_now
+from bot.services.record.outcomes import (
+    find_rescinded,
+    is_being_written_up,
+    list_replacements,
+    list_versions,
+    outcome_now,
+)
 from bot.services.record.rules_input import load_facts
 from storage.facts import DecisionState
 

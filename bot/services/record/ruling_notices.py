@@ -7,10 +7,8 @@ from typing import TYPE_CHECKING
 from bot.services.common.messages import notify_about_body
 from bot.services.matters.interests import get_interest_id
 from bot.services.matters.ruling_sources import find_recorder
-from bot.services.people.at_meeting import load_meeting
 from bot.services.people.confidence import decision_told, item_told
-from bot.services.people.item_rulings import asked_to_rule
-from bot.services.people.presiding import presiding_over
+from bot.services.people.item_rulings import find_ruler
 from storage.facts import Conflict, Decision, ItemKind, ItemState
 
 if TYPE_CHECKING:
@@ -42,17 +40,6 @@ def announce_predecessors_ruling(
     """Tell the person who rules that a member who was ruled out has been succeeded by someone who can vote."""
     if conflict.ruling is not None and conflict.ruling.recuses and (ruler := find_ruler(tx, conflict)) is not None:
         _notify(tx, decision, conflict, ruler, successor=successor)
-
-
-def find_ruler(tx: Transaction, entry: Conflict | ItemConflict) -> str | None:
-    """Return who can rule on this entry now. None if no one can, or if the terms leave it to the member."""
-    if isinstance(entry, Conflict):
-        decision = tx.decision(entry.decision)
-        if decision is None or (terms := tx.terms_on(decision)).conflicts.members_decide:
-            return None
-        return presiding_over(tx, decision, terms, entry).person
-    meeting = load_meeting(tx, entry.meeting, lock=False)
-    return None if meeting is None or meeting.terms.conflicts.members_decide else asked_to_rule(tx, meeting, entry)
 
 
 def _notify(

@@ -14,7 +14,7 @@ from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify_each_time
 from bot.services.people.recusals import find_stopped_deputies
 from bot.services.people.stays import load_attendance
-from bot.services.record.deputy_votes import can_replace_deputy_vote, find_member_covered, get_voter
+from bot.services.record.deputy_votes import MEMBER_RESTORED, can_replace_deputy_vote, find_member_covered, get_voter
 from bot.services.record.rules_input import load_departed_votes, load_facts
 from bot.services.record.voteless import find_instructed_seats, find_seats_over_limit, is_response_needed
 from storage.facts import CastBallotFact, ProxyVote, Statement
@@ -29,8 +29,6 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 RECUSED, HOLDER_RECUSED, OVER_LIMIT, NEVER_THERE = "recused", "holder-recused", "over-limit", "absent"
-MEMBER_RESTORED = "member-restored"
-"""A deputy's vote gave way to the member's earlier one."""
 SET_ASIDE = frozenset({RECUSED, HOLDER_RECUSED, OVER_LIMIT, NEVER_THERE, MEMBER_RESTORED})
 """The reasons for which a vote on an open decision stops counting only for as long as they apply."""
 

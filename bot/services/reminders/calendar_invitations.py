@@ -11,7 +11,8 @@ from typing import TYPE_CHECKING
 
 from bot.services.common.cover import list_deputies_ever
 from bot.services.common.outside_copies import select_outside
-from bot.services.people.at_meeting import load_meeting, tell_at
+from bot.services.people.at_meeting import load_meeting
+from bot.services.people.meeting_messages import tell_at
 from bot.services.people.meeting_notices import list_invited
 from bot.services.reminders.calendar_entries import build_meeting_entry
 from storage.facts import Act, SittingState

@@ -15,7 +15,8 @@ from bot.services.common.messages import notify_about_body
 from bot.services.common.outside_copies import list_outside, select_outside
 from bot.services.common.write_ups import SPENDING_NOTICE, find_held_batch
 from bot.services.people.in_body import bodies_of, has_part
-from bot.services.people.places import in_charge, tell_those_in_charge
+from bot.services.people.officer_messages import tell_those_in_charge
+from bot.services.people.places import in_charge
 from bot.services.record.decision_status import SUPERSEDED
 from bot.services.record.outcomes import list_versions
 from bot.services.record.status_facts import read_status

@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from bot.services.common.copying_outside import copy_outside
 from bot.services.common.looking import get_viewer_roles
 from bot.services.common.messages import list_members
-from bot.services.common.outside_copies import copy_outside
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import in_charge
 from bot.services.people.seats import signing_under

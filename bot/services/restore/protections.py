@@ -6,8 +6,8 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.confidences import set_confidentiality
+from bot.services.bodies.outside_addresses import unlink_account
 from bot.services.interests.publication import find_publication, record_disclosure
-from bot.services.people.addresses import unlink_account
 from bot.services.people.at_meeting import load_meeting
 from bot.services.record.restored import PROTECTION_KEPT
 from bot.services.restore.bars import Bar, keep_bar

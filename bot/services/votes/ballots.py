@@ -24,8 +24,8 @@ from bot.services.people.on_decision import Right, check_alternate_authority, ri
 from bot.services.people.recusals import recusals_on
 from bot.services.people.room import check_voter_present
 from bot.services.record.consensus_sought import at_consensus
-from bot.services.record.deputy_votes import can_replace_deputy_vote, tell_member_covered
-from bot.services.record.displaced_votes import apply_deputy_limit, ask_freed_deputies
+from bot.services.record.deputy_votes import can_replace_deputy_vote
+from bot.services.record.displaced_votes import apply_deputy_limit, ask_freed_deputies, tell_member_covered
 from bot.services.record.periods import still_discussed
 from bot.services.record.voteless import check_deputy_limit, check_instructed, check_second_vote
 from bot.services.votes.calling import call_vote_if_opposed

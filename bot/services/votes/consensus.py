@@ -21,8 +21,8 @@ from bot.services.people.on_decision import Right, check_alternate_authority, ri
 from bot.services.people.presiding import presider
 from bot.services.people.recusals import recusals_on
 from bot.services.record.consensus_sought import at_consensus
-from bot.services.record.deputy_votes import can_replace_deputy_vote, tell_member_covered
-from bot.services.record.displaced_votes import apply_deputy_limit
+from bot.services.record.deputy_votes import can_replace_deputy_vote
+from bot.services.record.displaced_votes import apply_deputy_limit, tell_member_covered
 from bot.services.record.owing_votes import list_asked
 from bot.services.record.periods import still_discussed
 from bot.services.record.rules_input import load_facts

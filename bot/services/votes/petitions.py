@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.support import enough_ask, seconders
 from bot.rules.facts.record import Channel
 from bot.rules.terms.by_class import as_for
+from bot.services.common.copying_outside import copy_outside
 from bot.services.common.messages import list_members, notify_about_body
-from bot.services.common.outside_copies import copy_outside
 from bot.services.people.confidence import can_read_decision
 from bot.services.people.moves import find_first_seats, find_seat, list_moves, undo_moves
 from storage.facts import DecisionState

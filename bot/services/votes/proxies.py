@@ -24,7 +24,7 @@ from bot.services.common.roles import Role
 from bot.services.people.missed import vote_lost
 from bot.services.people.on_decision import seat_held
 from bot.services.people.recusals import recusals_on
-from bot.services.record.deputy_votes import tell_member_covered
+from bot.services.record.displaced_votes import tell_member_covered
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.calling import call_vote_if_opposed

@@ -12,7 +12,8 @@ from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, c
 from bot.services.common.messages import announce, notify
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.common.write_ups import Batch, queue_receipts
+from bot.services.common.write_up_messages import queue_receipts
+from bot.services.common.write_ups import Batch
 from bot.services.people.on_decision import get_seat_holders, offices
 from bot.services.people.recusals import recusals_on
 from bot.services.people.room import not_in_the_room

@@ -20,12 +20,14 @@ from bot.services.common.fields import FieldErrors
 from bot.services.common.messages import refresh_notification
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.common.write_ups import Batch, hold_motion, queue_receipts
+from bot.services.common.write_up_messages import hold_motion, queue_receipts
+from bot.services.common.write_ups import Batch
 from bot.services.matters.shared_interests import list_decision_interests
 from bot.services.people.at_meeting import load_meeting, unfit_at
-from bot.services.record.deputy_votes import find_member_covered, tell_member_covered
+from bot.services.record.deputy_votes import find_member_covered
+from bot.services.record.displaced_votes import tell_member_covered
 from bot.services.record.hands_allowed import check_hands_allowed
-from bot.services.record.named_votes import mark_recorded_vote
+from bot.services.record.named_votes import list_marked
 from bot.services.record.owing_votes import list_outstanding_votes, list_uncast_proxies
 from bot.services.record.roll import take_roll
 from bot.services.record.rules_input import build_record, load_facts
@@ -424,3 +426,11 @@ def store_hand(
     )
     store_recorded_vote(tx, decision, recorded, choice, voter.capacity, batch=batch)
     return vote.id
+
+
+def mark_recorded_vote(tx: Transaction, meeting: str, motion: str, *, is_recorded: bool) -> None:
+    """Set or clear the mark. The caller has locked the meeting, and logs the change."""
+    marked = list_marked(tx, meeting)
+    wanted = marked | {motion} if is_recorded else marked - {motion}
+    if wanted != marked:
+        tx.update_sitting(meeting, named_votes=" ".join(sorted(wanted)) or None)

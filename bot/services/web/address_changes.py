@@ -14,23 +14,22 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.addresses import email_typed
 from bot.services.bodies.known_people import NAME_LIMIT
+from bot.services.bodies.outside_addresses import (
+    add_outside_person,
+    approve_address,
+    end_address,
+    end_browsers,
+    give_address,
+    store_person,
+    unlink_account,
+)
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.messages import describe_body, list_members, notify_about_body, notify_channel
 from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.vote_reminders import repeat_requests
 from bot.services.people.address_checks import announce_answer
-from bot.services.people.addresses import (
-    add_outside_person,
-    approve_address,
-    are_independent,
-    end_address,
-    end_browsers,
-    find_unconfirmed,
-    give_address,
-    store_person,
-    unlink_account,
-)
+from bot.services.people.addresses import are_independent, find_unconfirmed
 from bot.services.people.in_body import has_part, list_bodies_with, may_sit
 from bot.services.people.places import in_charge, roles_in
 from storage.facts import Act, PersonKind

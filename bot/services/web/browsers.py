@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
+from bot.services.bodies.outside_addresses import end_browsers
 from bot.services.common.messages import describe_body
 from bot.services.common.refusals import refuse_unknown
-from bot.services.people.addresses import end_browsers
 from bot.services.people.in_body import has_part, list_bodies_with
-from bot.services.people.places import tell_those_in_charge
+from bot.services.people.officer_messages import tell_those_in_charge
 from bot.services.reminders.calendars import revoke_feeds
 from bot.services.web.address_changes import can_be_given_address, check_in_charge
 from bot.services.web.parts import list_own_bodies

@@ -5,8 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
+from bot.services.bodies.outside_addresses import end_address, store_person
 from bot.services.common.refusals import refuse_unknown
-from bot.services.people.addresses import CODE_LIFETIME, end_address, store_person
+from bot.services.people.addresses import CODE_LIFETIME
 from bot.services.web.address_changes import announce_change, close_requests
 from bot.services.web.parts import list_own_bodies
 from bot.services.web.sign_in import use_code

@@ -11,7 +11,7 @@ from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.looking_at_meetings import MayQuery, why_not
+from bot.services.people.meeting_refusals import MayQuery, why_not
 from storage.facts import ItemKind
 from tests.support.services.meeting_world import LEAD, attended, gathered
 from tests.support.services.world import MEETING, SEATS, SECRETARY, refused

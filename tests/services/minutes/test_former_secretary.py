@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.looking_at_meetings import MayQuery, why_not
 from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.people.meeting_refusals import MayQuery, why_not
 from bot.services.read_models.meeting import meeting_brief
 from bot.text import words
 from bot.views.messages import AT_MEETINGS

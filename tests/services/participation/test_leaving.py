@@ -14,12 +14,12 @@ from bot.services.bodies.appointments import settle
 from bot.services.bodies.erasure import Erase, erase
 from bot.services.bodies.holders import SettlePlaces
 from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.services.bodies.outside_addresses import add_outside_person
 from bot.services.common.cover import list_cover_at, list_current_cover
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.duties.owed import owed_by
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.people.addresses import add_outside_person
 from bot.services.people.at_meeting import load_meeting
 from bot.services.record.roll import take_roll
 from bot.services.votes.proxies import RevokeProxy, revoke_proxy

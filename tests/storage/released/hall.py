@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.services.agenda.uploads import UploadPaper, upload_paper
-from bot.services.people.addresses import add_outside_person
+from bot.services.bodies.outside_addresses import add_outside_person
 from bot.services.web.address_changes import ChangeOwnAddress, change_own_address
 from bot.services.web.sign_in import SignIn, sign_in
 from bot.services.web.slack_accounts import IssueCode, LinkAccount, issue_link_code, issue_web_code, link_account

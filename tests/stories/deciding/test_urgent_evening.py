@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.people.by_email import store_invitee
+from bot.services.bodies.outside_addresses import store_invitee
 from bot.services.reminders.notices import ChooseNotices, choose_notices
 from storage.facts import Notices
 from tests.stories.helpers.new_decision import find_decision

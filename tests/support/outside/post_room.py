@@ -18,7 +18,7 @@ from bot.delivery.outbox import LEASE_SECONDS, Delivery
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.personal.confidential_messages import render_own_message
-from bot.services.people.addresses import give_address
+from bot.services.bodies.outside_addresses import give_address
 from bot.views.components.message_window import OPEN_MESSAGE
 from storage.facts import PersonKind
 from tests.support.services.minutes.smtp_server import SmtpServer, open_post_box

@@ -13,6 +13,7 @@ from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.agenda.invitations import Invite, invite
 from bot.services.agenda.papers import AddPaper, SendPapers, add_paper, send_papers
 from bot.services.bodies.matters import MarkMatter, mark_matter
+from bot.services.bodies.outside_addresses import give_address
 from bot.services.bodies.parent_naming import NameParent, name_parent
 from bot.services.bodies.publishing import SetPublic, set_public
 from bot.services.common.fields import FieldErrors
@@ -30,7 +31,6 @@ from bot.services.minutes.actions import AddAction, add_action
 from bot.services.minutes.copies import SEND, CopyMinutes, ReleaseMinutes, copy_minutes, release_minutes
 from bot.services.minutes.corrections import AnswerCorrection, Correct, correct
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
-from bot.services.people.addresses import give_address
 from bot.views.duties.sending import known
 from storage.facts import ItemState, PersonKind
 from tests.support.services.bodies.budgets import enters
