@@ -18,12 +18,14 @@ from bot.services.agenda.agenda import AddItem, add_item
 from bot.services.agenda.invitations import Invite, invite
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
+from bot.services.alternates.members_choice import ProposeDeputy, propose_deputy
 from bot.services.bodies.adoption import AdoptBody, adopt_body
 from bot.services.decisions.opening import OpenDecision, open_decision
 from bot.services.interests.declarations import DeclareInterest, declare_interest
 from bot.services.meetings.attendance import NoteActing, NoteSelf, note_acting, note_self
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.meetings.officer_cover import RecordAbsence, record_absence
 from bot.services.petitions.meeting_requests import AskForMeeting, ask_for_meeting
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.recorded_votes import ReceivedBy, RecordVote, record_vote
@@ -226,3 +228,10 @@ async def test_a_member_withdraws_consent_to_short_notice_from_the_email_that_re
     facts = {"body": committee.body, "kind": "additional", "date": day, "time": "19:00", "matters": "The roof"}
     await committee.do(LEAD, call_meeting, CallMeeting, consent=(MEMBER,), **facts)
     await committee.perform("short-notice", emailed="consent to short notice")
+
+
+@pytest.mark.parametrize("committee", [["meeting"]], indirect=True)
+async def test_a_member_agrees_to_a_deputy_for_the_absent_chair(committee):
+    await committee.do(SECRETARY, record_absence, RecordAbsence, body=committee.body, member=LEAD, reason="Unwell")
+    await committee.do(SECRETARY, propose_deputy, ProposeDeputy, body=committee.body, person=DEPUTY)
+    await committee.perform("deputy-agreement")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import shutil
+import socket
 import subprocess
 import tempfile
 import time
@@ -37,6 +38,12 @@ server_round_robin = {round_robin}
 """
 
 
+def is_listening(path):
+    """The socket's file exists a moment before it accepts connections."""
+    with socket.socket(socket.AF_UNIX) as probe:
+        return probe.connect_ex(str(path)) == 0
+
+
 @contextmanager
 def run_pgbouncer(mode, *, round_robin=0):
     """Yield the URL of a new database behind a PgBouncer that listens only on a Unix socket of its own."""
@@ -53,7 +60,7 @@ def run_pgbouncer(mode, *, round_robin=0):
             shutil.chown(folder, server_user())
         with subprocess.Popen([program, "-q", str(config)], user=server_user()) as process:
             try:
-                while not Path(folder, ".s.PGSQL.5432").exists():
+                while not is_listening(Path(folder, ".s.PGSQL.5432")):
                     assert process.poll() is None, "PgBouncer did not start"
                     time.sleep(0.02)
                 yield f"postgresql://postgres@/{direct.database}?host={folder}"

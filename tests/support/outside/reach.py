@@ -41,6 +41,7 @@ PREPARED = {
     "confidence": ("agenda.confidential", "agenda:item-confidential"),
     "objection": ("vote.object", "ballot:objected"),
     "presence": ("meeting.here", "meeting:presence"),
+    "deputy-agreement": ("deputy.agree", "alternate:proposal-answered"),
 }
 """The button and the audit event of each act that test_reach_prepared.py performs."""
 

@@ -266,6 +266,7 @@ async def _prepare_demo(*, with_email: bool = False) -> _PreparedDemo:
     with patch.object(delivery.Delivery, "run", AsyncMock()):
         async with AsyncExitStack() as stack:
             await demo.start(stack)
+            await demo.bot.sweep()  # Otherwise each copy would add the year's business in the middle of its test.
             now = demo.clock.now()
     return _PreparedDemo(demo.database, now + timedelta(seconds=1), demo.opened, demo.rehearsal.guide.steps)
 
