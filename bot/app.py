@@ -11,7 +11,6 @@ from collections.abc import Awaitable, Callable
 from contextlib import AsyncExitStack, suppress
 from dataclasses import dataclass, field
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 import aiohttp
 import structlog
@@ -43,9 +42,6 @@ from bot.web.slack_socket import SocketConnection
 from storage.database.failures import NotStoredError, SchemaError
 from storage.store import Store, open_store
 
-if TYPE_CHECKING:
-    from bot.web.demo_mailbox import Mailbox
-
 log = structlog.get_logger(__name__)
 
 FINISH_SECONDS, CLOSE_SECONDS = 6.0, 7.5
@@ -71,14 +67,14 @@ class Quorate:
 
     settings: Settings
     clock: Clock = field(default_factory=Clock)
-    rehearsal: bool = False
-    """Adds the routes through which the demo moves the clock and injects faults. `quorate serve` never sets it."""
+    demo_routes: Callable[[Quorate], list[web.RouteDef]] | None = None
+    """Gives the routes through which the demo moves the clock and injects faults. `quorate serve` never sets it."""
     url: str = ""
     store: Store = field(init=False)
     client: CountingClient = field(init=False)
     metrics: Metrics = field(default_factory=Metrics)
     metrics_url: str = ""
-    mailbox: Mailbox | None = field(default=None, kw_only=True)
+    mailbox: MailServer | None = field(default=None, kw_only=True)
     """The demo's stand-in for a mail server."""
     bolt: AsyncApp = field(init=False)
     delivery: Delivery = field(init=False)
@@ -131,7 +127,7 @@ class Quorate:
         self._on_stop(FINISH_SECONDS, self.delivery.stop, delivering, PART_SECONDS)
         self._on_stop(FINISH_SECONDS, self._wait_for_requests)
         await self._listen(desk)
-        desk.site = self.delivery.uploads.site = self.settings.quorate_url or (self.url if self.rehearsal else "")
+        desk.site = self.delivery.uploads.site = self.settings.quorate_url or (self.url if self.demo_routes else "")
         self.delivery.mail.server = self.mailbox or MailServer.from_settings(self.settings, self.clock)
         desk.mails = self.delivery.mail.server is not None
         await self._open_socket()
@@ -178,8 +174,9 @@ class Quorate:
         self._slack = connect(self.settings, self.store, self.clock, self._session, self.metrics)
         self.client, gate = self._slack.client, self._slack.gate
         self.metrics.watch_tokens(self.client.count_refused_tokens)
+        is_demo = self.demo_routes is not None
         self.delivery = Delivery(
-            self.store, self.client, self.clock, history=self.settings.slack_history, reasons=self.rehearsal, gate=gate
+            self.store, self.client, self.clock, history=self.settings.slack_history, reasons=is_demo, gate=gate
         )
 
     async def _listen(self, desk: HandlerContext) -> None:
@@ -194,14 +191,8 @@ class Quorate:
         site.add_routes(PortalRoutes(desk, self.delivery.mail).routes())
         health = Health(self.store, lambda: self._ready, self._list_heartbeats, can_hear_slack=self._can_hear_slack)
         site.add_routes(health.routes())
-        if self.rehearsal:
-            from bot.web.demo_clock import ClockRoutes  # noqa: PLC0415  `quorate serve` must never load these
-            from bot.web.demo_faults import create_fault_routes  # noqa: PLC0415
-
-            site.add_routes(ClockRoutes(self.clock, self.store, self.sweep, self.delivery).routes())
-            site.add_routes(create_fault_routes(self.store).routes())
-        if self.mailbox is not None:
-            site.add_routes(self.mailbox.routes())
+        if self.demo_routes is not None:
+            site.add_routes(self.demo_routes(self))
         self.url = await self._serve(site, self.settings.quorate_host, self.settings.quorate_port)
         if self.settings.quorate_metrics_port is not None:
             metrics = build_metrics_app(lambda: self.metrics.page(self.store, self.clock))

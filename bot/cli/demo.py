@@ -11,8 +11,10 @@ from pathlib import Path
 from typing import Any
 from zoneinfo import ZoneInfo
 
+from aiohttp import web
+
 from bot.app import Quorate, start_store
-from bot.cli.adopt import adopt, read_bodies
+from bot.cli.adopting import adopt, read_bodies
 from bot.cli.demo_cast import Cast
 from bot.cli.demo_history import History
 from bot.cli.demo_tours import FirstStepsCast, TourCast
@@ -37,6 +39,8 @@ from bot.slack_simulator.workspace.state import Person
 from bot.terms.bank_holidays import bank_holidays
 from bot.terms.strict_yaml import read_yaml
 from bot.web.demo_clock import PATH as CLOCK_PATH
+from bot.web.demo_clock import ClockRoutes
+from bot.web.demo_faults import create_fault_routes
 from bot.web.demo_mailbox import PATH as MAILBOX_PATH
 from bot.web.demo_mailbox import Mailbox
 from storage.facts import Act
@@ -57,6 +61,13 @@ DENTIST_BY_EMAIL = {"name": "Huw Bevan", "email": "huw.bevan@dental.example"}
 
 class StoryError(Exception):
     """The demo's sample data was refused. This is a bug in Quorate, not a user error."""
+
+
+def list_demo_routes(bot: Quorate) -> list[web.RouteDef]:
+    """Return the routes that move the clock, inject faults and show the mailbox."""
+    clock = ClockRoutes(bot.clock, bot.store, bot.sweep, bot.delivery)
+    mailbox = bot.mailbox.routes() if isinstance(bot.mailbox, Mailbox) else []
+    return [*clock.routes(), *create_fault_routes(bot.store).routes(), *mailbox]
 
 
 @dataclass(slots=True)
@@ -94,7 +105,7 @@ class Demo:
         stack.push_async_callback(self.rehearsal.stop)  # registered first, in case the port is in use
         await self.rehearsal.start()
         mailbox = self.mailbox if self.with_email else None
-        self.bot = Quorate(self._build_settings(stack), clock=self.clock, rehearsal=True, mailbox=mailbox)
+        self.bot = Quorate(self._build_settings(stack), clock=self.clock, demo_routes=list_demo_routes, mailbox=mailbox)
         if self.resumes:
             await self._resume_clock()
         everyone = dict(self.rehearsal.world.people)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, TextIO
 
 from bot.cli.adopt_checks import find_body_order
+from bot.cli.database import COULD_NOT
 from bot.cli.output import stage_files
 from bot.clock import Clock
 from bot.rules.parsing.currencies import STERLING, list_currencies
@@ -21,7 +22,6 @@ if TYPE_CHECKING:
 
     from bot.cli.adopt_form import BodyEntry
 
-COULD_NOT = 2
 LANGUAGES = {"cy": ("cy",), "both": ("cy", "en")}
 
 

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import TextIO
 
+from bot.cli.database import COULD_NOT
 from bot.cli.explained import reason
 from bot.cli.options import prints_command_errors
 from bot.cli.records import ask_one
@@ -21,7 +22,7 @@ from bot.text.clean import one_line
 from storage.facts import Act, DecisionState
 from storage.transaction import Transaction
 
-SAME, DIFFERENT, COULD_NOT = 0, 1, 2
+SAME, DIFFERENT = 0, 1
 ALL = 1_000_000
 
 

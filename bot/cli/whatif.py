@@ -10,6 +10,7 @@ from typing import TextIO
 from bot.cases.form import Case, DecisionCase
 from bot.cases.outcomes import outcome_of
 from bot.cases.outcomes import record_of as record_of_case
+from bot.cli.database import COULD_NOT
 from bot.cli.explained import NoSuchCaseError, outcome_lines, pick
 from bot.cli.options import prints_command_errors
 from bot.cli.records import ask_one
@@ -25,7 +26,7 @@ from bot.text.naming import numbered_title_of
 from storage.facts import Act, DecisionState
 from storage.transaction import Transaction
 
-SHOWN, COULD_NOT = 0, 2
+SHOWN = 0
 Judge = Callable[[Terms, Record], Outcome]
 NONE = "none"
 """The choice that removes a seat's ballot."""

@@ -8,7 +8,7 @@ from decimal import ROUND_HALF_UP, Decimal
 
 from bot.imports.cells import Cell
 from bot.imports.earlier_layout import CONFIDENTIAL, SUMS, UNIT, Part
-from bot.imports.earlier_table import Table
+from bot.imports.earlier_table import Table, rewrite_cell
 from bot.imports.review import LEAVE_OUT, Option, Question
 from bot.imports.units import POUNDS, SCALES, Unit, find_format_unit, find_unit, is_money
 from bot.rules.parsing.currencies import get_marks
@@ -33,12 +33,6 @@ def _list_cells(table: Table, column: int) -> list[tuple[int, Cell]]:
     return [(number, cells[column]) for number, cells in table.rows.items() if column in cells]
 
 
-def _rewrite(table: Table, number: int, column: int, text: str) -> None:
-    cells = dict(table.rows[number])
-    cells[column] = cells[column]._replace(text=text)
-    table.rows[number] = cells
-
-
 def _ask(table: Table, kind: str, column: int, rows: list[int], options: list[Option], *, detail: str = "") -> str:
     return table.review.ask(
         Question(
@@ -57,7 +51,7 @@ def _settle_merges(table: Table, column: int) -> None:
     rows = sorted({*copies, *copies.values()})
     if copies and _ask(table, "merged", column, rows, [Option("each-row"), Option("first-row")]) == "first-row":
         for number in copies:
-            _rewrite(table, number, column, "")
+            rewrite_cell(table, number, column, "")
 
 
 def _remove_sign(text: str, currency: str) -> str:
@@ -102,7 +96,7 @@ def _settle_amounts(table: Table, column: int) -> None:
         elif answer == WITHOUT_AMOUNT:
             table.review.skip(table.sheet.name, "amount", rows, table.name(column))
             for number in rows:
-                _rewrite(table, number, column, "")
+                rewrite_cell(table, number, column, "")
         elif answer:
             _convert(table, column, cells, answer)
 
@@ -132,9 +126,9 @@ def _convert(table: Table, column: int, cells: list[tuple[int, Cell]], scale: st
     for number, cell in cells:
         figure = _read_figure(cell, table.currency)
         if figure is None and scale != POUNDS:
-            _rewrite(table, number, column, f"{cell.text} × {SCALES[scale]}")  # It must not be read as it is.
+            rewrite_cell(table, number, column, f"{cell.text} × {SCALES[scale]}")  # It must not be read as it is.
         elif figure is not None and (cell.is_number or scale != POUNDS):
             pounds = to_pounds(figure, scale)
-            _rewrite(table, number, column, f"{pounds:f}")
+            rewrite_cell(table, number, column, f"{pounds:f}")
             if scale != POUNDS or pounds != figure:
                 table.review.explain(sheet, "rounded" if scale == POUNDS else scale, [number], name)

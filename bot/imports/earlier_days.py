@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from bot.imports.days import find_file_order, is_day, list_day_readings, read_day
 from bot.imports.earlier_layout import CLOSED, DAYS
 from bot.imports.earlier_status import says_no_end
+from bot.imports.earlier_table import rewrite_cell
 from bot.imports.review import Option, Question
 from bot.rules.parsing.days import DateOrder
 
@@ -43,7 +44,7 @@ def settle_days(tables: Sequence[Table], usual: DateOrder) -> tuple[DateOrder, s
     for table, column, row, text in cells if order is DateOrder.MONTH_FIRST else ():
         if day := read_day(text, order):
             table.review.explain(table.sheet.name, "month-first", [row], table.name(column))
-            _rewrite(table, row, column, day.isoformat())
+            rewrite_cell(table, row, column, day.isoformat())
     return order, set()
 
 
@@ -76,13 +77,9 @@ def _tidy_days(table: Table) -> Iterator[_Figures]:
             elif (bare := _TIME.sub("", text)) != text and is_day(bare):
                 text = bare
             if text != cell.text:
-                _rewrite(table, row, column, text)
+                rewrite_cell(table, row, column, text)
             if list_day_readings(text):
                 yield _Figures(table, column, row, text)
-
-
-def _rewrite(table: Table, row: int, column: int, text: str) -> None:
-    table.rows[row] = {**table.rows[row], column: table.rows[row][column]._replace(text=text)}
 
 
 def _lacks_day(number_format: str) -> bool:

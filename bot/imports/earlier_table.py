@@ -278,3 +278,7 @@ def list_totals(table: Table) -> tuple[list[int], list[int]]:
         elif all(cell.formula and (cell.is_number or cell.uncalculated) for cell in cells.values()):
             totals[False].append(number)
     return totals
+
+
+def rewrite_cell(table: Table, row: int, column: int, text: str) -> None:
+    table.rows[row] = {**table.rows[row], column: table.rows[row][column]._replace(text=text)}

@@ -70,8 +70,8 @@ async def main():
 asyncio.run(main())
 """
 SERVE_WITH_MOVABLE_CLOCK = """
-import functools, bot.app, bot.cli.command
-bot.app.Quorate = functools.partial(bot.app.Quorate, rehearsal=True)
+import functools, bot.app, bot.cli.command, bot.cli.demo
+bot.app.Quorate = functools.partial(bot.app.Quorate, demo_routes=bot.cli.demo.list_demo_routes)
 raise SystemExit(bot.cli.command.main(["serve"]))
 """
 

@@ -19,6 +19,7 @@ from playwright.async_api import Page, expect
 
 from bot.app import Quorate
 from bot.cli import demo as demo_command
+from bot.cli.demo import list_demo_routes
 from bot.delivery import outbox
 from bot.text import Words, words
 from bot.web.server import listen
@@ -84,7 +85,7 @@ async def test_a_member_takes_a_full_part_by_email_and_the_page(browser, tmp_pat
         url = new_database(database, tmp_path)
         demo = await stack.enter_async_context(open_workspace(url, socket=language == "cy", with_email=True))
         first = demo.demo.bot
-        second = Quorate(first.settings, first.clock, rehearsal=True, mailbox=demo.demo.mailbox)
+        second = Quorate(first.settings, first.clock, demo_routes=list_demo_routes, mailbox=demo.demo.mailbox)
         await second.start()
         stack.push_async_callback(second.stop)
         proxy.servers = cycle([first.url, second.url])

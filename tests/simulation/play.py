@@ -23,7 +23,8 @@ from slack_sdk.errors import SlackClientError
 from structlog.testing import capture_logs
 
 from bot.app import Quorate
-from bot.cli import adopt
+from bot.cli import adopting
+from bot.cli.demo import list_demo_routes
 from bot.delivery import outbox, rate_limit
 from bot.web.demo_clock import PATH
 from tests.simulation.initial_states import sit_down, terms_drawn
@@ -86,7 +87,7 @@ async def live(seed: int, database: str, folder: Path) -> Told:
     text_errors = patch.object(
         logging.getLogger("bot.text.words"), "handle", lambda record: result.wrong.append(record.getMessage())
     )
-    own_terms = patch.object(adopt, "read_terms_data", terms_drawn(dice, result.did))
+    own_terms = patch.object(adopting, "read_terms_data", terms_drawn(dice, result.did))
     with capture_logs() as logs, text_errors, unpaced, own_terms, patch.object(outbox, "CHANNEL_PACE_SECONDS", 0.0):
         async with open_workspace(database, socket=seed % SOCKETS == 0) as workspace, AsyncExitStack() as stack:
             workspace.slack.weather.seed = seed
@@ -157,7 +158,7 @@ async def _restart(workspace: Workspace, stack: AsyncExitStack) -> None:
     workspace.slack.weather.clear()
     old = workspace.demo.bot
     await old.stop()
-    workspace.demo.bot = Quorate(old.settings, clock=workspace.demo.clock, rehearsal=True)
+    workspace.demo.bot = Quorate(old.settings, clock=workspace.demo.clock, demo_routes=list_demo_routes)
     await workspace.demo.bot.start()
     stack.push_async_callback(workspace.demo.bot.stop)
     if not workspace.demo.socket:

@@ -10,6 +10,7 @@ from datetime import timedelta
 import pytest
 
 from bot.app import Quorate
+from bot.cli.demo import list_demo_routes
 from bot.handlers import VERBS
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel, Choice, Ruling
@@ -65,7 +66,7 @@ class Story:
             damage(self.database.file)
         await self.database.restore(is_lost=is_lost)
         demo.database = self.database.url
-        demo.bot = Quorate(demo._build_settings(self._stack), clock=demo.clock, rehearsal=True)
+        demo.bot = Quorate(demo._build_settings(self._stack), clock=demo.clock, demo_routes=list_demo_routes)
         await demo.bot.start()
         self._stack.push_async_callback(demo.bot.stop)
         self.slack.events_url = demo.bot.url + "/slack/events"

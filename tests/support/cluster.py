@@ -6,7 +6,7 @@ from datetime import timedelta
 from pathlib import Path
 
 from bot.cli import demo
-from bot.cli.adopt import adopt, read_bodies
+from bot.cli.adopting import adopt, read_bodies
 from bot.rules.facts.record import Channel
 from bot.services.bodies.adoption import Adopted
 from bot.services.decisions.opening import Opened, open_decision

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from bot.cli.adopt import BodyEntry, adopt
+from bot.cli.adopt_form import BodyEntry
+from bot.cli.adopting import adopt
 from bot.services.common.fields import FieldErrors
 from bot.services.people.parents import parent_here
 from tests.support.services.duties.confirming import FILL as GROUP_FILL

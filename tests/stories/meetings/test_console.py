@@ -6,7 +6,7 @@ from unittest.mock import patch
 
 import pytest
 
-from bot.cli import adopt
+from bot.cli import adopting
 from bot.services.agenda.notes import merge_notes
 from bot.services.meetings import closing_checks
 from bot.services.people.stays import load_attendance
@@ -339,7 +339,7 @@ async def confirming_group(tmp_path):
         confirmation = {"confirmation": {"clause": "6", "words": "The chair confirms."}} if name == "pcpg" else {}
         return {**read_terms_data(name, **where), **confirmation}
 
-    with patch.object(adopt, "read_terms_data", read_terms):
+    with patch.object(adopting, "read_terms_data", read_terms):
         async with open_workspace(sqlite_url(tmp_path)) as made:
             yield made
 
