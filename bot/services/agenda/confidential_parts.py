@@ -15,7 +15,8 @@ from bot.services.agenda.later_business import (
 )
 from bot.services.agenda.numbering import store_letters
 from bot.services.agenda.order import gather_parts, is_listed, place_item
-from bot.services.common.messages import get_body, refresh_result, send_confidential_copies
+from bot.services.common.decided_alone import get_body
+from bot.services.common.messages import refresh_result, send_confidential_copies
 from bot.services.common.sent_files import recall_files_about
 from bot.services.matters.headings import find_motion_scope, find_scope, list_parts
 from bot.services.people.at_meeting import (

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.services.common.copying_outside import copy_outside
 from bot.services.common.cover import is_current, is_in_force, list_accepted_cover
-from bot.services.common.decided_alone import is_decided_alone
+from bot.services.common.decided_alone import get_body, is_decided_alone
 from bot.services.common.interest_receipts import release_receipts
 from bot.services.common.outside_copies import list_outside
 from bot.services.common.write_ups import (
@@ -31,14 +31,6 @@ if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
     from storage.facts import Body, Decision
     from storage.transaction import Transaction
-
-
-def get_body(tx: Transaction, decision: Decision) -> Body:
-    """Return a decision's body. The database guarantees that it exists, so the LookupError is never raised."""
-    body = tx.body(decision.body)
-    if body is None:
-        raise LookupError(decision.body)
-    return body
 
 
 def list_members(tx: Transaction, body: str) -> tuple[str, ...]:

@@ -13,17 +13,16 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel
+from bot.services.common.late_entries import was_entered_late
 from storage.facts import DecisionState
 from storage.message_keys import make_key, name_repeat
 
 if TYPE_CHECKING:
     from datetime import datetime
 
-    from storage.facts import Decision, Meeting
+    from storage.facts import Decision
     from storage.transaction import Transaction
 
-LATE_AFTER = timedelta(hours=18)
-"""How long after its scheduled time a meeting must have ended."""
 MAX_HOLD = timedelta(hours=2)
 MAX_IN_BATCH = 30
 """The most entries that fit in one receipt."""
@@ -54,10 +53,6 @@ class Batch:
 
     def get_key(self, kind: str, person: str = "") -> str:
         return make_key(kind, name_repeat(self.meeting, self.id), person or None)
-
-
-def was_entered_late(meeting: Meeting, motion: Decision) -> bool:
-    return motion.opened_at > meeting.held_at + LATE_AFTER
 
 
 def is_too_late_for_card(tx: Transaction, decision: Decision) -> bool:

@@ -15,7 +15,8 @@ from bot.rules.facts.record import Ruling
 from bot.rules.terms.parts import Terms
 from bot.services.agenda.declarations import seat_at
 from bot.services.agenda.items import too_late
-from bot.services.common.messages import get_body, notify, notify_about_body
+from bot.services.common.decided_alone import get_body
+from bot.services.common.messages import notify, notify_about_body
 from bot.services.common.permissions import check_timing, not_met
 from bot.services.common.refusals import refuse
 from bot.services.conflicts.abstention_told import called, called_item, tell_abstention

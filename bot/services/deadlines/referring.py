@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 from bot.rules.decision.outcome import is_referred_to_parent
 from bot.rules.parsing.letters import beginning
 from bot.services.agenda.agenda import WORDS_LIMIT
-from bot.services.common.messages import get_body, refresh_result
+from bot.services.common.decided_alone import get_body
+from bot.services.common.messages import refresh_result
 from bot.services.decisions.funding import sum_written
 from bot.services.duties.sending_up import arrive, keep_sent
 from bot.services.duties.settled_decisions import SettleDecision, settle_decision

@@ -13,15 +13,8 @@ from bot.rules.facts.record import THIRD_EDITION, Capacity, Channel
 from bot.rules.forecast.early import may_close_early
 from bot.services.agenda.coming import update_agendas
 from bot.services.common.crowds import is_crowd
-from bot.services.common.decided_alone import is_decided_alone
-from bot.services.common.messages import (
-    announce,
-    get_body,
-    list_deputies,
-    notify,
-    refresh_card,
-    send_confidential_copies,
-)
+from bot.services.common.decided_alone import get_body, is_decided_alone
+from bot.services.common.messages import announce, list_deputies, notify, refresh_card, send_confidential_copies
 from bot.services.common.write_up_messages import hold_motion
 from bot.services.common.write_ups import find_held_batch
 from bot.services.decisions.casting_vote import ask_presider

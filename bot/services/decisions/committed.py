@@ -7,8 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
 from bot.services.common.currency import get_currency
+from bot.services.common.decided_alone import get_body
 from bot.services.common.fields import FieldErrors, parse_amount
-from bot.services.common.messages import get_body, notify
+from bot.services.common.messages import notify
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.decisions.funding import sum_written

@@ -12,8 +12,9 @@ from bot.rules.decision.money import find_money_class, reclassify_as_money
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Channel
 from bot.services.common.currency import get_currency
+from bot.services.common.decided_alone import get_body
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, parse_amount
-from bot.services.common.messages import announce, get_body
+from bot.services.common.messages import announce
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role

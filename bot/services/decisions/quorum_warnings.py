@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.forecast.standing import outlook
-from bot.services.common.messages import get_body
+from bot.services.common.decided_alone import get_body
 from bot.services.common.roles import Role
 from bot.services.decisions.reminding import may_remind
 from bot.services.people.presiding import list_vote_chairs, list_vote_managers

@@ -10,9 +10,9 @@ from bot.rules.conduct.periods import veto_ends
 from bot.rules.facts.findings import Refusal, Waiting
 from bot.rules.facts.record import Channel
 from bot.services.agenda.coming import update_agendas
-from bot.services.common.decided_alone import is_decided_alone
+from bot.services.common.decided_alone import get_body, is_decided_alone
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, get_body, notify, refresh_requests, refresh_result
+from bot.services.common.messages import announce, notify, refresh_requests, refresh_result
 from bot.services.common.outside_copies import list_outside
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown

@@ -5,8 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.services.common.crowds import is_crowd
+from bot.services.common.decided_alone import get_body
 from bot.services.common.looking import get_viewer_roles
-from bot.services.common.messages import get_body, notify
+from bot.services.common.messages import notify
 from bot.services.common.spending import is_spending
 from bot.services.common.write_ups import RECEIPT, SPENDING_NOTICE, SUMMARY, find_release_time
 from bot.services.people.confidence import can_read_decision

@@ -9,7 +9,8 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.days.hours import by_day
 from bot.services.common.crowds import is_crowd
-from bot.services.common.messages import get_body, notify
+from bot.services.common.decided_alone import get_body
+from bot.services.common.messages import notify
 from bot.services.common.outside_copies import select_outside
 from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import when_awake

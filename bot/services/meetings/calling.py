@@ -46,7 +46,7 @@ from bot.services.people.short_notice import map_members
 from bot.services.people.sitting_changes import change
 from bot.services.petitions.meeting_requests import answer_with, asked_for, list_callers
 from bot.services.petitions.single_requests import grant_requests, lock_requests
-from bot.services.record.ratification_meetings import name_next_meeting
+from bot.services.record.outdated_notices import name_next_meeting
 from storage.facts import Act, Meeting
 from storage.queries.inbox import service_result
 

@@ -30,7 +30,8 @@ from bot.services.people.meeting_notices import list_told_of_changes
 from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.short_notice import map_members, read_short_notice
 from bot.services.people.sitting_changes import change
-from bot.services.record.ratification_meetings import has_answered, name_next_meeting
+from bot.services.record.outdated_notices import name_next_meeting
+from bot.services.record.ratification_meetings import has_answered
 from storage.facts import Act
 from storage.facts.around_meetings import Moving
 from storage.queries.inbox import service_result

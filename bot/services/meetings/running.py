@@ -67,7 +67,7 @@ from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.decided_parts import find_deciding_motion
 from bot.services.record.missed_told import tell_missed
 from bot.services.record.outcomes import A_WORD, decided_under, ended, list_motions
-from bot.services.record.ratification_meetings import name_next_meeting
+from bot.services.record.outdated_notices import name_next_meeting
 from bot.services.record.referrals import led_to
 from storage.facts import Act, ItemKind, ItemState, PresenceState, SittingState
 from storage.message_keys import make_key

@@ -20,7 +20,8 @@ from bot.services.people.meeting_messages import announce_at, retell_at, tell_at
 from bot.services.people.meeting_notices import list_told_of_changes
 from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.sitting_changes import change
-from bot.services.record.ratification_meetings import has_answered, name_next_meeting
+from bot.services.record.outdated_notices import name_next_meeting
+from bot.services.record.ratification_meetings import has_answered
 from storage.facts import Act, Agreement, Consent, SittingState
 from storage.queries.inbox import service_result
 

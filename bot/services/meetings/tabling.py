@@ -24,10 +24,10 @@ from bot.services.alternates.applied_mandates import carry_over
 from bot.services.alternates.at_meetings import let_those_there_act
 from bot.services.alternates.seat_returns import return_seats
 from bot.services.common.fields import TEXT_LIMIT, TITLE_LIMIT, FieldErrors, clean_text
+from bot.services.common.late_entries import was_entered_late
 from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
-from bot.services.common.write_ups import was_entered_late
 from bot.services.decisions.cost_rule import apply_replaced_cost
 from bot.services.decisions.form import FIELD_OF, read_draft
 from bot.services.decisions.matter_interests import apply_to_decision

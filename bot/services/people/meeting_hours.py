@@ -6,8 +6,8 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from bot.services.common.late_entries import LATE_AFTER
 from bot.services.common.permissions import not_met
-from bot.services.common.write_ups import LATE_AFTER
 from storage.facts import SittingState
 
 if TYPE_CHECKING:

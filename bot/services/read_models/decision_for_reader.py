@@ -13,7 +13,7 @@ from bot.rules.terms.bands import get_class_title
 from bot.services.agenda.upload_readers import list_signatory_uploads
 from bot.services.alternates.vote_stand_ins import describe_stand_in, list_candidates
 from bot.services.common.currency import with_own_currency
-from bot.services.common.messages import get_body
+from bot.services.common.decided_alone import get_body
 from bot.services.conflicts.changed_rulings import list_changeable_rulings
 from bot.services.decisions.casting_vote import awaits_chair
 from bot.services.decisions.chairs_action import find_rejection, list_denied_links

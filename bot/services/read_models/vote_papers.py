@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.services.agenda.upload_readers import can_read_upload, list_signatory_uploads
+from bot.services.common.decided_alone import get_body
 from bot.services.common.looking import find_visible_decision, get_viewer_roles
-from bot.services.common.messages import get_body
 from bot.services.decisions.paper_changes import check_may_change_papers, is_party_to
 from bot.services.people.confidence import can_read_decision
 from bot.services.people.seats import signs_for

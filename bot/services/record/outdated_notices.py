@@ -5,7 +5,12 @@ from __future__ import annotations
 from datetime import datetime
 from typing import TYPE_CHECKING
 
-from storage.facts import ItemKind
+from bot.rules.facts.findings import Result, Waiting
+from bot.services.common.messages import refresh_result
+from bot.services.record.outcomes import ended
+from bot.services.record.presence_denials import ratified_since
+from bot.services.record.ratification_meetings import LOOKED_THROUGH
+from storage.facts import DecisionState, ItemKind
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -47,3 +52,15 @@ def list_current_notices(tx: Transaction, meeting: Meeting) -> Iterator[tuple[De
             for notice in tx.status_messages(decision.id, NOTICE):
                 if notice.data.get("meeting") == meeting.id and not find_meeting_change(tx, decision, notice):
                     yield decision, notice
+
+
+def name_next_meeting(tx: Transaction, body: str) -> None:
+    """Refresh each result that names the next meeting, after a meeting was called, moved, cancelled or closed."""
+    for decision in tx.decisions(body=body, state=DecisionState.CLOSED, limit=LOOKED_THROUGH):
+        outcome = ended(tx, decision)
+        waits = outcome is not None and Waiting.RATIFICATION in outcome.waiting_for
+        if waits and ratified_since(tx, decision) is None:
+            refresh_result(tx, decision)
+            retire_outdated_notices(tx, decision)
+        elif outcome is not None and outcome.result is Result.INQUORATE:
+            tx.changed(decision=decision.id)

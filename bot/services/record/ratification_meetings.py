@@ -9,8 +9,6 @@ from zoneinfo import ZoneInfo
 from bot.rules.conduct.meetings import in_time_to_ratify, may_ratify
 from bot.rules.days.dates import DAY
 from bot.rules.days.hours import morning, working_day
-from bot.rules.facts.findings import Result, Waiting
-from bot.services.common.messages import refresh_result
 from bot.services.common.permissions import not_met
 from bot.services.matters.interests import list_ruled_out
 from bot.services.people.at_meeting import days_off, load_meeting
@@ -22,13 +20,11 @@ from bot.services.people.presiding import in_the_chair
 from bot.services.people.seats import seated_under
 from bot.services.people.short_notice import find_lack_of_consent
 from bot.services.record.meeting_entries import find_entry
-from bot.services.record.outcomes import ended
-from bot.services.record.outdated_notices import retire_outdated_notices
-from bot.services.record.presence_denials import fallen, ratified_since
+from bot.services.record.presence_denials import fallen
 from bot.services.record.ratification_roll import asked_at
 from bot.services.record.ratification_votes import too_few
 from bot.services.record.rules_input import load_facts
-from storage.facts import DecisionState, ItemKind, ItemState, SittingState
+from storage.facts import ItemKind, ItemState, SittingState
 
 if TYPE_CHECKING:
     from datetime import date, datetime
@@ -253,15 +249,3 @@ def has_answered(tx: Transaction, terms: Terms, meeting: Meeting) -> Finding | N
     if not tx.answered_by(meeting.id) and not tx.present_seats(meeting.id):
         return None
     return not_met(terms, "meeting-has-answered", "ratification", held_at=meeting.held_at.isoformat())
-
-
-def name_next_meeting(tx: Transaction, body: str) -> None:
-    """Refresh each result that names the next meeting, after a meeting was called, moved, cancelled or closed."""
-    for decision in tx.decisions(body=body, state=DecisionState.CLOSED, limit=LOOKED_THROUGH):
-        outcome = ended(tx, decision)
-        waits = outcome is not None and Waiting.RATIFICATION in outcome.waiting_for
-        if waits and ratified_since(tx, decision) is None:
-            refresh_result(tx, decision)
-            retire_outdated_notices(tx, decision)
-        elif outcome is not None and outcome.result is Result.INQUORATE:
-            tx.changed(decision=decision.id)

@@ -7,7 +7,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import TYPE_CHECKING
 
-from bot.services.common.messages import get_body, notify_about_body, retire_closed_request
+from bot.services.common.decided_alone import get_body
+from bot.services.common.messages import notify_about_body, retire_closed_request
 from bot.services.common.permissions import check_role
 from bot.services.matters.interests import list_interests
 from bot.services.people.places import in_charge, roles_in

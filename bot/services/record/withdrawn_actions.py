@@ -13,8 +13,7 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.votes import may_open
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel
-from bot.services.common.decided_alone import is_decided_alone
-from bot.services.common.messages import get_body
+from bot.services.common.decided_alone import get_body, is_decided_alone
 from bot.services.common.permissions import not_met
 from bot.services.common.roles import Role
 from bot.services.people.away import can_vice_chair_act

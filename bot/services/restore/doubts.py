@@ -6,7 +6,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
-from bot.services.common.messages import get_body, notify
+from bot.services.common.decided_alone import get_body
+from bot.services.common.messages import notify
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.corrections.confirmers import find_waiting

@@ -10,7 +10,8 @@ from zoneinfo import ZoneInfo
 from bot.rules.conduct.periods import open_for, put_off, voting_begins
 from bot.rules.facts.record import Channel
 from bot.rules.terms.titles import elsewhere_of
-from bot.services.common.messages import get_body, notify
+from bot.services.common.decided_alone import get_body
+from bot.services.common.messages import notify
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.amounts import NONE, SOME
 from bot.services.decisions.funding import sum_written
