@@ -171,8 +171,10 @@ def submit_step(interview: Interview, name: str, values: Mapping[str, str], word
         result = topic_steps.submit_topic(interview, name, values, words)
     elif name == optional_rules.STEP:
         result = optional_rules.submit(interview, values, words)
+    elif name in EXAMPLE_STEPS:
+        result = example_steps.submit(interview, name, values, words)
     else:
-        result = (example_steps if name in EXAMPLE_STEPS else leftover_steps).submit(interview, name, values, words)
+        result = leftover_steps.submit(interview, name, values, words)
     if isinstance(result, Interview) and result.model_dump() != interview.model_dump():
         return result.change(confirmed=tuple(step for step in result.confirmed if step != SUMMARY))
     return result
