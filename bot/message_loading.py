@@ -14,7 +14,6 @@ from bot.services.bodies.languages import ChannelLanguageQuery, channel_language
 from bot.services.common.batch_reads import read_meeting
 from bot.services.common.interest_receipts import is_members_receipt
 from bot.services.common.write_ups import RECEIPT
-from bot.services.corrections.notices import ABOUT_CORRECTIONS
 from bot.services.people import proxy_vote_receipts
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.people.seated import Seated, SeatedQuery, seated
@@ -23,9 +22,9 @@ from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.meeting import MeetingBrief, meeting_brief
 from bot.services.read_models.meeting_reminder import read_meeting_reminder
 from bot.services.read_models.own_proxy_votes import LodgedVotesQuery, read_lodged_votes
-from bot.services.read_models.ratification_prompt import PROMPT_KINDS, PromptQuery, read_prompt
+from bot.services.read_models.ratification_prompt import PromptQuery, read_prompt
 from bot.services.read_models.register import BriefQuery, brief
-from bot.services.read_models.ruling_request import REQUEST_KINDS, ItemRequest, RequestQuery, read_ruling_request
+from bot.services.read_models.ruling_request import ItemRequest, RequestQuery, read_ruling_request
 from bot.services.read_models.stored_words import CurrentData, StoredWordsQuery, has_stored_words, read_current_data
 from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
 from bot.services.read_models.write_up_request import read_write_up_request
@@ -33,9 +32,10 @@ from bot.services.record.confirmation_requests import WRITE_UP_REQUEST
 from bot.services.reminders.digests import DigestBrief, digest, digest_query
 from bot.services.reminders.live_requests import LiveRequestQuery, list_asked_elsewhere, may_repeat_request
 from bot.services.restore.gate import GateQuery, pass_gate
-from bot.views.messages import AT_MEETINGS, KINDS_NEEDING_NAMES, KINDS_WITHOUT_FORECAST, RENDER_DAILY
 from storage.facts import Act
 from storage.facts.acts import Redraw
+from storage.message_kinds import get_kind, has_trait
+from storage.message_traits import Load, Source
 from storage.queries.claiming import get_meeting_key
 
 if TYPE_CHECKING:
@@ -49,12 +49,6 @@ if TYPE_CHECKING:
 
 About = DecisionBrief | MeetingBrief | Seated | ItemRequest | CurrentData
 """The subjects that a message can have, apart from a daily digest."""
-KINDS_WITH_OWN_READER = frozenset(
-    {*REQUEST_KINDS, *PROMPT_KINDS, *ABOUT_CORRECTIONS, RECEIPT, WRITE_UP_REQUEST, proxy_vote_receipts.RECEIPT}
-)
-"""The kinds of message that need more than the brief of their decision or meeting."""
-KINDS_WITHOUT_HANDS = frozenset({"meeting-notice", "agenda", "minutes-draft", "minutes-approved"})
-"""Every member gets these, and they do not show how anyone voted. A receipt loads only its reader's votes."""
 
 
 @dataclass(slots=True)
@@ -111,22 +105,22 @@ async def load_message_data(
     """
     act, is_on_page = _act_as_recipient(parcel), not owed
     person, owed = act.person, owed and _is_owed(parcel)
-    if parcel.kind in RENDER_DAILY:
+    if get_kind(parcel.kind).source is Source.TASKS:
         act = (await pass_gate(store, GateQuery(act=act))).act
         digest_brief = await store.read(digest, digest_query(act, parcel.data))
         return digest_brief, language or await store.read(language_of, LanguageQuery(act=act))
     about: About | None = None
-    if parcel.kind in REQUEST_KINDS or is_members_receipt(parcel):
+    if has_trait(parcel.kind, Load.RULING_REQUEST) or is_members_receipt(parcel):
         owed = owed or is_members_receipt(parcel)  # A receipt takes only the ruling on its reader's own interest.
         request = RequestQuery(act=act, conflict=str(parcel.data.get("conflict", "")), owed=owed)
         about = await store.read(read_ruling_request, request)
-    elif parcel.decision and parcel.kind in PROMPT_KINDS:
+    elif parcel.decision and has_trait(parcel.kind, Load.RATIFICATIONS):
         prompt = PromptQuery(act=act, decision=parcel.decision, meeting=str(parcel.data.get("meeting", "")), owed=owed)
         about = await store.read(read_prompt, prompt)
     elif parcel.decision:
-        with_forecast = parcel.kind not in KINDS_WITHOUT_FORECAST
+        with_forecast = not has_trait(parcel.kind, Load.NO_FORECAST)
         # A deputy's receipt names the member. Other receipts name no one, and are sent in bursts.
-        by_name = parcel.kind in KINDS_NEEDING_NAMES or parcel.data.get("capacity") == "alternate"
+        by_name = has_trait(parcel.kind, Load.NAMES) or parcel.data.get("capacity") == "alternate"
         query = BriefQuery(
             act=act,
             decision=parcel.decision,
@@ -154,13 +148,13 @@ async def load_message_data(
 
 def has_subject(parcel: OutboxMessage) -> bool:
     """Return whether a message is rendered from a decision or a meeting, and not only from its own data."""
-    return bool(parcel.decision) or parcel.kind in AT_MEETINGS or parcel.kind in REQUEST_KINDS
+    return bool(parcel.decision) or _shows_meeting(parcel) or has_trait(parcel.kind, Load.RULING_REQUEST)
 
 
 async def _load_without_subject(store: Store, act: Act, parcel: OutboxMessage) -> CurrentData | Seated | None:
     if act.person and has_stored_words(parcel):
         return await store.read(read_current_data, StoredWordsQuery(act=act, message=parcel))
-    if parcel.kind in KINDS_NEEDING_NAMES:
+    if has_trait(parcel.kind, Load.NAMES):
         return await store.read(seated, SeatedQuery(act=act, body=parcel.body))
     return None
 
@@ -181,7 +175,7 @@ def _is_owed(parcel: OutboxMessage) -> bool:
 
 
 def _shows_meeting(parcel: OutboxMessage) -> bool:
-    return parcel.kind in AT_MEETINGS or parcel.kind in ABOUT_CORRECTIONS
+    return get_kind(parcel.kind).source is Source.MEETING
 
 
 def _ask_about_meeting(parcel: OutboxMessage, *, owed: bool = True) -> tuple[_MeetingReader, MeetingQuery]:
@@ -190,10 +184,10 @@ def _ask_about_meeting(parcel: OutboxMessage, *, owed: bool = True) -> tuple[_Me
         return read_receipt, _ask_about_receipt(act, parcel, owed=owed)
     if parcel.kind == proxy_vote_receipts.RECEIPT:
         return read_lodged_votes, _ask_about_proxy(act, parcel, owed=owed)
-    if parcel.kind in ABOUT_CORRECTIONS:
+    if has_trait(parcel.kind, Load.CORRECTIONS):
         return read_correcting, _ask_about_corrections(act, parcel, act.person, owed=owed)
     query = MeetingQuery(act=act, meeting=str(parcel.data["meeting"]), reader=act.person or None, owed=owed)
-    query = replace(query, with_hands=parcel.kind not in KINDS_WITHOUT_HANDS)
+    query = replace(query, with_hands=not has_trait(parcel.kind, Load.NO_HANDS))
     if parcel.kind == "meeting-tomorrow" and not parcel.data.get("is_warning"):
         return read_meeting_reminder, query
     return read_write_up_request if parcel.kind == WRITE_UP_REQUEST else meeting_brief, query

@@ -8,8 +8,8 @@ from textwrap import fill
 from bot.services.common.permissions import PERMISSIONS
 from bot.services.common.roles import Role
 from bot.services.common.visibility import VISIBILITY
-from bot.services.reminders.notification_policy import AT_ONCE, Weight
-from bot.services.reminders.notification_policy import TABLE as TOLD
+from storage.message_kinds import TABLE as TOLD
+from storage.message_traits import Weight
 from tests.support.permission_words import ACTS, ROLES, STAGES
 
 DOCS = Path(__file__).parents[1] / "docs"
@@ -50,7 +50,7 @@ def told() -> str:
     """List every event and who is notified, grouped by whether its message can be delayed or turned off."""
     sections = {weight: f"### {weight.value}\n\n" for weight in Weight}
     for row in TOLD:
-        when = "" if row.when == AT_ONCE else f", {row.when}"
+        when = f", {row.when}" if row.when else ""
         sections[row.weight] += fill(f"- **{row.what}:** {row.who}{when}.", 140, subsequent_indent="  ") + "\n"
     return "\n".join(sections.values())
 

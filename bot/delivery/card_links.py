@@ -16,7 +16,8 @@ import structlog
 from bot.services.read_models.cards import CardPlace, CardQuery, find_card
 from bot.services.votes.comments import COMMENT
 from storage.facts import Act
-from storage.queries.redraws import LINKED_TO_CARD
+from storage.message_kinds import has_trait
+from storage.message_traits import Sending
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -57,7 +58,7 @@ class CardLinks:
 
     async def find_link(self, message: OutboxMessage) -> str:
         """Return the URL of the card and its thread, or "" if this message has no link or its reader can't open it."""
-        card = await self._find_card(message) if message.kind in LINKED_TO_CARD else None
+        card = await self._find_card(message) if has_trait(message.kind, Sending.LINKS_TO_CARD) else None
         if card is None or not (card.is_own_channel or await self._can_open(message, card)):
             return ""
         if message.to[0] in "CG" and message.to != card.channel:

@@ -29,7 +29,6 @@ from bot.services.read_models.meeting import MeetingBrief
 from bot.services.reminders.calendar_invitations import EMAILED
 from bot.services.reminders.digests import CarryOver, DigestBrief, carry_over, digest_query
 from bot.services.reminders.emails import (
-    RESULT_CHANGES,
     EmailQuery,
     ReportTrouble,
     Trouble,
@@ -41,7 +40,6 @@ from bot.services.reminders.emails import (
     report_resumed,
     report_trouble,
 )
-from bot.services.reminders.notification_policy import WEIGHT, Weight
 from bot.text import BOTH, tongues
 from bot.views import emails as views
 from bot.views.duties.icalendar import render_invitation
@@ -50,6 +48,8 @@ from bot.views.meetings.confidences import redact_for_email
 from bot.writers import MEDIA
 from bot.writers.letter import File, write
 from storage.facts import Act
+from storage.message_kinds import get_weight, has_trait, list_kinds
+from storage.message_traits import Mail, Spending, Weight
 from storage.proof.erasing import AFTER_ERASURE
 
 if TYPE_CHECKING:
@@ -78,7 +78,7 @@ TROUBLES = {
 """The alert for each cause of failure. Any other is reported as a delay."""
 EARLY_PAUSE = timedelta(minutes=5)
 """How often to check whether a result that is early can be emailed."""
-EMAILED_AFTER_CHANGE = views.ASKED_AGAIN | {"result-notice"}
+EMAILED_AFTER_CHANGE = frozenset({*list_kinds(Mail.ASKED_AGAIN), "result-notice"})
 """The only kinds for which a redraw can be news: a request that is needed again, and a result that has changed."""
 
 
@@ -90,7 +90,7 @@ def is_first_send(message: OutboxMessage) -> bool:
 def _is_still_asking(message: OutboxMessage) -> bool:
     """Return whether this is a redraw of a request that was open when last rendered. New wording is not news."""
     was_open = not message.sent_channel.endswith(f":{_hash('')}")
-    return bool(message.redraw) and message.kind in views.ASKED_AGAIN and was_open
+    return bool(message.redraw) and has_trait(message.kind, Mail.ASKED_AGAIN) and was_open
 
 
 def _follow_corrections(message: OutboxMessage, envelope: Envelope) -> OutboxMessage:
@@ -167,7 +167,7 @@ class MemberMail:
         data = {name: value for name, value in message.data.items() if name != AFTER_ERASURE}
         news = views.describe_news(kind, about, data)
         location = f"{EMAILED}{message.id}:{_hash(news)}"
-        if (news and _is_still_asking(message)) or (kind in RESULT_CHANGES and not is_first):
+        if (news and _is_still_asking(message)) or (has_trait(kind, Spending.CHANGES_RESULT) and not is_first):
             location = message.sent_channel
         # An erasure's flag stays on the row, and a result must still be followed to its end.
         is_erasure = AFTER_ERASURE in message.data and (kind != "result-notice" or EMAILED not in message.sent_channel)
@@ -246,7 +246,7 @@ class MemberMail:
 
     async def _leave_to_secretary(self, draft: Draft) -> None:
         message = draft.message
-        if WEIGHT.get(message.kind) is not Weight.NEWS:
+        if get_weight(message.kind) is not Weight.NEWS:
             await self._report(message, Trouble.NO_SERVER)
         if message.kind == "publication-notice":  # An interest is only published once this counts as sent.
             await self.store.dead_letter(message, Trouble.NO_SERVER.value)

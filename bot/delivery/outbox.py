@@ -46,7 +46,6 @@ from bot.services.reminders.emails import TO_OLD_ADDRESS
 from bot.services.reminders.late_reminders import ReminderQuery, needs_plan, plan_reminder
 from bot.services.reminders.live_requests import find_proxy_request
 from bot.services.reminders.notices import Way, WayQuery, put_off, way_of
-from bot.services.reminders.notification_policy import WEIGHT, Weight
 from bot.services.reminders.own_messages import (
     RepeatQuery,
     find_message_to_replace,
@@ -55,7 +54,7 @@ from bot.services.reminders.own_messages import (
     repeats_request,
 )
 from bot.services.reminders.reasons import occasion
-from bot.services.restore.gate import NEVER_PAUSED, GateQuery, pass_gate
+from bot.services.restore.gate import GateQuery, pass_gate
 from bot.tenant import TEAM
 from bot.text import tongues
 from bot.views.bodies.erasing import render_cleared
@@ -67,6 +66,8 @@ from bot.views.messages import render
 from bot.views.notifications import finish_message
 from storage.facts import Act, OutboxMessage
 from storage.facts.acts import TASKS, WITHHELD, Redraw
+from storage.message_kinds import get_weight, has_trait
+from storage.message_traits import Restore, Weight
 from storage.proof.erasing import AFTER_ERASURE
 from storage.store import Store
 
@@ -278,7 +279,11 @@ class Delivery:
 
         An edit in Slack is sent, because that is how a message is corrected, hidden or erased.
         """
-        if not parcel.body or parcel.kind in NEVER_PAUSED or (parcel.sent_ts and not audience.is_outside):
+        if (
+            not parcel.body
+            or has_trait(parcel.kind, Restore.NEVER_PAUSED)
+            or (parcel.sent_ts and not audience.is_outside)
+        ):
             return False
         query = GateQuery(act=Act(team=parcel.team, person=parcel.to, via="delivery"), ids=[parcel.body])
         if (await pass_gate(self.store, query)).pause is None:
@@ -340,7 +345,7 @@ class Delivery:
         """Apply the reader's settings to what is an edit in Slack too, because every email notifies."""
         if await self._withhold(parcel, is_retry=parcel.tried_at is not None):  # Waiting for a welcome is no failure.
             return True
-        is_unread = is_first_send(parcel) or WEIGHT.get(parcel.kind) is Weight.NEWS
+        is_unread = is_first_send(parcel) or get_weight(parcel.kind) is Weight.NEWS
         return is_unread and await self._suppress(replace(parcel, sent_ts=""))
 
     async def _reserve_edit(self, parcel: OutboxMessage, priority: Priority) -> float:
@@ -548,7 +553,7 @@ class Delivery:
 
         If so, it is marked as sent, and may be added to their next morning's digest.
         """
-        if parcel.sent_ts or parcel.to[0] in "CG" or WEIGHT.get(parcel.kind, Weight.ALWAYS) is Weight.ALWAYS:
+        if parcel.sent_ts or parcel.to[0] in "CG" or get_weight(parcel.kind) is Weight.ALWAYS:
             return False
         act = Act(team=parcel.team, person=parcel.to, request="", via="delivery")
         meeting = str(parcel.data.get("meeting", ""))

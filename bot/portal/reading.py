@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from itertools import zip_longest
 from typing import TYPE_CHECKING
 
-from bot.message_loading import KINDS_WITH_OWN_READER, load_message_data
+from bot.message_loading import load_message_data
 from bot.portal.blocks import REFUSED
 from bot.portal.page import Page, list_controls
 from bot.rules.facts.record import Choice
@@ -16,7 +16,6 @@ from bot.services.duties.home import HomeQuery, home_of
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meeting import meeting_brief
 from bot.services.read_models.register import BriefQuery, brief
-from bot.services.read_models.ruling_request import REQUEST_KINDS
 from bot.services.restore.gate import GateQuery, pass_gate
 from bot.services.web.own_messages import OwnMessageQuery, SubjectQuery, find_own_message, list_own_messages
 from bot.services.web.parts import OwnQuery, list_secretaries
@@ -30,8 +29,10 @@ from bot.views.decisions.wording import running
 from bot.views.duties.home import home
 from bot.views.meetings.meeting import coming, where
 from bot.views.meetings.papers import offer_uploads
-from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY, render
+from bot.views.messages import render
 from bot.views.votes.receipts import render_own_vote
+from storage.message_kinds import get_kind, has_trait
+from storage.message_traits import Edits, Load, Sending, Source
 
 if TYPE_CHECKING:
     from collections.abc import Container, Sequence
@@ -49,21 +50,6 @@ CHANGE_VOTE = "vote.change"
 MAX_MESSAGES = 7
 """How many messages one address can name. They are the messages that one press has queued."""
 COVER_REQUESTED = "cover-requested"
-REFUSALS = frozenset({"refusal", "private-answer"})
-"""Messages that answer one press, and so never lead a later visit."""
-BEFORE_MEETING = frozenset(
-    {
-        "meeting-notice",
-        "meeting-moved",
-        "venue-changed",
-        "meeting-tomorrow",
-        "agenda",
-        "absent-asked",
-        "proxy-holder-away",
-        "deputy-away",
-    }
-)
-"""Messages that the panel replaces once the meeting has started."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,7 +106,7 @@ class Reader:
     async def _load_message(self, path: str, message: OutboxMessage, notes: Sequence[Block]) -> Page | None:
         if message.decision:
             return await self._load_decision(path, message.decision, notes, message)
-        if message.kind in AT_MEETINGS:
+        if get_kind(message.kind).source is Source.MEETING:
             return await self._load_meeting(path, str(message.data.get("meeting")), notes, message)
         blocks = await self.render_message(message) or [section(self.words.say("web-message-over"))]
         return self._build(path, "web-message", str(message.data.get("body_name", "")), _join(notes, blocks))
@@ -160,7 +146,9 @@ class Reader:
         blocks = shared.blocks if shared else []
         if state == "sitting":
             votes = [await self._load_decision(path, put.decision.id, ()) for put in meeting.open_votes]
-            own_message = await self.render_message(linked) if linked and linked.kind not in BEFORE_MEETING else []
+            own_message = []
+            if linked and not has_trait(linked.kind, Edits.REPLACED_BY_PANEL):
+                own_message = await self.render_message(linked)
             blocks[2:2] = [rich(paragraph(line)) for line in where(meeting, self.words)]  # The venue may be a link.
             blocks = _join(
                 notes, own_message, [block for vote in votes if vote for block in vote.view["blocks"]], blocks
@@ -194,7 +182,7 @@ class Reader:
             if _is_shown_by(message, proxies):
                 parts.append(proxies[message.data.get("proxy")])
                 break
-            if message.kind not in REFUSALS and (latest := await self.render_message(message, about)):
+            if not has_trait(message.kind, Sending.ANSWER) and (latest := await self.render_message(message, about)):
                 parts.append(latest)
                 linked = None if linked and linked.kind == message.kind and _is_same_seat(linked, message) else linked
                 break
@@ -219,12 +207,13 @@ class Reader:
         if message.kind == FILE:
             return self._render_downloads(message)
         is_cleared = not message.data and not message.decision  # Old messages lose their data.
-        if is_cleared or not any(message.kind in kinds for kinds in (RENDER, AT_MEETINGS, RENDER_DAILY)):
+        source = get_kind(message.kind).source
+        if is_cleared or source is Source.NO_VIEW:
             return []
-        is_loaded = loaded is not None and (message.decision or message.kind in AT_MEETINGS)
-        is_loaded = is_loaded and message.kind not in KINDS_WITH_OWN_READER
+        is_loaded = loaded is not None and (message.decision or source is Source.MEETING)
+        is_loaded = is_loaded and not has_trait(message.kind, Load.OWN_READER)
         about = loaded if is_loaded else (await load_message_data(self.store, message, owed=False))[0]
-        if about is None and message.kind in REQUEST_KINDS:
+        if about is None and has_trait(message.kind, Load.RULING_REQUEST):
             return []
         shown = render(message.kind, about, message.data, (self.words,))
         blocks = shown.blocks if shown else []

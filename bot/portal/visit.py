@@ -19,7 +19,7 @@ from bot.portal.layout import LANGUAGE, render_page
 from bot.portal.page import ORIGIN, NotOfferedError, Page, list_controls
 from bot.portal.people import list_people
 from bot.portal.presses import Press
-from bot.portal.reading import CHANGE_VOTE, DOWNLOAD, MAX_MESSAGES, REFUSALS, Reader
+from bot.portal.reading import CHANGE_VOTE, DOWNLOAD, MAX_MESSAGES, Reader
 from bot.portal.screen import GuardedStore, Screen, WebContext
 from bot.portal.translating import copy_answers, rebuild_form
 from bot.services.bodies.known_people import LanguageQuery, language_of
@@ -33,6 +33,8 @@ from bot.views.components.blocks import section
 from bot.web.file_downloads import describe_download, make_download
 from storage.database.failures import FrozenError, NotStoredError
 from storage.facts import Act
+from storage.message_kinds import has_trait
+from storage.message_traits import Sending
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -223,7 +225,7 @@ class Visit:
             ]
             notes = [note for note in notes if note.get("text", {}).get("text") not in shown]
             for message in queued:
-                if message.kind in REFUSALS or not press.screen.has_changed:
+                if has_trait(message.kind, Sending.ANSWER) or not press.screen.has_changed:
                     notes += await self._reader.render_message(message)
             notices = [_without_controls(block) for block in notes if block["type"] != "actions"]
             if await self._find_origin(press) and not (notices or press.errors or page.confirming):
@@ -283,7 +285,7 @@ class Visit:
     async def _find_queued(self, keys: list[str]) -> list[OutboxMessage]:
         queries = (OwnMessageQuery(act=self.act, key=key) for key in dict.fromkeys(keys))
         messages = [message for query in queries if (message := await self.desk.store.read(find_own_message, query))]
-        return sorted(messages, key=lambda message: message.kind in REFUSALS)
+        return sorted(messages, key=lambda message: has_trait(message.kind, Sending.ANSWER))
 
     async def _download(self, ident: str, language: str, form: str) -> web.Response:
         message = await self.desk.store.read(find_own_message, OwnMessageQuery(act=self.act, id=ident))
@@ -321,7 +323,7 @@ class Visit:
 
 def _select_news(press: Press, queued: Sequence[OutboxMessage]) -> Sequence[OutboxMessage]:
     """Return the messages that say what a press has done: all of its new ones, or else the last that it updated."""
-    new = [message for message in queued if message.key in press.desk.new or message.kind in REFUSALS]
+    new = [message for message in queued if message.key in press.desk.new or has_trait(message.kind, Sending.ANSWER)]
     return new[:MAX_MESSAGES] or queued[-1:]
 
 

@@ -29,6 +29,8 @@ from bot.views.decisions.next_steps import NextSteps
 from bot.views.meetings.confidences import redact_for_notification
 from bot.views.messages import render
 from bot.views.notifications import write_notification
+from storage.message_kinds import has_trait
+from storage.message_traits import Privacy, Sending
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -37,20 +39,12 @@ if TYPE_CHECKING:
     from bot.views.messages import Subject
     from storage.facts import OutboxMessage
 
-ANSWERS = frozenset({"refusal", "private-answer"})
-"""These name a confidential decision only by its reference, and must be read without another tap."""
-ABOUT_SPENDING = frozenset({
-    "result", "result-notice", "result-corrected", "urgent-decided", "matter-told", "signature-given",
-    "signed-disputed", "action-vote-lost", "ratified", "not-ratified",
-})  # fmt: skip
-"""The kinds that say whether money may be spent. That is fixed wording, and must not wait for a tap."""
-
 
 def render_to_keep(parcel: OutboxMessage, about: Subject | None, languages: tuple[Words, ...]) -> Message | None:
     """Render a private message as Slack may keep it. Return None if there is nothing to say."""
     kind, again = parcel.kind, bool(parcel.sent_ts)
     whole = render(kind, about, parcel.data, languages, again=again)
-    if whole is None or kind in ANSWERS:
+    if whole is None or has_trait(kind, Sending.ANSWER):
         return whole
     offer = _offer_window(parcel.id, languages)
     if (redacted := _redact(about)) is not None:
@@ -94,7 +88,7 @@ def _is_confidential(parcel: OutboxMessage, about: object) -> bool:
 
 
 def _list_instructions(kind: str, about: object, languages: Sequence[Words]) -> list[str]:
-    if kind not in ABOUT_SPENDING or not isinstance(about, DecisionBrief) or about.outcome is None:
+    if not has_trait(kind, Privacy.SHOWS_SPENDING) or not isinstance(about, DecisionBrief) or about.outcome is None:
         return []
     return [top_text([NextSteps(about, about.outcome, words).get_payment_instruction()]) for words in languages]
 

@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.meeting import MeetingBrief
 from bot.text import own
+from storage.message_kinds import get_kind
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -18,67 +19,12 @@ if TYPE_CHECKING:
 MAX_LEAD_LENGTH = 60
 """The most that the task or outcome may take in both languages together, so that the title stays in sight."""
 _SUM = r"(?:[A-Z]{0,3}[$£€¥]|[A-Z]{3} )[\d,.]*\d"
-_KINDS_BY_TOPIC = {
-    "ruling-needed": ("conflict-ruling", "interest-after-decision"),
-    "ruling": ("ruling-given", "ruled-after-close", "conflict-ruled"),
-    "deputy": (
-        *("alternate-answered", "alternate-ended", "alternate-noted", "alternate-confirmed", "deputy-voted"),
-        *("deputy-away", "cover-requested", "cover-ended-by-officer", "mandate-answered", "mandate-ended"),
-        *("cover-changed", "cover-held", "deputy-proposed", "deputy-proposal-sent", "proposed-deputy-answered"),
-        *("return-noted", "return-answered", "address-check-news"),
-        *("proxy-answered", "proxy-void", "proxy-at-risk", "proxy-period-at-risk", "proxy-holder-away"),
-        *("proxy-votes", "proxy-votes-disowned"),
-    ),
-    "answer": (
-        *("alternate-offer", "proxy-offer", "mandate-offer", "standing-question", "return-asked"),
-        *("handover-asked", "confirmation-prompt", "stand-down-asked"),
-    ),
-    "absence": ("absence-recorded", "absence-ended"),
-    "quorum": ("quorum-warning",),
-    "stand-in": ("stand-in-request", "vote-stand-in"),
-    "signature": ("signature-request", "signature-given", "unsigned"),
-    "confirm": ("confirmation-request",),
-    "withdrawn": ("withdrawn",),
-    "address": ("address-changed",),
-    "browser": ("browser-disowned",),
-    "spending": ("money-said", "rule-changed", "entry-refused", "balances-changed"),
-    "check-vote": ("recorded-receipt",),
-    "terms": ("terms-coming", "terms-in-force", "terms-offer"),
-    "members": (
-        "seat-follows",
-        "handover-answered",
-        "member-stops",
-        "member-missed",
-        "members-changed",
-        "appointed",
-        "office-over",
-        "not-appointed",
-        "check-members",
-        "check-records",
-    ),
-    "interests": ("confirmations-missing", "publication-notice"),
-    "restore": (
-        "record-restored",
-        "restore-notice",
-        "restore-votes",
-        "restore-deadline",
-        "restore-restart",
-        "restore-check",
-    ),
-    "send-minutes": ("minutes-ready",),
-    "new-draft": ("minutes-redrafted",),
-    "minutes": ("minutes-released", "minutes-file-question"),
-    "corrections": ("correction-request", "correction-settled", "record-corrected"),
-    "declare": ("declare-asked",),
-    "short-notice": ("short-notice",),
-}
-TOPICS = {kind: topic for topic, kinds in _KINDS_BY_TOPIC.items() for kind in kinds}
-"""The short phrase that replaces a long lead. Each is true of every state of its kinds."""
 
 
 def find_topic(kind: str, data: Mapping[str, object]) -> str:
     """Return a message's topic. Cover that needs no acceptance is news, and not a request."""
-    return "deputy" if data.get("presumed") and TOPICS.get(kind) == "answer" else TOPICS.get(kind, "")
+    topic = get_kind(kind).topic
+    return "deputy" if data.get("presumed") and topic == "answer" else topic
 
 
 def shorten(
@@ -94,8 +40,9 @@ def shorten(
     parts = [_split(subject, about, title, words) for (words, subject), title in zip(subjects, titles, strict=True)]
     is_withheld = parts[0][0] in map(subjects[0][0].say, ("email-asks", "email-waits", "email-saved"))
     is_withheld |= isinstance(about, DecisionBrief) and about.confidential is not None
-    if kind in TOPICS and not is_withheld and len(" / ".join(lead for lead, _ in parts)) > MAX_LEAD_LENGTH:
-        leads = (words.say(f"email-topic-{topic or TOPICS[kind]}") for words, _ in subjects)
+    own_topic = get_kind(kind).topic
+    if own_topic and not is_withheld and len(" / ".join(lead for lead, _ in parts)) > MAX_LEAD_LENGTH:
+        leads = (words.say(f"email-topic-{topic or own_topic}") for words, _ in subjects)
         parts = [
             (lead, ending or title or committee) for lead, (_, ending), title in zip(leads, parts, titles, strict=True)
         ]

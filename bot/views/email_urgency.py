@@ -8,20 +8,19 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.findings import Waiting
 from bot.views.components.message_data import text_of
 from bot.views.decisions.next_steps import compute_signature_due
+from storage.message_kinds import has_trait
+from storage.message_traits import Spending
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
     from bot.text import Words
     from bot.views.components.message_data import Data
 
-WARNINGS = frozenset({"not-ratified", "signed-disputed", "result-corrected"})
-"""The kinds that can tell someone to stop spending."""
-
 
 def describe_urgency(kind: str, brief: DecisionBrief, data: Data, words: Words) -> str:
     """Return the lead for a warning to stop or a request to sign, or "" for any other message."""
     is_withdrawal = kind == "urgent-decided" and brief.withdrawal is not None and brief.withdrawal.had_effect
-    if is_withdrawal or (kind in WARNINGS and not brief.status.allows_action):
+    if is_withdrawal or (has_trait(kind, Spending.CHANGES_RESULT) and not brief.status.allows_action):
         return words.say("email-asks.urgent")
     if kind != "signature-request" or brief.outcome is None or Waiting.SIGNATURE not in brief.outcome.waiting_for:
         return ""

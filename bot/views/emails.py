@@ -21,10 +21,8 @@ from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.meeting import MeetingBrief
 from bot.services.read_models.stored_words import CurrentData
 from bot.services.record.decision_status import SUPERSEDED, MayAct, State
-from bot.services.reminders.calendar_invitations import INVITING
 from bot.services.reminders.digests import DigestBrief
-from bot.services.reminders.emails import OUTAGES, RESULT_CHANGES, WELCOME, Trouble
-from bot.services.reminders.notification_policy import WEIGHT, Weight
+from bot.services.reminders.emails import OUTAGES, WELCOME, Trouble
 from bot.text import cut, escape, own, own_lines, words
 from bot.text.marks import as_text
 from bot.views.components.message_data import text_of
@@ -38,6 +36,8 @@ from bot.views.email_urgency import describe_urgency
 from bot.views.meetings.confidences import redact_for_email
 from bot.views.messages import render
 from storage.facts import DecisionState
+from storage.message_kinds import get_weight, has_trait
+from storage.message_traits import Mail, Spending, Weight
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
@@ -53,59 +53,6 @@ if TYPE_CHECKING:
 
     Subject = DecisionBrief | MeetingBrief | Seated | ItemRequest | CurrentData | DigestBrief | None
 
-IN_FULL = frozenset({
-    "reminder", "vote-asked", "vote-opened", "nudge", "receipt", "recorded-receipt", "proxy-receipt", "ballot-void",
-    "withdrawn", "result-notice", "rule-changed", "money-said", "urgent-decided", "unsigned", "signature-request",
-    "signature-given", "signatory-missing", "casting-request", "confirmation-request", "committed-request",
-    "ratification-prompt", "ratification-notice", "not-ratified", "restore-deadline", "conflict-ruling",
-    "conflict-ruled", "ruling-given", "ruled-after-close", "interest-after-decision", "vote-restored",
-    "alternate-offer", "alternate-answered", "alternate-ended",
-    "proxy-offer", "proxy-answered", "proxy-void", "proxy-ballot", "proxy-reminder", "cover-requested",
-    "proxy-votes", "proxy-votes-disowned", "proxy-holder-away", "deputy-away", "proxy-at-risk", "proxy-period-at-risk",
-    "write-up-request", "quorum-warning", "venue-changed", "no-longer-invited", "papers-changed", "invitation-recorded",
-    "paper-not-in-pack", "vote-changed", "stand-in-request", "vote-stand-in",
-    "deputy-voted", "absence-recorded", "absence-ended", "cover-ended-by-officer", "standing-question",
-    "mandate-offer", "mandate-answered", "mandate-ended", "return-asked", "return-noted", "return-answered",
-    "cover-changed", "cover-held", "deputy-proposed", "deputy-proposal-sent", "proposed-deputy-answered",
-    "alternate-noted", "alternate-confirmed", "meeting-notice", "meeting-moved", "meeting-stood-down",
-    "meeting-tomorrow", "meeting-over", "stand-down-asked", "stand-in-named", "chair-absent", "chair-handed",
-    "absent-asked", "agenda", "agenda-asked", "declare-asked", "invited", "invited-to-all", "invitation-ended",
-    "action-given", "minutes-ready", "minutes-draft", "minutes-redrafted", "minutes-approved", "minutes-released",
-    "welcome", "appointed", "appointment-over", "body-joined", "member-missed", "members-changed", "member-stops",
-    "office-over", "not-appointed", "check-members", "check-records",
-    "seat-follows", "handover-asked", "handover-answered", "terms-coming", "terms-in-force", "terms-offer",
-    "activation-request", "confirmation-prompt", "confirmations-missing", "publication-notice", "details-withheld",
-    "practice-card", "practice-receipt", "practice-result", "petition", "petition-due", "person-alert",
-    "meeting-request-answered", "meeting-draft-sent", "entry-refused", "write-up-summary", "write-up-receipt",
-    "record-restored", "restore-notice", "restore-votes", "restore-redo", "restore-restart", "restore-check",
-    "digest", "browser-new", "browser-disowned",
-    "code-unsent",
-    "address-ended", "address-given", "address-check-news", "address-changed", "short-notice", "rules-left",
-    "signed-disputed", "result-corrected", "correction-request", "correction-settled", "record-corrected",
-    "action-vote-lost", "balances-changed", "minutes-file-question", "authority-recorded",
-})  # fmt: skip
-"""The kinds whose notification text is emailed. Any other kind, including a new one, says only that something waits."""
-DESCRIBED = frozenset({
-    "proposal-made", "task-reminder", "duty-said", "counted", "item-ruled", "earlier-ruling", "item-left-out",
-    "minutes-correction", "minutes-corrected", "statement-shared", "view-given", "publishing-started",
-    "address-asked", "address-answered", "address-check", "address-entered",
-})  # fmt: skip
-"""The kinds whose text may be private, so a fixed phrase says what waits."""
-TO_PROPOSER = frozenset({"proposal-sent", "proposal-answered"})
-SHORT_SUBJECTS = frozenset({"browser-new", "address-given", "address-ended", "practice-card", "practice-result"})
-"""The kinds whose headline is too long for a subject in two languages."""
-NOT_MAILED = frozenset({"refusal", "private-answer", "card-direct", "message-lost"})
-"""The page has shown the first two. The others repeat a vote request and a restore's notice."""
-ASKED_AGAIN = frozenset(
-    {"matter-told", "signature-request", "casting-request", "return-asked", "stand-in-named", "activation-request"}
-)
-"""The requests that Slack repeats by updating the earlier message."""
-TOLD_AGAIN = frozenset({"return-answered", "mandate-answered", "restore-notice", "restore-votes", "copies-refused"})
-"""The answers and notices whose updates are news."""
-RECEIPTS = frozenset({"receipt", "proxy-receipt"})
-VOTE_REQUESTS = frozenset({"matter-told", "reminder", "vote-asked", "proxy-ballot", "proxy-reminder"})
-BEFORE_MEETING = INVITING | {"papers-changed", "quorum-warning", "agenda-asked", "declare-asked", "stand-down-asked"}
-"""The kinds that are no use once their meeting has started."""
 FIRST_REQUESTS = frozenset({OPENED, "extended", MORE_TIME, "discussion"})
 """The slots in which a request to vote is not a reminder."""
 PUBLIC_TASKS = frozenset({*OF_THE_TERMS, "action"})
@@ -132,9 +79,10 @@ def describe_news(kind: str, about: Subject, data: Data) -> str:
         return Trouble.RESUMED.value if data.get("trouble") == Trouble.RESUMED else ""
     if kind == "proxy-votes" and "revision" in data and not data.get("state"):
         return f"{data['mandate']} {data['revision']}"
-    if kind not in ASKED_AGAIN | TOLD_AGAIN or (message := render(kind, about, data, (words(),))) is None:
+    is_repeated = has_trait(kind, Mail.ASKED_AGAIN) or has_trait(kind, Mail.TOLD_AGAIN)
+    if not is_repeated or (message := render(kind, about, data, (words(),))) is None:
         return ""
-    if kind in TOLD_AGAIN:
+    if has_trait(kind, Mail.TOLD_AGAIN):
         return "" if data.get("has_ended") else message.text  # It is not news that cover has run its course.
     is_over = kind == "matter-told" and isinstance(about, DecisionBrief) and about.state is not DecisionState.OPEN
     is_over |= kind == "casting-request" and isinstance(about, DecisionBrief) and about.casting_voter is None
@@ -146,7 +94,7 @@ def _gives_result(kind: str, brief: DecisionBrief, data: Data) -> bool:
     """The notice of a hold that has already ended says only that."""
     if kind == "result-corrected":
         return data.get("stage") != "held" or brief.hold is not None
-    return kind == "result-notice" or kind in RESULT_CHANGES
+    return kind == "result-notice" or has_trait(kind, Spending.CHANGES_RESULT)
 
 
 def list_told_already(kind: str, about: Subject) -> list[str]:
@@ -182,19 +130,19 @@ def write_text(kind: str, about: Subject, data: Data, words: Words) -> str | Non
     about, data = _hide_private(kind, about, data, words)
     if kind == "receipt" and isinstance(about, DecisionBrief) and about.reader and about.reader.my_ballot:
         data = {**data, "ballot": about.reader.my_ballot[1]}  # The same vote may have been repeated since.
-    if kind in NOT_MAILED or (message := render(kind, about, {**data, "numbered": True}, (words,))) is None:
+    if has_trait(kind, Mail.NEVER) or (message := render(kind, about, {**data, "numbered": True}, (words,))) is None:
         return None
     is_confidential = data.get("confidential") or (isinstance(about, DecisionBrief) and about.confidential is not None)
-    if kind in TO_PROPOSER:
+    if has_trait(kind, Mail.TO_PROPOSER):
         text = _describe_own_proposal(kind, message.text, data, words, is_confidential=bool(is_confidential))
-    elif kind in IN_FULL and not is_confidential:
+    elif has_trait(kind, Mail.IN_FULL) and not is_confidential:
         reason = as_text(own_lines(text_of(data, "reason"), 1000)) if kind == "withdrawn" else ""
         text = _separate_quotation(_fit_first_line(message.text, kind, about, words), reason)
         if kind == "receipt" and isinstance(about, DecisionBrief) and data.get("capacity") == "alternate":
             text += "\n" + as_text(words.say("email-as-deputy", member=sitting(about, str(data["seat"]), words)))
     else:
         text = _say_something_waits(kind, about, data, words)
-    if kind in RECEIPTS and data.get("replaced"):
+    if has_trait(kind, Mail.RECEIPT) and data.get("replaced"):
         text = text.replace(words.say(f"{kind}-notified"), words.say(f"email-{kind}-changed"), 1)
     is_reminder = kind in {"reminder", "proxy-reminder"} and data.get("slot", OPENED) not in FIRST_REQUESTS
     return f"{words.say('email-reminder')}: {text}" if is_reminder else text
@@ -225,7 +173,7 @@ def is_superfluous(kind: str, about: Subject, data: Data) -> bool:
     """Return whether a confirmation of the reader's own act is out of date, or another email gives it."""
     if kind == "cover-requested":  # The email about their apologies says whom they asked.
         return bool(data.get("meeting_id")) and not data.get("cuts_short_until")
-    if kind not in RECEIPTS:
+    if not has_trait(kind, Mail.RECEIPT):
         return False
     current = (
         about.reader.my_ballot if kind == "receipt" and isinstance(about, DecisionBrief) and about.reader else None
@@ -236,7 +184,7 @@ def is_superfluous(kind: str, about: Subject, data: Data) -> bool:
 
 def is_overtaken(kind: str, about: Subject, data: Data, first_tried_at: datetime, now: datetime) -> bool:
     """Return whether a message went out of date while its email was failing. Most views work that out themselves."""
-    if kind in BEFORE_MEETING and isinstance(about, MeetingBrief):
+    if has_trait(kind, Mail.BEFORE_MEETING) and isinstance(about, MeetingBrief):
         return first_tried_at < about.meeting.held_at <= now
     return kind == "person-alert" and data.get("trouble") in OUTAGES
 
@@ -274,26 +222,21 @@ def _separate_quotation(text: str, quotation: str) -> str:
 
 def _say_something_waits(kind: str, about: Subject, data: Data, words: Words) -> str:
     is_open = isinstance(about, DecisionBrief) and about.state is DecisionState.OPEN
-    is_request = WEIGHT.get(kind) is Weight.ASKS or kind in {
-        "not-ratified",
-        "quorum-warning",
-        "stand-in-request",
-        "vote-stand-in",
-    }
+    is_request = get_weight(kind) is Weight.ASKS or has_trait(kind, Mail.ASKS)
     is_request |= kind == "matter-told" and is_open
     lead = words.say("email-saved" if kind.endswith("receipt") else "email-asks" if is_request else "email-waits")
-    if kind in DESCRIBED and not (isinstance(about, DecisionBrief) and about.confidential is not None):
+    if has_trait(kind, Mail.DESCRIBED) and not (isinstance(about, DecisionBrief) and about.confidential is not None):
         lead = words.say(f"email-about-{kind}")
     if not isinstance(about, DecisionBrief):
         return lead
     closes_at = about.closes_at if is_open else None
     deadline = words.say("email-closes", when=words.deadline(closes_at, about.zone)) if closes_at else ""
     matter = about.ref if about.confidential is not None else escape(own(read_in(about, words).title, 200))
-    if kind in RECEIPTS:
+    if has_trait(kind, Mail.RECEIPT):
         lead = words.say(f"{kind}-notified")
     elif urgency := describe_urgency(kind, about, data, words):
         lead = urgency
-    elif about.confidential is not None and is_open and kind in VOTE_REQUESTS:
+    elif about.confidential is not None and is_open and has_trait(kind, Mail.ASKS_FOR_VOTE):
         lead = words.say("duty-vote-proxy" if kind.startswith("proxy-") else "card-confidential-title")
         return f"{lead}: {matter} · {as_text(by_when(about, words))}"
     elif about.confidential is not None and about.outcome is not None and kind in {"result-notice", "matter-told"}:
@@ -343,7 +286,7 @@ def compose(
 
 def _shorten_subject(kind: str, headline: str, request: str, about: Subject, words: Words) -> str:
     """Leave the date to the body. Given in two languages, it would push the title out of sight in an inbox."""
-    if kind in SHORT_SUBJECTS:
+    if has_trait(kind, Mail.SHORT_SUBJECT):
         return words.say(f"email-subject-{kind}")
     if not request or not isinstance(about, DecisionBrief):
         return headline

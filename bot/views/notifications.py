@@ -26,25 +26,14 @@ from bot.views.components.blocks import (
     weight,
 )
 from bot.views.components.card_link import add_card_link
+from storage.message_kinds import has_trait
+from storage.message_traits import Privacy
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
     from bot.text import Words
 
-PUBLIC_KINDS = frozenset({
-    "card", "reminder", "vote-asked", "nudge", "card-direct", "quorum-warning", "result", "result-notice",
-    "result-corrected", "urgent-decided", "matter-told", "casting-request", "signature-request", "signatory-missing",
-    "signed-disputed", "action-vote-lost", "ratification-prompt", "ratification-notice", "ratified", "not-ratified",
-    "activation-request", "practice-card", "practice-result", "digest", "meeting-notice", "meeting-panel",
-    "meeting-moved", "venue-changed", "meeting-stood-down", "stand-down-asked", "meeting-tomorrow", "short-notice",
-    "agenda", "agenda-asked", "papers-changed", "paper-not-in-pack", "item-left-out", "invited", "invited-to-all",
-    "invitation-ended", "invitation-recorded", "no-longer-invited", "guest-by-hand", "chair-handed", "close-request",
-    "meeting-over", "meeting-reopened", "write-up-summary", "minutes-ready", "minutes-draft", "minutes-correction",
-    "minutes-corrected", "minutes-redrafted", "minutes-approved", "minutes-released", "copies-refused", "action-given",
-    "minutes-file-question",
-})  # fmt: skip
-"""The kinds that keep their headers, because they have no private words."""
 HEADING = "heading"
 """Starts the block ID of a header that was converted."""
 _ROWS_PER_GROUP = (1, 2, 5, 25)
@@ -64,7 +53,7 @@ def finish_message(kind: str, about: object, message: Message, card_url: str, la
 
 def guard_notification(kind: str, message: Message) -> Message:
     """Keep how someone voted, and what an interest is, out of sections and headers."""
-    return message if kind in PUBLIC_KINDS else as_rich_text(message)
+    return message if has_trait(kind, Privacy.PUBLIC) else as_rich_text(message)
 
 
 def write_notification(about: object, message: Message, languages: Sequence[Words]) -> str:

@@ -13,6 +13,8 @@ from sqlalchemy import Text, bindparam, delete, insert, or_, select, type_coerce
 from storage import tables as t
 from storage.database.connection import PURGE, Prepared
 from storage.message_keys import list_key_parts
+from storage.message_kinds import get_kind, has_trait
+from storage.message_traits import Edits
 from storage.proof.matching import Phrase
 from storage.proof.searching import Cell, Plan, SearchQueries, Target
 from storage.proof.text_columns import COPIES, SEARCHED
@@ -26,14 +28,6 @@ TYPED = {table: columns for table, columns in SEARCHED.items() if table not in O
 """The columns that hold typed text or text derived from it, by table."""
 AFTER_ERASURE = "$erased"
 """A key in the data of an outbox message whose copy in Slack may show erased text."""
-_NOT_REFRESHED = frozenset({"file", "minutes-copy"})
-"""Files and emails cannot be edited. Queuing one again would send it again."""
-_KINDS_SHOWING = {
-    "interests": ("interest-suggestion", "confirmation-prompt"),
-    **dict.fromkeys(("contacts", "parents"), ("minutes-released", "copies-refused", "minutes-approved")),
-    "actionpoints": ("action-given", "task-reminder"),
-}
-"""By table: the kinds of message that show its text, although they are not about the row's decision or meeting."""
 
 _team: Any = bindparam("by_team")
 _texts, _erasing, _events, _outbox = map(t.table_of, (t.Texts, t.Erasing, t.Events, t.Outbox))
@@ -150,7 +144,7 @@ class ErasureQueries(SearchQueries):
         subjects = self._add_related({*involved, *(ident for cell in plan.cells for ident in _list_ids(cell))})
         subjects = {*subjects, target.person} - {""}
         changed = {cell.row["number"] for cell in plan.cells if cell.table == "outbox"}
-        kinds = {(cell.body, kind) for cell in plan.cells for kind in _KINDS_SHOWING.get(cell.table, ())}
+        erased = {(cell.body, cell.table) for cell in plan.cells}
         lines = {(cell.row["person"], str(cell.row["day"])) for cell in plan.cells if cell.table == "toldlines"}
         lines |= self._find_lines_about(target.person)
         for number, key, kind, body, to, decision, text in list(self._scan(_SELECT_SENT_MESSAGES)):
@@ -160,8 +154,9 @@ class ErasureQueries(SearchQueries):
                 is_stale = any(person == to and first <= day <= last for person, day in lines)
             else:
                 about = {decision, *list_key_parts(key), *(value for value in data.values() if isinstance(value, str))}
-                is_stale = number in changed or (body, kind) in kinds or not subjects.isdisjoint(about)
-            if is_stale and kind not in _NOT_REFRESHED and "pass" not in data:
+                is_quoting = any((body, table) in erased for table in get_kind(kind).quotes)
+                is_stale = number in changed or is_quoting or not subjects.isdisjoint(about)
+            if is_stale and not has_trait(kind, Edits.WOULD_RESEND) and "pass" not in data:
                 flagged = json.dumps({**data, AFTER_ERASURE: True}, ensure_ascii=False, separators=(",", ":"))
                 self._write_cell("outbox", "data", {"number": number}, text, flagged)
                 outbox.redraw(self._link, self.team, key=key)

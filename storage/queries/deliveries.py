@@ -11,12 +11,12 @@ from storage import tables as t
 from storage.database.connection import DbConnection, Prepared
 from storage.facts import Decision, OutboxMessage, PersonKind
 from storage.message_keys import is_key_of
+from storage.message_kinds import list_kinds
+from storage.message_traits import Request
 from storage.queries.scope import TransactionScope
 
 CARD, SIGNATURE_REQUEST = "card", "signature-request"
-PROPOSAL_KINDS = frozenset({CARD, "card-direct", "matter-told", "reminder", "vote-asked"})
-"""The kinds of message that put a proposal before members."""
-REQUEST_KINDS = PROPOSAL_KINDS | {SIGNATURE_REQUEST}
+REQUEST_KINDS = frozenset({*list_kinds(Request.PUTS_PROPOSAL), SIGNATURE_REQUEST})
 """The kinds of message whose reader's silence can decide something."""
 
 _outbox, _people = map(t.table_of, (t.Outbox, t.People))

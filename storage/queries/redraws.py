@@ -15,32 +15,10 @@ from storage import tables as t
 from storage.database.batch_reads import among, listed
 from storage.database.connection import DbConnection, Prepared
 from storage.facts.acts import OutboxMessage, Redraw
+from storage.message_kinds import list_kinds
+from storage.message_traits import Edits, Privacy, Sending
 from storage.queries.outbox import IS_SENT_OR_WAITING, IS_UNCLAIMED, TABLE, build_redraw_values
 
-NOT_EDITABLE = frozenset({"file", "minutes-copy", "guest-in", "guest-out"})
-HISTORY = frozenset(
-    {
-        *("refusal", "private-answer"),  # the answer to one press
-        *NOT_EDITABLE,
-        *("money-said", "vote-opened", "restore-deadline", "entry-refused"),  # news that later facts would make false
-    }
-)
-"""The kinds of message that do not follow their subject. Every other kind does, including a new one."""
-LINKED_TO_CARD = frozenset(
-    {
-        *("result", "result-notice", "result-corrected", "not-ratified"),
-        *("reminder", "vote-asked", "nudge", "matter-told", "proxy-ballot", "proxy-reminder", "casting-request"),
-        *("signature-request", "conflict-ruling", "confirmation-request", "ratification-prompt", "ratification-notice"),
-    }
-)
-"""The results and requests that link to their decision's card, and so follow it to wherever it is posted."""
-WITH_STORED_WORDS = frozenset(
-    {
-        *("item-ruled", "earlier-ruling", "abstention-asked", "matter-question", "matter-marked", "task-reminder"),
-        *("proposal-made", "proposal-sent", "proposal-answered", "petition", "petition-due", "words-returned"),
-    }
-)
-"""The kinds that quote business from their own data. They follow only a change in what is confidential."""
 SUMMARY = "write-up-summary"
 """A meeting's results so far. Spending waits for it, so what said so is redrawn once it is sent."""
 MAX_RECEIPTS = 300
@@ -88,7 +66,7 @@ def _prepare_related() -> Prepared:
 
 
 _SELECT_RELATED = _prepare_related()
-_follows = text(" AND ".join(f"kind != {kind!r}" for kind in sorted(HISTORY)))
+_follows = text(" AND ".join(f"kind != {kind!r}" for kind in list_kinds(Edits.HISTORY)))
 """This avoids NOT IN, for which SQLite builds a temporary table on every ballot."""
 _RECEIPT: Any = literal_column("'receipt'")
 _is_receipt = _o.kind == _RECEIPT
@@ -207,7 +185,8 @@ def _prepare_mark_after_sending(*conditions: Any) -> Prepared:
 
 
 _MARK_LINKED = _prepare_mark_after_sending(
-    _o.decision == bindparam("by_subject"), text(f"kind IN ({', '.join(map(repr, sorted(LINKED_TO_CARD)))})")
+    _o.decision == bindparam("by_subject"),
+    text(f"kind IN ({', '.join(map(repr, list_kinds(Sending.LINKS_TO_CARD)))})"),
 )
 _MARK_OFFERS = _prepare_mark_after_sending(
     _o.decision == bindparam("by_subject"), _o.to == bindparam("by_to"), among(_o.kind, "by_kinds")
@@ -235,8 +214,8 @@ def _prepare_mark_quoting() -> Prepared:
     )
     made_confidential = select(_decisions.id).where(*decisions, _decisions.confidential.is_not(None))
     is_quoting = or_(
-        and_(_o.body.in_(bodies), _is_one_of(WITH_STORED_WORDS)),
-        and_(_o.decision.in_(made_confidential), ~_is_one_of(NOT_EDITABLE)),
+        and_(_o.body.in_(bodies), _is_one_of(list_kinds(Privacy.STORES_WORDS))),
+        and_(_o.decision.in_(made_confidential), ~_is_one_of(list_kinds(Edits.IMPOSSIBLE))),
     )
     is_private = text("""substr("to", 1, 1) NOT IN ('C', 'G')""")
     others: Any = literal_column(str(Redraw.OTHERS.value))
@@ -244,8 +223,8 @@ def _prepare_mark_quoting() -> Prepared:
     return Prepared(marked.values(build_redraw_values(others)))
 
 
-def _is_one_of(kinds: frozenset[str]) -> Any:
-    return _o.kind.in_([literal_column(repr(kind)) for kind in sorted(kinds)])
+def _is_one_of(kinds: tuple[str, ...]) -> Any:
+    return _o.kind.in_([literal_column(repr(kind)) for kind in kinds])
 
 
 _MARK_QUOTING = _prepare_mark_quoting()

@@ -15,15 +15,11 @@ from sqlalchemy import and_, bindparam, literal_column, or_, select, update
 from storage.database.batch_reads import among, listed
 from storage.database.connection import DbConnection, Prepared
 from storage.facts.acts import REPEATED, REPEATED_TASKS, TASKS, OutboxMessage, Redraw, omit_repeated
+from storage.message_kinds import get_kind, has_trait, list_kinds
+from storage.message_traits import Request
 from storage.queries.outbox import PENDING, TABLE, build_redraw_values, replace_data
 from storage.queries.redraws import mark_offers_to_vote, mark_requests_to_confirm
 
-VOTE_REQUESTS = ("reminder", "vote-asked", "nudge", "card-direct")
-PROXY_REQUESTS = ("proxy-ballot", "proxy-reminder")
-REMINDING = frozenset(
-    {"reminder", "proxy-reminder", "conflict-ruling", "signature-request", "task-reminder", "meeting-tomorrow"}
-)
-"""The kinds of request that are repeated in full, so that a reader needs only the newest."""
 _MAX_DIGESTS = 60
 """How many of a person's latest digests are searched for a task that is repeated."""
 
@@ -41,8 +37,8 @@ class _Request(NamedTuple):
 
 
 _REQUESTS = (
-    _Request(VOTE_REQUESTS, "decision", ("seat",), notices=("matter-told",)),
-    _Request(PROXY_REQUESTS, "decision", ("proxy",)),
+    _Request(list_kinds(Request.VOTE), "decision", ("seat",), notices=("matter-told",)),
+    _Request(list_kinds(Request.PROXY_VOTE), "decision", ("proxy",)),
     _Request(("conflict-ruling",), "decision", ("conflict",)),
     _Request(("item-ruling",), "meeting", ("conflict",), unless="recorded_by"),
     _Request(
@@ -56,21 +52,6 @@ _REQUESTS = (
     _Request(("write-up-request",), "meeting"),
 )
 """A request to deputise or give a casting vote is never posted twice."""
-_TASKS_BY_KIND: Mapping[str, tuple[str, ...]] = {
-    **dict.fromkeys(VOTE_REQUESTS, ("vote:{decision}:{seat}", "consent:{decision}:{seat}")),
-    **dict.fromkeys(PROXY_REQUESTS, ("vote-proxy:{decision}:{proxy}",)),
-    **dict.fromkeys(("agenda", "meeting-tomorrow", "declare-asked"), ("declarations:{meeting}",)),
-    "conflict-ruling": ("rule-on-conflict:{decision}:{conflict}",),
-    "item-ruling": ("rule-on-item:{conflict}",),
-    "signature-request": ("signature:{decision}",),
-    "ratification-prompt": ("ratification:{decision}", "held:{meeting}"),
-    "agenda-asked": ("agenda:{meeting}",),
-    "confirmation-request": ("result-confirmation:{decision}",),
-    "write-up-request": ("write-up-confirmation:{meeting}",),
-    "action-given": ("action:{action}",),
-    "minutes-ready": ("minutes:{meeting}",),
-}
-"""The keys of the tasks that a request asks for, if it can follow a digest that lists them."""
 _BY_KIND = {kind: request for request in _REQUESTS for kind in request.kinds}
 
 _o = TABLE.c
@@ -115,7 +96,7 @@ def has_newer_request(link: DbConnection, message: OutboxMessage, now: datetime)
     if message.taken > message.attempts:  # Its row has been used again, so it is newer than its number suggests.
         return False
     request = _BY_KIND[message.kind]
-    kinds = listed(REMINDING.intersection(request.kinds))
+    kinds = listed([kind for kind in request.kinds if has_trait(kind, Request.REPEATED_IN_FULL)])
     rows = link.rows(_SELECT_NEWER[request.subject], by_team=message.team, by_key=message.key, by_kinds=kinds, now=now)
     return any(request.unless not in data and _is_same_act(request, kind, message.data, data) for kind, data in rows)
 
@@ -143,9 +124,9 @@ def retire_earlier_requests(link: DbConnection, posted: OutboxMessage, channel: 
 
 def _mark_other_offers(link: DbConnection, posted: OutboxMessage) -> None:
     """Redraw the messages that leave an act to a live request. They look for one whenever they are rendered."""
-    if posted.kind in (*VOTE_REQUESTS, "matter-told"):
+    if posted.kind in (*list_kinds(Request.VOTE), "matter-told"):
         mark_offers_to_vote(link, posted, ("conflict-ruled", "rule-changed"))
-    elif posted.kind in PROXY_REQUESTS:
+    elif has_trait(posted.kind, Request.PROXY_VOTE):
         mark_offers_to_vote(link, posted, ("receipt",))
     elif posted.kind in ("confirmation-request", "write-up-request"):
         mark_requests_to_confirm(link, posted)
@@ -199,7 +180,7 @@ def _list_tasks(posted: OutboxMessage) -> list[str]:
     if posted.kind == "task-reminder":
         return [data.get("task", "")]
     facts = defaultdict(str, {**data, "decision": posted.decision})
-    keys = _TASKS_BY_KIND.get(posted.kind, ())
+    keys = get_kind(posted.kind).tasks
     return [f"{posted.body}:{key.format_map(facts).rstrip(':')}" for key in keys]
 
 

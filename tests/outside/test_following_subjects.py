@@ -19,7 +19,8 @@ from bot.services.decisions.signature import Sign, sign
 from bot.services.decisions.titles import EditTitle, edit_title
 from bot.services.meetings.moving import MoveMeeting, move_meeting
 from bot.views.messages import AT_MEETINGS, RENDER
-from storage.queries.redraws import HISTORY
+from storage.message_kinds import list_kinds
+from storage.message_traits import Edits
 from tests.support.outside.post_room import NIA, open_post_room
 from tests.support.services.alternates import naming
 from tests.support.services.meeting_world import LEAD, add, agree, called
@@ -161,7 +162,11 @@ async def test_a_refusal_is_never_redrawn(room):
 
 
 def test_every_kind_that_is_history_exists():
-    assert HISTORY - RENDER.keys() - AT_MEETINGS.keys() == {"minutes-copy", "guest-in", "guest-out"}
+    assert set(list_kinds(Edits.HISTORY)) - RENDER.keys() - AT_MEETINGS.keys() == {
+        "minutes-copy",
+        "guest-in",
+        "guest-out",
+    }
 
 
 async def test_no_email_is_sent_again(room):

@@ -44,6 +44,8 @@ from bot.text import BOTH, tongues
 from bot.views import email_subjects, emails
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
 from storage.facts import Notices, PersonKind
+from storage.message_kinds import KINDS, list_kinds
+from storage.message_traits import Mail
 from storage.proof.erasing import AFTER_ERASURE
 from tests.outside.helpers.mail import bare, do, no_waiting
 from tests.support.outside.post_room import NIA, SENDER, SITE, open_post_room, text_of
@@ -405,10 +407,10 @@ async def test_rule_10_a_proposal_that_becomes_confidential_is_not_named(room):
 
 
 def test_each_fixed_phrase_and_short_subject_fits_a_phone_in_two_languages():
-    keys = [f"email-about-{kind}" for kind in emails.DESCRIBED]
-    keys += [f"email-topic-{topic}" for topic in email_subjects.TOPICS.values()]
-    assert email_subjects.TOPICS.keys() <= emails.IN_FULL
-    for key in keys + [f"email-subject-{kind}" for kind in emails.SHORT_SUBJECTS]:
+    keys = [f"email-about-{kind}" for kind in list_kinds(Mail.DESCRIBED)]
+    keys += [f"email-topic-{kind.topic}" for kind in KINDS.values() if kind.topic]
+    assert all(Mail.IN_FULL in kind.traits for kind in KINDS.values() if kind.topic)
+    for key in keys + [f"email-subject-{kind}" for kind in list_kinds(Mail.SHORT_SUBJECT)]:
         assert len(" / ".join(words.say(key) for words in tongues(BOTH))) <= 70, key
 
 
@@ -504,7 +506,8 @@ def read_pdf(part) -> str:
 
 
 def test_rule_10_no_kind_of_email_has_a_choice_an_interest_a_view_or_anything_confidential():
-    assert {*RENDER, *AT_MEETINGS, *RENDER_DAILY} >= emails.IN_FULL | emails.NOT_MAILED | emails.ASKED_AGAIN
+    emailed = {kind for trait in (Mail.IN_FULL, Mail.NEVER, Mail.ASKED_AGAIN) for kind in list_kinds(trait)}
+    assert {*RENDER, *AT_MEETINGS, *RENDER_DAILY} >= emailed
     marked = {
         "conflicts": tuple(replace(conflict, nature="Zebra") for conflict in every.decisions("Plain")[0].conflicts),
         "statements": every.decisions("Zebra")[0].statements,

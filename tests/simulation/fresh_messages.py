@@ -22,7 +22,8 @@ from bot.views.messages import render
 from bot.views.notifications import finish_message
 from storage.facts import Act, OutboxMessage
 from storage.facts.acts import WITHHELD
-from storage.queries.redraws import HISTORY
+from storage.message_kinds import has_trait
+from storage.message_traits import Edits
 
 if TYPE_CHECKING:
     from tests.simulation.checked_steps import CheckedSteps
@@ -73,7 +74,7 @@ class FreshMessages:
     def _must_follow(self, parcel: OutboxMessage) -> bool:
         """Someone who has lost their part in a committee keeps their messages as they were."""
         has_subject = parcel.decision or parcel.data.get("meeting") or parcel.data.get("meeting_id")
-        if parcel.kind in HISTORY or parcel.sent_hash == WITHHELD or not has_subject:
+        if has_trait(parcel.kind, Edits.HISTORY) or parcel.sent_hash == WITHHELD or not has_subject:
             return False
         return self._steps.parts.has_part(parcel.to, parcel.body, parcel.decision)
 

@@ -6,12 +6,14 @@ import ast
 from collections import Counter
 from pathlib import Path
 
+import pytest
+
 from bot.services.read_models.stored_words import has_stored_words
-from bot.services.reminders.notification_policy import TABLE
-from bot.services.reminders.reasons import KINDS
+from bot.views.components.message_data import VIEW_BY_KIND, renders
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
 from storage.facts import OutboxMessage
-from storage.queries.redraws import WITH_STORED_WORDS
+from storage.message_kinds import KINDS, TABLE, get_weight, has_trait, list_kinds
+from storage.message_traits import Mail, Privacy, Source, Trait, Weight
 from tests.authority import MESSAGES, written
 from tests.support.syntax import parse, walk
 from tests.support.views import every
@@ -56,28 +58,45 @@ def _names_its_own(call, place):
     return isinstance(kind, ast.Name) and kind.id == "kind"
 
 
-def test_every_message_that_a_service_owes_has_what_draws_it():
+def test_every_message_that_a_service_owes_is_declared():
     owed = dict(_owed())
-    missing = [
-        f"add {kind} to RENDER or AT_MEETINGS ({where} owes it)" for kind, where in owed.items() if kind not in DRAWN
-    ]
+    missing = [f"{kind} ({where} owes it)" for kind, where in owed.items() if kind not in DRAWN]
     assert {"receipt", "meeting-notice", "digest"} <= owed.keys()
-    assert not missing, "\n".join(["bot/views/messages.py draws no such message", *missing])
+    assert not missing, "\n".join(["declare these in storage/message_kinds.py", *missing])
 
 
-def test_every_message_says_why_it_goes_out():
-    missing = [f"add {kind} to KINDS in bot/services/reminders/reasons.py" for kind in sorted(DRAWN - KINDS.keys())]
-    assert not missing, "\n".join(["nothing says why it goes out", *missing])
+def test_every_kind_is_declared_once_and_has_a_view():
+    declared = Counter(kind.name for row in TABLE for kind in row.kinds)
+    assert [name for name, times in declared.items() if times > 1] == []
+    assert declared.keys() == VIEW_BY_KIND.keys() == DRAWN
+    assert {kind.source for name, kind in KINDS.items() if name not in declared} == {Source.NO_VIEW}
 
 
-def test_every_message_stands_once_in_the_table_of_who_is_told_what():
-    told = Counter(kind for row in TABLE for kind in row.kinds)
-    wrong = [
-        f"add {kind} to TABLE in bot/services/reminders/notification_policy.py" for kind in sorted(DRAWN - told.keys())
-    ]
-    wrong += [f"nothing draws {kind}" for kind in sorted(told.keys() - DRAWN)]
-    wrong += [f"{kind} stands there {times} times" for kind, times in told.items() if times > 1]
-    assert not wrong, "\n".join(["the table is not that of the messages", *wrong])
+def test_a_second_view_of_a_kind_is_refused():
+    first = VIEW_BY_KIND["receipt"]
+    with pytest.raises(ValueError, match="receipt already has a view"):
+        renders("receipt")(lambda *_: None)
+    assert VIEW_BY_KIND["receipt"] is first
+
+
+def test_a_view_that_needs_a_decision_or_a_meeting_is_declared_with_that_source():
+    """Otherwise it would miss the guards of that source, such as the one that hides a confidential item."""
+    sources = {"DecisionBrief": Source.DECISION, "MeetingBrief": Source.MEETING}
+    needed = {name: sources.get(next(iter(view.__annotations__.values()))) for name, view in VIEW_BY_KIND.items()}
+    assert set(needed.values()) == {Source.DECISION, Source.MEETING, None}
+    assert [name for name, source in needed.items() if source not in (None, KINDS[name].source)] == []
+
+
+def test_no_kind_has_two_forms_of_email():
+    forms = {Mail.IN_FULL, Mail.DESCRIBED, Mail.TO_PROPOSER, Mail.NEVER}
+    assert [name for name, kind in KINDS.items() if len(kind.traits & forms) > 1] == []
+
+
+def test_every_trait_is_used_and_an_unknown_kind_has_none():
+    traits = [trait for concern in Trait.__subclasses__() for trait in concern]
+    assert [trait for trait in traits if not list_kinds(trait)] == []
+    assert [trait for trait in traits if has_trait("from-another-release", trait)] == []
+    assert get_weight("from-another-release") is Weight.ALWAYS
 
 
 def test_the_page_has_the_table_of_who_is_told_what():
@@ -97,4 +116,5 @@ def test_every_message_is_drawn_with_whatever_people_write():
 def test_a_message_that_reads_its_words_again_is_redrawn_when_they_become_confidential():
     messages = (OutboxMessage(team="", id="", key="", kind=kind, body="", to="U0GP") for kind in DRAWN)
     never_marked_later = {"meeting-draft-sent"}
-    assert {message.kind for message in messages if has_stored_words(message)} == WITH_STORED_WORDS | never_marked_later
+    redrawn = set(list_kinds(Privacy.STORES_WORDS))
+    assert {message.kind for message in messages if has_stored_words(message)} == redrawn | never_marked_later

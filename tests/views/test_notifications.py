@@ -15,10 +15,12 @@ from bot.text import words
 from bot.text.marks import live_date, person, stress, strong
 from bot.views.components.blocks import Message, button, header, menu, message, section
 from bot.views.components.message_window import OPEN_MESSAGE
-from bot.views.confidential_messages import ANSWERS, render_to_keep
+from bot.views.confidential_messages import render_to_keep
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY, render
-from bot.views.notifications import PUBLIC_KINDS, as_rich_text, guard_notification
+from bot.views.notifications import as_rich_text, guard_notification
 from storage.facts import OutboxMessage
+from storage.message_kinds import has_trait, list_kinds
+from storage.message_traits import Privacy, Sending
 from tests.gallery.screens import list_samples
 from tests.support.views import briefs as b
 from tests.support.views import every
@@ -84,7 +86,9 @@ def test_nothing_typed_about_a_confidential_decision_is_in_a_message(state, is_w
     brief = replace(typed, **public, confidential="Staffing")
     brief = replace(redact(brief), withheld=True) if is_withheld else brief
     with_decision = [
-        kind for kind in RENDER if kind not in ANSWERS and render(kind, None, DATA_X.get(kind, {}), ENGLISH) is None
+        kind
+        for kind in RENDER
+        if not has_trait(kind, Sending.ANSWER) and render(kind, None, DATA_X.get(kind, {}), ENGLISH) is None
     ]
     sent = send_all(with_decision, brief, lambda kind: every.data(SECRET).get(kind, {}))
     assert len(sent) > 30
@@ -159,7 +163,7 @@ def test_a_new_kind_is_safe_although_its_view_is_careless(monkeypatch):
 
 
 def test_only_real_kinds_are_public():
-    assert {*RENDER, *AT_MEETINGS, *RENDER_DAILY} >= PUBLIC_KINDS
+    assert {*RENDER, *AT_MEETINGS, *RENDER_DAILY} >= set(list_kinds(Privacy.PUBLIC))
 
 
 @pytest.mark.parametrize(("reason", "subject"), [(None, "Wound-care clinic"), ("Staffing", "cluster-2026-3")])

@@ -7,7 +7,7 @@ from functools import cache
 
 import pytest
 
-from bot.services.reminders.reasons import KINDS
+from bot.views.messages import AT_MEETINGS, RENDER
 from tests.support.views import every
 from tests.support.views.bodies import bodies as bodies_helpers
 from tests.support.views.meetings import around_meetings as around_meetings_helpers
@@ -37,7 +37,7 @@ def _drawn():
     return [message for place in places for message in place.messages(THEIRS)]
 
 
-@pytest.mark.parametrize("kind", sorted(KINDS.keys() - {"digest"} - LISTS))
+@pytest.mark.parametrize("kind", sorted({*RENDER, *AT_MEETINGS} - LISTS))
 def test_the_first_button_comes_within_sixty_words(kind):
     said = {name: _before_the_first_button(drawn.blocks) for name, drawn in _drawn() if name.partition(" (")[0] == kind}
     long = {name: f"{len(words)} words: {' '.join(words)}" for name, words in said.items() if len(words) > MAX_WORDS}

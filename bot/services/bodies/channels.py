@@ -21,15 +21,14 @@ from bot.services.people.places import roles_in
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act, DecisionState, PersonKind
+from storage.message_kinds import has_trait
+from storage.message_traits import Sending
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from storage.facts import Body, Decision, Person
     from storage.transaction import Transaction
 
-ALERTS = frozenset({"channel-alert", "channel-back", "person-alert", "message-alert"})
-"""Alerts to officers. If one cannot be delivered, no further alert is raised about it."""
-TOLD_DIRECTLY = frozenset({"card", "result"})
 LOST = frozenset({"archived", "removed", "gone", "restored"})
 SENT_AWAY = frozenset({"archived", "restored"})
 """Archiving removes Quorate from a channel and unarchiving does not re-add it, so its removal is expected."""
@@ -158,7 +157,7 @@ def undelivered(tx: Transaction, command: Undelivered) -> bool:
     Return False if there is no one to alert. A message that is not about a single body is reported in each of the
     recipient's bodies.
     """
-    if command.kind in ALERTS:
+    if has_trait(command.kind, Sending.ALERT):
         return False
     body = tx.body(command.body) if command.body else None
     if body is None:
@@ -178,7 +177,7 @@ def undelivered(tx: Transaction, command: Undelivered) -> bool:
         why, last_reason = _WHY[command.why], tx.channel_news(body.id).why
         _alert_channel(tx, body, last_reason if last_reason in SENT_AWAY and why in {"removed", "gone"} else why)
     decision = tx.decision(command.decision) if command.decision else None
-    if decision is not None and in_channel and command.kind in TOLD_DIRECTLY:
+    if decision is not None and in_channel and has_trait(command.kind, Sending.DIRECT_IF_NO_CHANNEL):
         _send_directly(tx, decision)
     return True
 

@@ -6,21 +6,13 @@ from typing import TYPE_CHECKING
 
 from bot.services.common.outside_copies import list_outside
 from storage.message_keys import make_key
+from storage.message_kinds import has_trait
+from storage.message_traits import Mail
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from storage.transaction import Transaction
-
-COPIED = frozenset(
-    {
-        *("withdrawn", "petition", "practice-card", "practice-result", "terms-coming", "terms-in-force", "duty-said"),
-        *("members-changed", "restore-notice", "meeting-notice", "meeting-moved", "meeting-stood-down", "agenda"),
-        *("meeting-over", "minutes-draft", "minutes-released", "address-changed"),
-        "venue-changed",
-    }
-)
-"""The kinds of channel message that are copied. The others are on a vote's page, or repeat a private message."""
 
 
 def copy_outside(
@@ -34,7 +26,7 @@ def copy_outside(
     share: bool = False,
 ) -> None:
     """Queue the copies of a channel message. Each has the key of the same private message, so no one gets both."""
-    for person in list_outside(tx, body) if kind in COPIED else ():
+    for person in list_outside(tx, body) if has_trait(kind, Mail.COPIED) else ():
         has_own_message = kind in {"members-changed", "address-changed"} and person == data.get("person")
         if not has_own_message:
             tx.post(

@@ -13,17 +13,12 @@ from bot.services.common.cover import is_current, is_in_force, list_accepted_cov
 from bot.services.common.decided_alone import get_body, is_decided_alone
 from bot.services.common.interest_receipts import release_receipts
 from bot.services.common.outside_copies import list_outside
-from bot.services.common.write_ups import (
-    HELD_WITH_MOTION,
-    HELD_WITHOUT_CARD,
-    find_held_batch,
-    find_release_time,
-    find_wording_release,
-    has_card,
-)
+from bot.services.common.write_ups import find_held_batch, find_release_time, find_wording_release, has_card
 from storage.facts import MandateKind, OfferState
 from storage.facts.acts import REPEATED
 from storage.message_keys import make_key, name_repeat
+from storage.message_kinds import has_trait, list_kinds
+from storage.message_traits import Privacy, Sending
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
@@ -58,7 +53,7 @@ def list_deputies(tx: Transaction, decision: Decision) -> tuple[str, ...]:
 def post_card(tx: Transaction, motion: Decision) -> None:
     """Give a motion a card, so that it can be voted on in Slack."""
     _post_to_channel(tx, "card", motion, motion.id, share=True)
-    tx.release_about(motion.id, HELD_WITHOUT_CARD)
+    tx.release_about(motion.id, list_kinds(Sending.HELD_WITHOUT_CARD))
     if (tabled := tx.tabled(motion.id)) is not None:
         release_receipts(tx, tabled.meeting)
 
@@ -91,7 +86,7 @@ def announce(
     For a confidential decision, every message except the result and the notice to stop goes privately to each member
     and deputy instead.
     """
-    if decision.confidential is not None and kind not in ("result", "not-ratified"):
+    if decision.confidential is not None and not has_trait(kind, Privacy.POSTED_IN_CHANNEL):
         for person in (*list_members(tx, decision.body), *list_deputies(tx, decision)):
             notify(tx, kind, decision, person, about or decision.id, data=data)
         return
@@ -127,9 +122,9 @@ def notify(
     A motion's result, and a request to sign or confirm it, wait until its meeting's receipts are sent.
     """
     not_before = None
-    if kind in HELD_WITHOUT_CARD:
+    if has_trait(kind, Sending.HELD_WITHOUT_CARD):
         not_before = find_wording_release(tx, decision)
-    elif kind in HELD_WITH_MOTION and not anew:
+    elif has_trait(kind, Sending.HELD_WITH_MOTION) and not anew:
         not_before = find_release_time(tx, decision)
     tx.post(
         kind,

@@ -8,8 +8,6 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.services.common.outside_copies import list_outside
 from bot.services.common.write_ups import (
-    HELD_WITH_MOTION,
-    HELD_WITHOUT_CARD,
     MAX_HOLD,
     MAX_IN_BATCH,
     RECEIPT,
@@ -21,6 +19,8 @@ from bot.services.common.write_ups import (
     list_held_batches,
 )
 from storage.message_keys import is_key_of
+from storage.message_kinds import list_kinds
+from storage.message_traits import Sending
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -113,7 +113,7 @@ def release_batches(tx: Transaction, meeting: str) -> None:
     for tabled in tx.tabled_at(meeting):
         keys += [
             message.key
-            for kind in (*HELD_WITH_MOTION, *HELD_WITHOUT_CARD)
+            for kind in (*list_kinds(Sending.HELD_WITH_MOTION), *list_kinds(Sending.HELD_WITHOUT_CARD))
             for message in tx.status_messages(tabled.decision, kind)
         ]
         keys += _list_replaced_notices(tx, tabled.decision)

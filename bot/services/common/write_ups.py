@@ -27,9 +27,6 @@ MAX_HOLD = timedelta(hours=2)
 MAX_IN_BATCH = 30
 """The most entries that fit in one receipt."""
 SUMMARY, RECEIPT = "write-up-summary", "write-up-receipt"
-HELD_WITHOUT_CARD = ("matter-told", "proxy-ballot", "proxy-void")
-"""These give a motion's wording as soon as it is put, which only a vote in Slack needs."""
-HELD_WITH_MOTION = ("signature-request", "confirmation-request", "result-notice")
 SPENDING_NOTICE = "signed-disputed"
 """The notice to stop or resume spending, for any reason. It is held with a motion that replaces its decision."""
 

@@ -22,7 +22,7 @@ from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import REQUEST as SIGNATURE_REQUEST
 from bot.services.decisions.signature import ask_signatories, signatories
 from bot.services.decisions.spending_notices import list_spenders
-from bot.services.minutes.corrections import REDRAFTED, list_as_accepted
+from bot.services.minutes.corrections import list_as_accepted
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_messages import tell_at
 from bot.services.people.presiding import presider
@@ -53,8 +53,6 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 REQUEST, ANSWER, PERSONAL, RESULT = "correction-request", "correction-settled", "record-corrected", "result-corrected"
-ABOUT_CORRECTIONS = frozenset({REQUEST, ANSWER, PERSONAL, REDRAFTED})
-"""The kinds of message that list corrections."""
 
 
 def update_holds(tx: Transaction, before: Preview, after: Preview) -> None:

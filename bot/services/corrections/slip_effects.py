@@ -8,7 +8,7 @@ from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.deferred_parts import pass_on_deferral
 from bot.services.common.messages import notify, refresh_card, send_confidential_copies
 from bot.services.common.write_up_messages import queue_receipts, remove_from_batch
-from bot.services.common.write_ups import HELD_WITHOUT_CARD, find_held_batch
+from bot.services.common.write_ups import find_held_batch
 from bot.services.corrections.ratification_slips import follow_answer_slip
 from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.closing import find_result_recipients
@@ -25,6 +25,8 @@ from bot.services.record.outcomes import list_motions
 from bot.services.record.rules_input import load_facts
 from storage.facts import ItemState
 from storage.facts.record_corrections import InterestChange, ResultChange
+from storage.message_kinds import list_kinds
+from storage.message_traits import Sending
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -48,7 +50,9 @@ def follow_slip(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Change
         if tabled is None or tabled.meeting != meeting.meeting.id:
             follow_answer_slip(tx, meeting, decision)
             continue
-        tx.discard_unclaimed_messages(decision.id, kept_kinds=() if decision.is_removed else HELD_WITHOUT_CARD)
+        tx.discard_unclaimed_messages(
+            decision.id, kept_kinds=() if decision.is_removed else list_kinds(Sending.HELD_WITHOUT_CARD)
+        )
         refresh_card(tx, decision)
         if decision.outcome is None:
             _forget_motion(tx, meeting, decision, tabled)

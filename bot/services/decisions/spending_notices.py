@@ -18,21 +18,13 @@ from bot.services.record.outcomes import list_replacements
 from bot.services.record.proposers import list_proposers
 from bot.services.record.rules_input import load_facts
 from storage.message_keys import make_key, name_repeat
+from storage.message_kinds import has_trait, list_kinds
+from storage.message_traits import Spending
 
 if TYPE_CHECKING:
     from bot.services.record.decision_status import DecisionStatus
     from storage.facts import Decision
     from storage.transaction import Transaction
-
-ANNOUNCING_CHANGE = frozenset({SPENDING_NOTICE, "not-ratified", "result-corrected", "urgent-decided"})
-"""The kinds that say whether spending must stop and can't be turned off, so that their reader needs no other notice."""
-GIVING_RESULT = ANNOUNCING_CHANGE | {
-    *("result-notice", "matter-told", "signature-request", "signature-given"),
-    *("casting-request", "confirmation-request"),
-}
-"""The kinds that show how a closed decision stands, and so say when spending can start."""
-ANNOUNCING_IN_CHANNEL = frozenset({"result", "withdrawn"})
-"""A new message of these kinds tells the channel of the change too."""
 
 
 def list_spenders(tx: Transaction, decision: Decision) -> set[str]:
@@ -72,7 +64,9 @@ def list_spending_proposers(tx: Transaction, decision: Decision) -> list[str]:
 
 def _list_result_recipients(tx: Transaction, decision: Decision) -> set[str]:
     """Return each person and channel that was sent a message with the result, including a meeting's list of results."""
-    messages = [message for message in tx.lock_messages(decision=decision.id) if message.kind in GIVING_RESULT]
+    messages = [
+        message for message in tx.lock_messages(decision=decision.id) if has_trait(message.kind, Spending.GIVES_RESULT)
+    ]
     if (tabled := tx.tabled(decision.id)) is not None:
         lists = (message for message in tx.lock_messages(meeting=tabled.meeting) if message.kind in (RECEIPT, SUMMARY))
         messages += [message for message in lists if decision.id in str(message.data.get("entries", "")).split()]
@@ -99,8 +93,8 @@ def _list_untold(tx: Transaction, decision: Decision) -> set[str]:
     """
     readers = list_spenders(tx, decision)
     if is_spending(tx, decision) and decision.confidential is None:
-        readers |= {get_body(tx, decision).channel} - tx.newly_told(decision.id, ANNOUNCING_IN_CHANNEL)
-    return readers - tx.newly_told(decision.id, ANNOUNCING_CHANGE)
+        readers |= {get_body(tx, decision).channel} - tx.newly_told(decision.id, list_kinds(Spending.TELLS_CHANNEL))
+    return readers - tx.newly_told(decision.id, list_kinds(Spending.ANNOUNCES_CHANGE))
 
 
 def tell_to_stop(tx: Transaction, decision: Decision, status: DecisionStatus) -> None:

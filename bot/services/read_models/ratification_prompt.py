@@ -8,14 +8,11 @@ from typing import TYPE_CHECKING
 from bot.services.agenda.order import is_listed
 from bot.services.meetings.ratification import find_pending_ratifications
 from bot.services.read_models.register import BriefQuery, brief
-from bot.services.record.outdated_notices import NOTICE
 from storage.facts import Act, ItemKind
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
     from storage.transaction import Transaction
-
-PROMPT_KINDS = frozenset({NOTICE, "ratification-prompt"})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -23,8 +23,6 @@ from bot.services.read_models.register import BriefQuery, brief
 from storage.facts import Act, AgendaItem, InError, ItemConflict
 from storage.transaction import Transaction
 
-REQUEST_KINDS = frozenset({"conflict-ruling", "item-ruling"})
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RequestQuery:

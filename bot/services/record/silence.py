@@ -16,7 +16,9 @@ from bot.services.record.called_votes import can_call_vote
 from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.owing_votes import owing
 from bot.terms.bank_holidays import bank_holidays
-from storage.queries.deliveries import CARD, PROPOSAL_KINDS, SIGNATURE_REQUEST
+from storage.message_kinds import has_trait
+from storage.message_traits import Request
+from storage.queries.deliveries import CARD, SIGNATURE_REQUEST
 from storage.queries.heartbeat import MIN_DOWNTIME
 
 if TYPE_CHECKING:
@@ -64,7 +66,9 @@ def find_shortfall(tx: Transaction, facts: DecisionFacts) -> Shortfall | None:
     decision, terms = facts.decision, tx.terms_on(facts.decision)
     silent = list_silent(terms, facts)
     by_email = select_outside(tx, (person for _, person in silent))
-    deliveries = [delivery for delivery in tx.deliveries(decision.id) if delivery.kind in PROPOSAL_KINDS]
+    deliveries = [
+        delivery for delivery in tx.deliveries(decision.id) if has_trait(delivery.kind, Request.PUTS_PROPOSAL)
+    ]
     shortfall = None
     for seat, person in silent:
         has_card = decision.confidential is None and person not in by_email

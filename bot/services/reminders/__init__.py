@@ -1,5 +1,5 @@
 """Services that decide who is notified and when: reminders of duties, daily digests and calendars.
 
-Start with `reminders`. `next_check` works out when a body next needs checking, and `notification_policy` applies each
+Start with `reminders`. `next_check` works out when a body next needs checking, and `notices` applies each
 person's settings.
 """

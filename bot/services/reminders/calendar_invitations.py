@@ -16,6 +16,8 @@ from bot.services.people.meeting_messages import tell_at
 from bot.services.people.meeting_notices import list_invited
 from bot.services.reminders.calendar_entries import build_meeting_entry
 from storage.facts import Act, SittingState
+from storage.message_kinds import has_trait, list_kinds
+from storage.message_traits import Mail
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -27,13 +29,6 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 UNINVITED, STOOD_DOWN, APPOINTED = "no-longer-invited", "meeting-stood-down", "appointed"
-INVITING = frozenset(
-    {"meeting-notice", "meeting-moved", "venue-changed", "invited", "invited-to-all", "agenda", "meeting-tomorrow"}
-    | {STOOD_DOWN, UNINVITED}
-)
-"""The kinds that bring a calendar invitation to their meeting, or cancel it."""
-REPEATING = frozenset({"agenda", "meeting-tomorrow", "invited", "invited-to-all"})
-"""The kinds that bring no invitation if their reader has it already. Exchange would delete the earlier email."""
 EMAILED = "email:"
 """Starts the `sent_channel` of a message that was emailed."""
 
@@ -46,15 +41,15 @@ class UpdateInvitations:
 
 def build_invitation(tx: Transaction, body: Body, message: OutboxMessage) -> Entry | None:
     """Return the calendar entry that goes with an email, if any."""
-    meeting = tx.meeting(str(message.data["meeting"])) if message.kind in INVITING else None
+    meeting = tx.meeting(str(message.data["meeting"])) if has_trait(message.kind, Mail.INVITES) else None
     if message.kind == APPOINTED and message.data.get("meeting"):  # A new member is told of the next meeting.
         meeting = next(iter(tx.meetings(message.body, after=tx.now())), None)
     if meeting is None:
         return None
     entry = build_meeting_entry(tx, body, meeting)
-    history = _select_about(tx, meeting, tx.summarise_messages(body.id, [message.to], INVITING))
+    history = _select_about(tx, meeting, tx.summarise_messages(body.id, [message.to], list_kinds(Mail.INVITES)))
     position = next((index for index, other in enumerate(history) if other.key == message.key), len(history))
-    if message.kind in REPEATING and _has_invitation(tx, message.to, entry, history[:position]):
+    if has_trait(message.kind, Mail.INVITES_ONCE) and _has_invitation(tx, message.to, entry, history[:position]):
         return None
     # A calendar ignores a sequence that is no higher than its own, so each cancellation and each return adds one.
     sequence = entry.sequence + 2 * _count_cancellations(history[:position])
@@ -90,7 +85,7 @@ def _plan_updates(tx: Transaction, body: str) -> Iterator[tuple[str, MeetingFact
     addressed = {address.person for address in tx.addresses()}
     meetings = tx.meetings_ever(body, tx.now()) if addressed else ()
     people = select_outside(tx, addressed & _list_ever_invited(tx, body, meetings)) if meetings else []
-    messages = tx.summarise_messages(body, people, {*INVITING, APPOINTED}) if people else []
+    messages = tx.summarise_messages(body, people, {*list_kinds(Mail.INVITES), APPOINTED}) if people else []
     for upcoming in meetings:
         sent = _select_about(tx, upcoming, messages)
         if not sent or (meeting := load_meeting(tx, upcoming.id, lock=False)) is None:

@@ -7,13 +7,12 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import TYPE_CHECKING, Any
 
-from bot.services.bodies.channels import ALERTS
 from bot.services.bodies.contacts import REPLIES
 from bot.services.bodies.holders import today
 from bot.services.bodies.languages import gets_both_languages
 from bot.services.common.messages import notify_about_body
 from bot.services.common.outside_copies import list_outside, select_outside
-from bot.services.common.write_ups import SPENDING_NOTICE, find_held_batch
+from bot.services.common.write_ups import find_held_batch
 from bot.services.people.in_body import bodies_of, has_part
 from bot.services.people.officer_messages import tell_those_in_charge
 from bot.services.people.places import in_charge
@@ -23,6 +22,8 @@ from bot.services.record.status_facts import read_status
 from bot.services.reminders.calendar_invitations import build_invitation
 from storage.facts import DecisionState
 from storage.message_keys import get_subject, is_key_of, make_key, remove_recipient
+from storage.message_kinds import has_trait
+from storage.message_traits import Mail, Sending, Spending
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -35,8 +36,6 @@ if TYPE_CHECKING:
 
 WELCOME = "welcome"
 INTRODUCTION = "body-joined"
-RESULT_CHANGES = frozenset({SPENDING_NOTICE, "not-ratified", "result-corrected"})
-"""The kinds that announce a change to a result, so that the result itself is not emailed again."""
 TO_OLD_ADDRESS = "address-ended"
 """The one kind that goes to an address that has ended, even if its owner is now in Slack."""
 
@@ -119,7 +118,7 @@ def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
     bodies = [message.body] if message.body else [other.id for other in tx.bodies()]
     is_result = message.kind == "result-notice"
     others = tx.messages_to(message.to, message.body, message.decision) if is_result else ()
-    corrections = tuple(other for other in others if other.kind in RESULT_CHANGES)
+    corrections = tuple(other for other in others if has_trait(other.kind, Spending.CHANGES_RESULT))
     welcome = make_key(WELCOME, address.id, message.to)
     return Envelope(
         address=address,
@@ -196,7 +195,7 @@ def report_trouble(tx: Transaction, command: ReportTrouble) -> None:
         return  # The message that it comes before is reported.
     if command.trouble is Trouble.REFUSED:
         _set_failing(tx, message.to, failing=True)
-    for body in () if message.kind in ALERTS else _list_bodies(tx, message):
+    for body in () if has_trait(message.kind, Sending.ALERT) else _list_bodies(tx, message):
         about, people = _find_concerned(tx, body, command)
         if not about or not people:
             continue
@@ -305,13 +304,7 @@ def _find_concerned(tx: Transaction, body: Body, command: ReportTrouble) -> tupl
         case Trouble.NEVER_SIGNED_IN:
             return vote, [p for p in everyone if (address := tx.address_of(p)) and address.proven_at is None]
         case Trouble.NO_SERVER:
-            is_change = message.kind in {
-                "meeting-moved",
-                "venue-changed",
-                "meeting-stood-down",
-                "not-ratified",
-                SPENDING_NOTICE,
-            }
+            is_change = has_trait(message.kind, Mail.REPORTED_IF_UNSENT)
             matter = message.decision or str(message.data.get("meeting", ""))
             return remove_recipient(message.key, message.to) if is_change else matter, everyone
         case Trouble.RESUMED:  # `report_resumed` updates the alerts that there are.

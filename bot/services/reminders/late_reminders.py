@@ -22,7 +22,8 @@ from bot.services.record.rules_input import load_facts
 from bot.services.record.urgency import is_urgent
 from storage.facts import DecisionState
 from storage.message_keys import is_key_of
-from storage.queries.repeated_requests import REMINDING
+from storage.message_kinds import has_trait
+from storage.message_traits import Request
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -47,7 +48,11 @@ class ReminderPlan:
 def needs_plan(message: OutboxMessage, *, is_retry: bool) -> bool:
     """A first request to sign, rule or cast a proxy always goes, because it later shows the answer."""
     is_chaser = message.kind == "task-reminder" or bool(message.data.get("again"))
-    return message.kind in REMINDING and not message.sent_ts and (message.reminder or (is_chaser and is_retry))
+    return (
+        has_trait(message.kind, Request.REPEATED_IN_FULL)
+        and not message.sent_ts
+        and (message.reminder or (is_chaser and is_retry))
+    )
 
 
 def plan_reminder(tx: Transaction, query: ReminderQuery) -> ReminderPlan:

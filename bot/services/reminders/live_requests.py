@@ -18,7 +18,8 @@ from bot.services.record.confirmation_requests import (
 from bot.services.reminders.calendar_invitations import EMAILED
 from storage.facts.acts import REPEATED
 from storage.message_keys import make_key
-from storage.queries.repeated_requests import PROXY_REQUESTS, VOTE_REQUESTS
+from storage.message_kinds import has_trait, list_kinds
+from storage.message_traits import Request
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
@@ -53,9 +54,9 @@ def list_asked_elsewhere(tx: Transaction, query: LiveRequestQuery) -> tuple[str,
         return (decision,) if any(float(other.sent_ts) > float(message.sent_ts) for other in others) else ()
     asked = []
     for other in filter(_is_live, tx.messages_to(message.to, message.body, decision)):
-        if other.kind in PROXY_REQUESTS:
+        if has_trait(other.kind, Request.PROXY_VOTE):
             asked.append(str(other.data.get("proxy")))
-        elif other.kind in (*VOTE_REQUESTS, "matter-told") and other.data.get("slot") != "discussion":
+        elif other.kind in (*list_kinds(Request.VOTE), "matter-told") and other.data.get("slot") != "discussion":
             asked.append(decision)
     return tuple(asked)
 
@@ -64,7 +65,7 @@ def find_proxy_request(tx: Transaction, query: RepeatQuery) -> OutboxMessage | N
     """Return the live request for the proxy vote that a receipt confirms."""
     receipt = query.message
     live = filter(_is_live, tx.messages_to(receipt.to, receipt.body, receipt.decision))
-    requests = (other for other in live if other.kind in PROXY_REQUESTS)
+    requests = (other for other in live if has_trait(other.kind, Request.PROXY_VOTE))
     return next((other for other in requests if other.data.get("proxy") == receipt.data.get("proxy")), None)
 
 

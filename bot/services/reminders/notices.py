@@ -16,10 +16,11 @@ from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import clocks_of
 from bot.services.people.in_body import bodies_of
 from bot.services.record.urgency import is_signature_urgent, is_urgent
-from bot.services.reminders.notification_policy import WEIGHT, Weight
 from bot.services.reminders.reminders import Call, into_digest, not_gone, owed_now
 from storage.facts import Act, DecisionState, Notices, Person, PersonKind
 from storage.message_keys import make_key
+from storage.message_kinds import get_weight
+from storage.message_traits import Weight
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -131,7 +132,7 @@ def _repeats_channel(tx: Transaction, query: WayQuery) -> bool:
 
 def way_of(tx: Transaction, query: WayQuery) -> Way:
     """Return whether a message is sent now, held for the morning digest, or dropped as unwanted news."""
-    wants, weight = _get_choice(tx.person(query.act.person)), WEIGHT[query.kind]
+    wants, weight = _get_choice(tx.person(query.act.person)), get_weight(query.kind)
     if wants is None:
         return Way.LEFT_TO_CHANNEL if _repeats_channel(tx, query) else Way.SENT
     if wants is Notices.ALL or weight is Weight.ALWAYS:

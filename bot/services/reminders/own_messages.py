@@ -22,6 +22,8 @@ from storage.message_keys import (
     name_reopened,
     name_ruling_request,
 )
+from storage.message_kinds import list_kinds
+from storage.message_traits import Request
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -34,7 +36,7 @@ if TYPE_CHECKING:
 THE_SAME_HOURS = timedelta(hours=12)
 """Long enough that a request sent in the evening is not repeated the next morning."""
 MINUTES_AGO = timedelta(minutes=15)
-BEFORE_RECEIPT = frozenset({"reminder", "vote-asked", "nudge", "card-direct", "receipt"})
+BEFORE_RECEIPT = frozenset({*list_kinds(Request.VOTE), "receipt"})
 """The kinds of message that the receipt for a vote replaces."""
 REQUESTS: Mapping[str, tuple[str, str]] = {
     "signature": ("signature-request", "decision"),

@@ -9,14 +9,12 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.references import decision_typed
-from bot.services.agenda.guests import GUEST_OUT
-from bot.services.common.files import RECALL
 from bot.services.common.looking import get_viewer_roles
-from bot.services.common.write_ups import SPENDING_NOTICE
 from bot.services.duties.lists import list_task_bodies
 from bot.services.record.restored import check_may_accept
-from bot.services.restore.sent_messages import LOST_MESSAGE, NOTICES
 from storage.facts import Act
+from storage.message_kinds import has_trait
+from storage.message_traits import Restore
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
@@ -25,15 +23,6 @@ if TYPE_CHECKING:
     from storage.facts import Body
     from storage.store import Store
     from storage.transaction import Transaction
-
-NEVER_PAUSED = frozenset(
-    {
-        *(*NOTICES, LOST_MESSAGE, SPENDING_NOTICE),
-        *(RECALL, GUEST_OUT, "details-withheld", "address-changed", "address-ended", "address-given"),
-        *("refusal", "private-answer"),
-    }
-)
-"""The kinds of message that are about the restore, protect someone, or answer a request that the gate let through."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -91,7 +80,7 @@ def _list_named(tx: Transaction, query: GateQuery) -> Iterator[str]:
     for ident in query.ids:
         if (message := tx.message_to(query.act.person, ident)) is None:
             yield from tx.bodies_owning(ident)
-        elif message.kind not in NEVER_PAUSED or message.decision:
+        elif not has_trait(message.kind, Restore.NEVER_PAUSED) or message.decision:
             yield message.body
         else:
             yield ""  # It can be read, even by someone whose committees are all on hold.

@@ -6,14 +6,10 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import TYPE_CHECKING
 
-from bot.services.agenda.guests import GUEST_IN, GUEST_OUT
-from bot.services.bodies.channels import ALERTS
-from bot.services.common.files import FILE
-from bot.services.common.write_ups import SPENDING_NOTICE
-from bot.services.minutes.copies import LETTER
 from storage.facts import Act
 from storage.message_keys import make_key
-from storage.queries.repeated_requests import PROXY_REQUESTS
+from storage.message_kinds import has_trait, list_kinds
+from storage.message_traits import Edits, Request, Restore
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -23,13 +19,6 @@ if TYPE_CHECKING:
     from storage.transaction import Transaction
 
 LOST_MESSAGE = "message-lost"
-_NOT_EDITABLE = frozenset({FILE, LETTER, GUEST_IN, GUEST_OUT})
-_STILL_TRUE = ALERTS | {"digest", "task-reminder", "refusal", "welcome", "restore-notice", "restore-votes"}
-"""Kinds that claim nothing about the record, and are left as they are."""
-_RULINGS = frozenset({"conflict-ruled", "item-ruled", "ruling-given", "ballot-void", "earlier-ruling"})
-_STOPS = frozenset({"withdrawn", "urgent-decided", "signature-given", "not-ratified", SPENDING_NOTICE})
-"""These kinds and those above may report something that the restore keeps in force, so they are not called lost."""
-NOTICES = ("restore-notice", "restore-votes", "restore-redo", "record-restored")
 _COLUMNS = ("key", "kind", "body", "to", "decision", "reminder", "state", "version", "sent_channel", "sent_ts")
 
 
@@ -74,11 +63,9 @@ def compare_messages(
             lost.append({**row, "data": {"what": "notice"}})
         elif row["kind"] == LOST_MESSAGE:
             lost += replaced.rows("outbox", *_COLUMNS, "data", team=act.team, key=row["key"])
-        elif row["kind"] in PROXY_REQUESTS and (row["decision"], row["to"]) in proxy_voters:
+        elif has_trait(row["kind"], Request.PROXY_VOTE) and (row["decision"], row["to"]) in proxy_voters:
             lost.append({**row, "data": {**name_decision(decisions[row["decision"]]), "what": "vote"}})
-        elif row["kind"] not in _NOT_EDITABLE | _STILL_TRUE and not (
-            row["reminder"] and row["decision"] in kept_decisions
-        ):
+        elif _can_be_lost(row["kind"]) and not (row["reminder"] and row["decision"] in kept_decisions):
             subject = name_decision(decisions[row["decision"]]) if row["decision"] else {}
             is_gone = bool(row["decision"]) and row["decision"] not in kept_decisions
             lost.append({**row, "data": {**subject, "what": _classify(row["kind"], is_gone=is_gone)}})
@@ -96,7 +83,7 @@ def _find_outdated_notices(team: str, histories: Mapping[str, History], replaced
     """Return the keys of the notices about an older backup. What they call lost may be in this one."""
     return {
         row["key"]
-        for kind in NOTICES
+        for kind in list_kinds(Restore.NOTICE)
         for row in replaced.rows("outbox", "key", "body", "data", team=team, kind=kind)
         if row["body"] in histories
         and (since := (row["data"] or {}).get("since"))
@@ -108,21 +95,25 @@ def _get_place(row: Row) -> tuple[str, str]:
     return row["sent_channel"], row["sent_ts"]
 
 
+def _can_be_lost(kind: str) -> bool:
+    return not (has_trait(kind, Edits.IMPOSSIBLE) or has_trait(kind, Restore.STILL_TRUE))
+
+
 def _classify(kind: str, *, is_gone: bool) -> str:
-    if kind in {"result", "result-notice"}:
+    if has_trait(kind, Restore.RESULT):
         return "result"
-    if kind in {"receipt", "proxy-receipt", "recorded-receipt"}:
+    if has_trait(kind, Restore.VOTE):
         return "vote"
     if is_gone:
         return "decision"
-    return "ruling" if kind in _RULINGS else "stop" if kind in _STOPS else "other"
+    return "ruling" if has_trait(kind, Restore.RULING) else "stop" if has_trait(kind, Restore.STOP) else "other"
 
 
 def correct_messages(tx: Transaction, command: CorrectMessages) -> None:
     tx.doubt_pending_messages()
     for row in command.changed:
         tx.relocate_message(row["key"], *_get_place(row))
-        if row["sent_ts"] and row["kind"] not in _NOT_EDITABLE:
+        if row["sent_ts"] and not has_trait(row["kind"], Edits.IMPOSSIBLE):
             tx.redraw(key=row["key"])
     bodies = {body.id for body in tx.bodies()}
     for row in command.lost:

@@ -10,6 +10,7 @@ from bot.text import one_line, own, strong
 from bot.views.components import form
 from bot.views.components.blocks import LABEL, Block, Message, actions, asking_first, section
 from bot.views.components.form import question
+from bot.views.components.message_data import renders
 from bot.views.decisions import buttons
 from bot.views.decisions.layout import compose_about
 from bot.views.decisions.status import describe_hold
@@ -70,6 +71,7 @@ def _name(business: Business, zone: str, words: Words) -> str:
     return " ".join(filter(None, (f"{where}:", business.number, title)))
 
 
+@renders("restore-restart")
 def render_restart_request(brief: DecisionBrief, _data: Mapping[str, Any], words: Words) -> Message:
     restart = buttons.about(brief, "restore.restart", words.say("button-restore-restart"), words)
     return compose_about(
@@ -77,6 +79,7 @@ def render_restart_request(brief: DecisionBrief, _data: Mapping[str, Any], words
     )
 
 
+@renders("restore-check")
 def render_check_request(brief: DecisionBrief, _data: Mapping[str, Any], words: Words) -> Message:
     details = buttons.how_decided(brief, words)
     if brief.hold is not Hold.RESTORED:

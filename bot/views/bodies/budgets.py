@@ -23,7 +23,7 @@ from bot.views.components.check_step import Check
 from bot.views.components.earlier import marked
 from bot.views.components.files import file_button
 from bot.views.components.form import Field, question
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.decisions.funding import describe_coverage, describe_move, describe_unbudgeted, facts_of, qualify
 from bot.views.decisions.status import describe_status
 
@@ -185,6 +185,7 @@ def entered(answer: BudgetEntered, words: Words) -> str:
     return qualify(words.say("budget-entered", budget=own(answer.name, NAME), left=balance), answer.coverage, words)
 
 
+@renders("balances-changed")
 def render_changed_balances(_brief: object, data: Mapping[str, object], words: Words) -> Message:
     """Tell the secretary which decisions count differently since an upgrade, and why."""
     lead = words.say("balances-changed", body=own(text_of(data, "body_name"), 100))

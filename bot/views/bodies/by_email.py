@@ -9,7 +9,7 @@ from bot.text import Words, own, person, strong
 from bot.views.bodies.changes import describe_role, render_joining_buttons
 from bot.views.components.blocks import Message, actions, button, message, note, section
 from bot.views.components.languages import choosing
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.votes import answers
 
 if TYPE_CHECKING:
@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 MAX_NAMED, MAX_REPLY_LENGTH = 20, 300
 
 
+@renders("welcome")
 def render_welcome(_brief: object, data: Data, words: Words) -> Message:
     """Say which committee has entered the reader, and who did. A channel gets its own welcome."""
     if "entered_by" not in data:

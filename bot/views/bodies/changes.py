@@ -36,7 +36,7 @@ from bot.views.components.blocks import (
     rich,
     section,
 )
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -47,6 +47,7 @@ MAX_ENTRIES = 60
 MAX_VOTES = 5
 
 
+@renders("activation-request")
 def activation_request(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Ask the approver to check the same list of rules as the author saw. Once answered, show only the outcome."""
     if data.get("state") != "submitted":
@@ -136,6 +137,7 @@ def _get_rows(data: Data, name: str) -> list[Any]:
     return list(rows) if isinstance(rows, list | tuple) else []
 
 
+@renders("activation-answered")
 def activation_answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell the author that the draft was approved, or that changes are wanted."""
     facts = {"who": _mention(data, "by"), "body": _get_body_name(data)}
@@ -165,21 +167,29 @@ def _group_differences(data: Data, words: Words) -> list[tuple[str, list[Any]]]:
     ]
 
 
+@renders("body-live")
 def body_live(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Announce a new committee in its channel, and offer a practice vote."""
     practice = button("practice.begin", words.say("button-practice"), "-")
     return note([words.say("body-live", body=_get_body_name(data))], actions("practice", practice))
 
 
-def terms_changed(kind: str, data: Data, words: Words) -> Message:
-    """Announce that new terms of reference are agreed (`terms-coming`) or now apply (`terms-in-force`)."""
-    agreed = own(text_of(data, "agreed"), 300) or "–"
-    if kind == "terms-in-force":
-        return note([words.say(kind, body=_get_body_name(data), agreed=agreed)])
+@renders("terms-coming")
+def render_terms_coming(_brief: object, data: Data, words: Words) -> Message:
     day = words.due(datetime.fromisoformat(text_of(data, "holds_from")), text_of(data, "zone") or HOME_ZONE)
-    return note([words.say(kind, body=_get_body_name(data), day=day, agreed=agreed)])
+    return note([words.say("terms-coming", body=_get_body_name(data), day=day, agreed=_get_agreed(data))])
 
 
+@renders("terms-in-force")
+def render_terms_in_force(_brief: object, data: Data, words: Words) -> Message:
+    return note([words.say("terms-in-force", body=_get_body_name(data), agreed=_get_agreed(data))])
+
+
+def _get_agreed(data: Data) -> str:
+    return own(text_of(data, "agreed"), 300) or "–"
+
+
+@renders("appointed")
 def appointed(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell someone about their appointment, the votes that are open and the next meeting."""
     title = words.say("told-appointed", body=_get_body_name(data))
@@ -214,6 +224,7 @@ def list_open_votes(data: Data, words: Words) -> list[Entry]:
     return entries
 
 
+@renders("body-joined")
 def joined(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Welcome a member of a new committee, and ask for their declaration of interests."""
     title = words.say("joined-title", body=_get_body_name(data))
@@ -241,6 +252,7 @@ def _render_declare(data: Data, words: Words) -> Block:
     return button("interest.declare", words.say("button-declare-interest"), text_of(data, "body_id"))
 
 
+@renders("appointment-over")
 def appointment_over(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell someone when their appointment ends, and which of their votes still count."""
     title = words.say("told-left", day=_format_day(data, "since", words))
@@ -258,6 +270,7 @@ def _add_whom_to_tell(line: str, data: Data, words: Words) -> str:
     return f"{line} {words.say('told-if-incorrect', by=_mention(data, 'by'))}"
 
 
+@renders("seat-follows")
 def seat_follows(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell the officers that another committee's new Chair has taken over a role here."""
     facts = {"who": _mention(data, "person"), "of": own(text_of(data, "of"), 100), "body": _get_body_name(data)}
@@ -266,6 +279,7 @@ def seat_follows(_brief: DecisionBrief | None, data: Data, words: Words) -> Mess
     return note([line, *([words.say("seat-follows-before", who=person(before))] if before else [])])
 
 
+@renders("members-changed")
 def members_changed(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Announce an appointment or a departure in the channel."""
     key = "changed-leaves" if data.get("ended") else "changed-takes"
@@ -279,6 +293,7 @@ def members_changed(_brief: DecisionBrief | None, data: Data, words: Words) -> M
     return note(lines)
 
 
+@renders("address-entered")
 def address_entered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell an officer that someone else has entered a new person's email address."""
     by, email = _mention(data, "by"), own(text_of(data, "email"), 254)

@@ -9,7 +9,7 @@ from bot.services.bodies.channels import LATE, NOT_DRAWN
 from bot.text import Words, own, person, strong
 from bot.views.bodies.by_email import render_alert
 from bot.views.components.blocks import Message, actions, button, message, note, section
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 Data = Mapping[str, object]
 
 
+@renders("channel-alert")
 def channel_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell the officers what is wrong with the committee's channel, and how to put it right."""
     why = text_of(data, "why")
@@ -30,11 +31,13 @@ def channel_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Mes
     return message([lead, *notes], [section(strong(lead), *notes)])
 
 
+@renders("channel-back")
 def channel_back(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell the officers that Quorate can post in the committee's channel again."""
     return note([words.say("channel-back", body=_get_body_name(data))])
 
 
+@renders("person-alert")
 def person_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell the officers that a person can't be reached, which roles they hold and what to do."""
     if "trouble" in data:
@@ -62,6 +65,7 @@ def _render_contact_alert(data: Data, words: Words) -> Message:
     return note([problem, words.say("contact-cannot-sign.next")], actions("appoint", appoint))
 
 
+@renders("message-alert")
 def message_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell the officers that a message is delayed or undeliverable, with what to do and the incident number."""
     to, code = text_of(data, "to"), text_of(data, "code")
@@ -74,6 +78,7 @@ def message_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Mes
     return note([*lines, words.say(f"{key}.mend", number=text_of(data, "number"))])
 
 
+@renders("body-moved")
 def body_moved(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Announce in the new channel that the committee has moved there."""
     return note([words.say("body-moved", by=person(text_of(data, "by")), body=_get_body_name(data))])

@@ -7,11 +7,12 @@ from typing import Any
 
 from bot.text import Words, own, person, strong
 from bot.views.components.blocks import Block, Message, actions, button, message, section
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, text_of
 
 NAME = 100
 
 
+@renders("check-records")
 def render_check_records(_brief: object, data: Data, words: Words) -> Message:
     lead, body = words.say("check-records", body=own(text_of(data, "body_name"), NAME)), text_of(data, "body_id")
     voters, signatories = _describe_voters(data, words), _describe_signatories(data, words)

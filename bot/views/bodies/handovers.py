@@ -10,7 +10,7 @@ from bot.text import Words, own, person
 from bot.views.bodies.setup import office_title
 from bot.views.bodies.successions import describe_chair, describe_outgoing, describe_succession
 from bot.views.components.blocks import Message, actions, bullets, button, message, note, paragraph, rich
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     Data = Mapping[str, object]
 
 
+@renders("handover-asked")
 def asked(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Ask an approver to agree to a role's handover, naming first who loses it. Once answered, show the answer."""
     intro = words.say("handover-asked", by=person(text_of(data, "by")), body=own(text_of(data, "body_name"), 100))
@@ -41,6 +42,7 @@ def asked(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     return message([intro, *lines, explanation], [rich(paragraph(intro), bullets(lines), paragraph(explanation)), row])
 
 
+@renders("handover-answered")
 def answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell the person who requested a handover how it was answered."""
     return note([_describe_answer(data, words), *_list_changes(data, words)])

@@ -19,7 +19,7 @@ from bot.views.components.blocks import (
     section,
 )
 from bot.views.components.form import Field, question
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.meetings.recalled import mark_line
 
 if TYPE_CHECKING:
@@ -68,6 +68,7 @@ def closing(mark: str, words: Words) -> Block:
     return form.sheet("matter.close", "matter-close", [field], words, about=mark)
 
 
+@renders("matter-marked")
 def marked(_brief: object, data: Data, words: Words) -> Message | None:
     """Tell someone that a risk or issue needs their attention."""
     calls = text_of(data, "calls")

@@ -8,7 +8,7 @@ from bot.services.interests.publication import NOTICE_PERIOD
 from bot.text import own, person, strong
 from bot.views.components.blocks import Message, actions, button, fitted, row_button, section, top_text
 from bot.views.components.form import modal
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from storage.facts import Interest
 
 if TYPE_CHECKING:
@@ -64,6 +64,7 @@ def _render_row(entry: PublicInterest, page: OwnInterests, words: Words) -> Bloc
     return section(describe_declaration(declaration, words), strong(status), accessory=toggle)
 
 
+@renders("publishing-started")
 def _render_started(_brief: object, data: Mapping[str, object], words: Words) -> Message:
     lines = [
         words.say("publishing-started-by", who=person(text_of(data, "by"), words.say("somebody"))),
@@ -73,6 +74,7 @@ def _render_started(_brief: object, data: Mapping[str, object], words: Words) ->
     return _render(words.say("publishing-started"), data, lines, words)
 
 
+@renders("publication-notice")
 def _render_notice(_brief: object, data: Mapping[str, object], words: Words) -> Message:
     count = int(str(data["count"]))
     if not count:
@@ -83,6 +85,7 @@ def _render_notice(_brief: object, data: Mapping[str, object], words: Words) -> 
     return _render(heading, data, [words.say("publication-notice-how")], words, row)
 
 
+@renders("details-withheld")
 def _render_withheld(_brief: object, data: Mapping[str, object], words: Words) -> Message:
     who = person(text_of(data, "person"), words.say("somebody"))
     lines = [words.say("republish-why", who=who), words.say("republish-how", key=text_of(data, "key"))]
@@ -92,10 +95,3 @@ def _render_withheld(_brief: object, data: Mapping[str, object], words: Words) -
 def _render(heading: str, data: Mapping[str, object], lines: list[str], words: Words, *after: Block) -> Message:
     name = words.called(own(text_of(data, "body_name"), MAX_NAME_LENGTH))
     return Message(top_text([heading, name, *lines]), [section(strong(heading), name), section(*lines), *after])
-
-
-MESSAGES = {
-    "publishing-started": _render_started,
-    "publication-notice": _render_notice,
-    "details-withheld": _render_withheld,
-}

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.services.setup.title_bands import COSTS
 from bot.text import Words, body_words, own
 from bot.views.components.blocks import Message, actions, bullets, button, message, paragraph, rich
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
@@ -45,6 +45,7 @@ def _describe_size(kind: str, subject: str, lost: Sequence[str] | None, words: W
     return f"{line} {words.say('change-all-vacant' if vacant == int(number) else 'change-some-vacant', count=vacant)}"
 
 
+@renders("terms-offer")
 def terms_offer(_brief: DecisionBrief | None, data: Mapping[str, object], words: Words) -> Message:
     """Tell the Chair and secretariat that the bundled terms they adopted have changed, and how to update."""
     facts = {"body": own(text_of(data, "body_name"), 100), "terms": own(text_of(data, "terms"), 100)}

@@ -10,7 +10,7 @@ from bot.services.common.visibility import WITHHELD
 from bot.services.restore.lost_events import VOTES
 from bot.text import HOME_ZONE, own, person, strong
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, message, note, section
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.decisions.layout import compose_about
 from bot.views.decisions.money import passed
 
@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 MAX_TITLE_LENGTH = 150
 
 
+@renders("record-restored")
 def restored(_brief: DecisionBrief | None, data: Mapping[str, object], words: Words) -> Message:
     """Tell the officers that a restore lost recent records, with a button to accept that, or who has accepted."""
     when = words.deadline(datetime.fromisoformat(text_of(data, "since")), text_of(data, "zone") or HOME_ZONE)
@@ -35,6 +36,7 @@ def restored(_brief: DecisionBrief | None, data: Mapping[str, object], words: Wo
     return note([words.say("record-restored", **facts), words.say("record-restored-mend")], actions("record", accept))
 
 
+@renders("restore-notice")
 def render_channel_notice(_brief: DecisionBrief | None, data: Mapping[str, Any], words: Words) -> Message:
     """Tell the channel which results and decisions a restore lost. The message never says who voted."""
     lead = [_say_restored(data, words), words.say("restore-gone" if data.get("gone") else "restore-paused")]
@@ -46,6 +48,7 @@ def render_channel_notice(_brief: DecisionBrief | None, data: Mapping[str, Any],
     return message([*lead, *(line for _, line in rows)], blocks, rest=words.say("restore-more"))
 
 
+@renders("restore-votes")
 def render_own_losses(_brief: DecisionBrief | None, data: Mapping[str, Any], words: Words) -> Message:
     """Tell someone which types of change they lost in a restore. Earlier releases stored their votes as `decisions`."""
     changes = dict.fromkeys(([VOTES] if data.get("decisions") else []) + list(data.get("changes", ())))
@@ -57,6 +60,7 @@ def render_own_losses(_brief: DecisionBrief | None, data: Mapping[str, Any], wor
     return note(lines if data["complete"] else [*lines, words.say("restore-own-protections")])
 
 
+@renders("restore-deadline")
 def render_new_deadline(brief: DecisionBrief, data: Mapping[str, Any], words: Words) -> Message:
     """Give the new deadline of a casting vote or veto. Earlier releases also moved that of a vote."""
     deadline_type, until = text_of(data, "what"), datetime.fromisoformat(text_of(data, "until"))
@@ -68,6 +72,7 @@ def render_new_deadline(brief: DecisionBrief, data: Mapping[str, Any], words: Wo
     )
 
 
+@renders("restore-redo")
 def render_redo_list(_brief: DecisionBrief | None, data: Mapping[str, Any], words: Words) -> Message:
     """Render the list of what must be done again after a restore."""
     lines = [words.say("restore-redo", body=own(text_of(data, "body_name"), 100))]
@@ -120,6 +125,7 @@ def describe_change(change: Mapping[str, str], who: str, words: Words) -> str:
     return words.say(f"restore-membership.{change['state']}", who=who, role=role)
 
 
+@renders("message-lost")
 def render_lost_message(_brief: DecisionBrief | None, data: Mapping[str, Any], words: Words) -> Message:
     line, title = words.say("restore-message-lost", what=text_of(data, "what")), _get_title(data)
     return message([line, title], [section(strong(title), line)], footer=text_of(data, "ref"))

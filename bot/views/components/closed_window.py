@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from bot.text import own, own_lines
 from bot.views.components.blocks import PARAGRAPH, Block, Message, markup, message, paragraph, quote, rich
 from bot.views.components.form import list_filled_blocks
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, text_of
 from bot.views.components.shortened import split_text
 
 if TYPE_CHECKING:
@@ -54,6 +54,7 @@ def add_typed_text(notice: Message, form: Mapping[str, Any], words: Words) -> li
     return [Message(notice.text, pages[0]), *(message([words.say("window-typed")], page) for page in pages[1:])]
 
 
+@renders("words-returned")
 def render_returned(_brief: object, data: Data, _words: Words) -> Message | None:
     """Show the answer to a form, which was rendered when the form was sent."""
     text, blocks = text_of(data, "text"), data.get("blocks")

@@ -6,22 +6,20 @@ from typing import TYPE_CHECKING
 
 from bot.services.read_models.decision import DecisionBrief
 from bot.views.components.blocks import Message, message, section
+from bot.views.components.message_data import renders_expired
 from storage.facts.acts import REPEATED
+from storage.message_kinds import has_trait
+from storage.message_traits import Request
 
 if TYPE_CHECKING:
     from bot.text import Words
     from bot.views.components.message_data import Data
 
-_KEPT = frozenset(
-    {"matter-told", "rule-changed", "meeting-notice", "meeting-moved", "agenda", "meeting-tomorrow", "action-given"}
-)
-"""These kinds also inform, so their views leave out only what the later message asks."""
-
 
 def is_repeated(kind: str, brief: object, data: Data) -> bool:
     if kind == "confirmation-request" and isinstance(brief, DecisionBrief):
         return is_asked_elsewhere(brief)
-    return REPEATED in data and kind not in _KEPT
+    return REPEATED in data and not has_trait(kind, Request.ALSO_INFORMS)
 
 
 def is_asked_elsewhere(brief: DecisionBrief) -> bool:
@@ -35,6 +33,7 @@ def remove_repeated_vote(shown: Message, brief: DecisionBrief, data: Data) -> Me
     return Message(shown.text, [block for block in shown.blocks if block.get("block_id") not in ("vote", "consensus")])
 
 
+@renders_expired("matter-question")
 def render_repeated(_brief: object, _data: Data, words: Words) -> Message:
     note = words.say("request-repeated")
     return message([note], [section(note)])

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import person
 from bot.views.components.blocks import Message, button, primary
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, text_of
 from bot.views.meetings.meeting import render_message
 
 if TYPE_CHECKING:
@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from bot.text import Words
 
 
+@renders("close-request")
 def render_close_request(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Ask the Chair to close a vote whose show of hands someone else recorded, until it is closed."""
     if all(motion.decision.id != text_of(data, "motion") for motion in brief.open_votes):
@@ -23,6 +24,7 @@ def render_close_request(brief: MeetingBrief, data: Data, words: Words) -> Messa
     return render_message(brief, words, words.say("title-close-vote"), [request], [run])
 
 
+@renders("notes-unsaved")
 def render_unsaved_warning(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Say that a draft of notes could not be saved. Its words stay out of the outbox, as they may be confidential."""
     run = button("meeting.run", words.say("button-run"), brief.meeting.id)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.text import own_lines
 from bot.text.marks import own, person, strong
 from bot.views.components.blocks import Message, actions, button, primary, section
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.corrections.overview import render_waiting
 from bot.views.corrections.wording import (
     MAX_NAME,
@@ -34,6 +34,7 @@ if TYPE_CHECKING:
 MAX_IN_MESSAGE = 45
 
 
+@renders("correction-request")
 def render_request(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Ask for a person's word. Confidential or long corrections are answered in "Correct minutes" instead."""
     correcting, reader = get_correcting(brief), brief.reader.person if brief.reader else ""
@@ -62,6 +63,7 @@ def _list_changes(brief: MeetingBrief, words: Words) -> list[str]:
     return [line for row in get_correcting(brief).named for line in describe_change(brief, row.change, words)]
 
 
+@renders("correction-settled")
 def render_answer(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Tell an author that a correction was confirmed or refused, or that a member does not agree to it."""
     answer = text_of(data, "answer") or "confirmed"
@@ -71,6 +73,7 @@ def render_answer(brief: MeetingBrief, data: Data, words: Words) -> Message:
     return Message(top.text, [*top.blocks, section(*_list_changes(brief, words)), actions("minutes", show)])
 
 
+@renders("record-corrected")
 def render_personal(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Tell someone what a correction says about them. The notification says nothing of an interest."""
     named = get_correcting(brief).named
@@ -80,6 +83,7 @@ def render_personal(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     return Message(top.text, [*top.blocks, section(*_list_changes(brief, words)), *ask])
 
 
+@renders("minutes-redrafted")
 def render_redraft(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     """Announce a new draft of the minutes, with any corrections to the record that led to it."""
     top = redrafted(brief, data, words)
@@ -89,11 +93,13 @@ def render_redraft(brief: MeetingBrief, data: Data, words: Words) -> Message | N
     return Message(top.text, [*top.blocks[:-1], section(*details), top.blocks[-1]])
 
 
+@renders("meeting-reopened")
 def render_reopened(brief: MeetingBrief, data: Data, words: Words) -> Message:
     line = words.say("correct-reopened-by", who=person(text_of(data, "by")))
     return render_message(brief, words, words.say("correct-reopened"), [line])
 
 
+@renders("result-corrected")
 def render_result(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Say that a result is held, stands or was corrected, and how it stands now."""
     stage, outcome = text_of(data, "stage"), brief.outcome

@@ -10,7 +10,7 @@ from bot.text import Words, own, own_lines, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, context, message, note, paragraph, quote, rich, section
 from bot.views.components.form import question
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, renders_expired, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.layout import MAX_NAME, Quote, compose_about, join_facts
 from bot.views.decisions.vote_blocks import format_title, summarise
@@ -51,6 +51,7 @@ def render_form(brief: DecisionBrief, words: Words) -> Block:
     return form.sheet("comment.add", "comment", blocks, words, about=brief.id)
 
 
+@renders("comment")
 def render_comment(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Render one comment for the card's thread, or for one reader. Return None if they may not read it."""
     comment = next((comment for comment in brief.comments if comment.id == text_of(data, "comment")), None)
@@ -65,6 +66,7 @@ def render_comment(brief: DecisionBrief, data: Data, words: Words) -> Message | 
     return message([summarise(brief, words, lead, preview)], blocks, footer=brief.ref)
 
 
+@renders_expired("comment")
 def render_hidden(brief: DecisionBrief, _data: Data, words: Words) -> Message:
     """Replace a comment that its reader may no longer read."""
     return note([words.say("comment-hidden")], context(brief.ref))

@@ -9,7 +9,7 @@ from bot.services.common.fields import clean_text
 from bot.services.decisions.amounts import pounds_named
 from bot.text import own, own_lines, person, strong
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, paragraph, primary, rich, section
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.funding import paid_from
 from bot.views.decisions.interest_notes import describe_interest_notes, render_interest_notes
@@ -218,6 +218,7 @@ def list_entry_buttons(brief: DecisionBrief, words: Words) -> list[Block]:
     return [render_refusal(brief.id, "withdraw", words)]
 
 
+@renders("entry-refused")
 def render_entry_refused(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the person who recorded a result that it was not confirmed."""
     lead = words.say("cost-refused" if is_about_cost(brief) else "entry-refused", who=person(text_of(data, "by")))

@@ -14,6 +14,7 @@ from bot.views.components.blocks import (
     Message,
     actions,
 )
+from bot.views.components.message_data import renders
 from bot.views.decisions import buttons
 from bot.views.decisions.actors import name_actor, name_actors
 from bot.views.decisions.consensus import to_next_agenda, to_open_again
@@ -40,6 +41,7 @@ if TYPE_CHECKING:
 
     from bot.rules.facts.findings import Finding, Outcome
     from bot.services.read_models.decision import DecisionBrief, SeatBrief
+    from bot.views.components.message_data import Data
 
 TEXT = 1900
 CHOICES = ("for", "against", "abstain")
@@ -47,6 +49,11 @@ SAYS_SO = frozenset({"inquorate", "no-vote-for", "ratification", "signature-decl
 """Findings whose text already says that the rule failed, so they need no "not met" prefix."""
 
 HEADS = "quorum-heads"
+
+
+@renders("result")
+def render_result(brief: DecisionBrief, _data: Data, words: Words) -> Message:
+    return result(brief, words)
 
 
 def result(brief: DecisionBrief, words: Words) -> Message:

@@ -6,18 +6,17 @@ from typing import TYPE_CHECKING
 
 from bot.services.read_models.decision import DecisionBrief
 from bot.views.components.blocks import Message, note
+from storage.message_kinds import has_trait
+from storage.message_traits import Privacy
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from bot.text import Words
 
-CHANNEL_KINDS = frozenset({"card", "reminder", "petition", "result", "not-ratified"})
-"""The only messages that a channel gets about a confidential decision. They say nothing of its subject."""
-
 
 def render_withheld(kind: str, about: object, languages: Sequence[Words]) -> Message | None:
     """Render the placeholder for a message that is already in a channel, or return None if it can stay."""
-    if kind in CHANNEL_KINDS or not isinstance(about, DecisionBrief) or about.confidential is None:
+    if has_trait(kind, Privacy.SAFE_IN_CHANNEL) or not isinstance(about, DecisionBrief) or about.confidential is None:
         return None
     return note([words.say("card-now-confidential") for words in languages])

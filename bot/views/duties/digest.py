@@ -10,6 +10,7 @@ from bot.services.duties.duty import TO_RATIFY
 from bot.services.duties.lists import DutyLine, merge_owners
 from bot.text import Words, own
 from bot.views.components.blocks import Block, Message, header, message, primary
+from bot.views.components.message_data import renders
 from bot.views.decisions.layout import join_facts
 from bot.views.duties.buttons import render_remind_button, render_row_button
 from bot.views.duties.naming import VOTES
@@ -26,6 +27,7 @@ FRIDAY = 4
 DAYS_IN_WEEK = 7
 
 
+@renders("digest")
 def render_digest(brief: DigestBrief, data: Mapping[str, Any], words: Words) -> Message | None:
     return digest(brief, words, data.get(REPEATED_TASKS, ()))
 

@@ -27,7 +27,7 @@ from bot.views.components.blocks import (
     top_text,
 )
 from bot.views.components.form import Field, question
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.decisions.layout import join_facts
 from bot.views.duties.buttons import render_remind_button, render_row_button
 from bot.views.duties.naming import duty_line, duty_name, name_task, read_vocabulary, waiting_for
@@ -145,6 +145,7 @@ def _render_form(blocks: list[Block], about: str, words: Words, *, can_drop: boo
     return form.sheet("duty.done", "duty-done", [*blocks, *([outcome] if can_drop else []), noted], words, about=about)
 
 
+@renders("duty-said")
 def said_done(_brief: object, data: Data, words: Words) -> Message | None:
     """Tell the Chair that a task was marked as done, with a button to undo that."""
     done = text_of(data, "done")

@@ -10,7 +10,7 @@ from bot.text import Words, own, own_lines, stress, strong
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, Message, message, paragraph, quote, rich, section
 from bot.views.components.form import Field, question
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.decisions.funding import describe_coverage, facts_of
 from bot.views.decisions.register import entry
 from bot.views.duties.naming import duty_line, duty_name
@@ -91,6 +91,7 @@ def went(answer: WentUp, words: Words) -> Block:
     return pages.page(words, "report", lines)
 
 
+@renders("report-came")
 def came(_brief: object, data: Data, words: Words) -> Message | None:
     """Tell the parent committee's secretary about a report, what it asks for and which agenda it is on."""
     if not text_of(data, "title"):
@@ -105,6 +106,7 @@ def came(_brief: object, data: Data, words: Words) -> Message | None:
     return message([words.say("colon", label=lead, said=title), agenda, text], blocks)
 
 
+@renders("report-answered")
 def answered(_brief: object, data: Data, words: Words) -> Message | None:
     """Tell a report's senders what the parent committee decided, quoting its minutes."""
     if not text_of(data, "became"):
@@ -122,6 +124,3 @@ def answered(_brief: object, data: Data, words: Words) -> Message | None:
 
 def _format_date(moment: str, zone: str, words: Words) -> str:
     return words.due(datetime.fromisoformat(moment), zone)
-
-
-MESSAGES = {"report-came": came, "report-answered": answered}

@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.text import Words, own, own_lines, person, strong
 from bot.views.components.blocks import Block, Message, actions, message, quote, rich, row_button, section
 from bot.views.components.form import modal
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.duties.buttons import OPEN_TASK, duty_buttons
 from bot.views.duties.naming import name_task, on_one_line, read_vocabulary, waiting_for
 from bot.views.duties.rows import MAX_COMMITTEE_LENGTH, describe_task, render_row
@@ -40,6 +40,7 @@ def render_task(line: DutyLine, words: Words) -> list[Block]:
     return [row, *([rich(quote(text))] if text else []), actions("task", *duty_buttons(duty, words))]
 
 
+@renders("task-reminder")
 def render_reminder(_brief: object, data: Data, words: Words) -> Message | None:
     """Render the reminder that the Chair or secretary sent for an overdue task."""
     if not text_of(data, "task"):

@@ -8,6 +8,7 @@ from bot.rules.facts.findings import Waiting
 from bot.text import Words
 from bot.text.urgent import choose_urgent_key
 from bot.views.components.blocks import Message
+from bot.views.components.message_data import renders
 from bot.views.decisions.vote_blocks import render_notice
 from bot.views.duties.naming import waiting_for
 
@@ -17,6 +18,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
 
 
+@renders("unsigned")
 def unsigned(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Message | None:
     """Say that an urgent decision is still unsigned and who was asked. It is updated when someone signs."""
     asked = data.get("asked")

@@ -22,7 +22,7 @@ from bot.views.components.blocks import (
     row_button,
     section,
 )
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.decisions.layout import join_facts
 from bot.views.meetings.agenda_rows import (
     describe_new_title,
@@ -73,6 +73,7 @@ MAX_LATE_ITEMS = 10
 _DECLARING = ("item.conflict", "meeting.nothing-to-declare")
 
 
+@renders("agenda")
 def agenda(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Render the agreed agenda with its papers. A member who has not yet replied is asked about interests."""
     headline = words.say("agenda-complete" if brief.sitting.agenda_agreed_at else "title-agenda")
@@ -172,6 +173,7 @@ def details(one: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
     )
 
 
+@renders("agenda-asked")
 def agenda_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Ask one of the people who set the agenda to agree it, or to agree a late item."""
     if over := {"stood-down": "headline-cancelled", "closed": "headline-closed"}.get(brief.sitting.state):
@@ -265,6 +267,7 @@ def _ask_about_late_items(brief: MeetingBrief, first: str, words: Words) -> Mess
     return message(text, [*blocks, actions("agenda", *_render_agenda_buttons(brief, words))])
 
 
+@renders("item-left-out")
 def item_left_out(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     """Tell the person who suggested an item that it was left out."""
     item = next((item for item in brief.items if item.item.id == text_of(data, "item")), None)

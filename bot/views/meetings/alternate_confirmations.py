@@ -9,7 +9,7 @@ from bot.rules.conduct.acting import asks_for_authority
 from bot.services.people.unconfirmed_alternates import without_withdrawn
 from bot.text import Words, body_words, own, strong
 from bot.views.components.blocks import Message, actions
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.decisions.one_line import TITLE, put_line
 from bot.views.meetings.apologies import render_about_meeting
 from bot.views.meetings.buttons import sending
@@ -24,6 +24,7 @@ if TYPE_CHECKING:
 Data = Mapping[str, object]
 
 
+@renders("alternate-noted")
 def noted(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     """Ask a member whether they sent the person who was recorded as their deputy, or show their answer."""
     request = _find_sending(brief, text_of(data, "sending"))
@@ -71,6 +72,7 @@ def _describe_waiting_result(result: Hanging, words: Words) -> list[str]:
     return lines
 
 
+@renders("alternate-confirmed")
 def confirmed(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     """Tell the channel what the member answered, and the results that were waiting for it."""
     answer = _find_sending(brief, text_of(data, "sending"))

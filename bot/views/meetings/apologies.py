@@ -29,7 +29,7 @@ from bot.views.components.cover import (
     list_proxy_warnings,
     render_cover_rows,
 )
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.meetings.forecast import describe_quorum
 from bot.views.meetings.items import item_title
 
@@ -52,6 +52,7 @@ def render_about_meeting(brief: MeetingBrief, words: Words, lead: str, notes: Se
     return message([lead, committee, moment, *notes], blocks)
 
 
+@renders("absent-asked")
 def absent_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Confirm a member's apologies, and show what cover is arranged so far."""
     seat = text_of(data, "seat")
@@ -146,6 +147,7 @@ def render_apologies_form(
     return form.sheet("meeting.apologies", "apologies", fields, words, about=meeting)
 
 
+@renders("proxy-holder-away")
 def render_proxy_holder_away(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Tell a member that the holder of their proxy is missing a meeting, and what that means for their vote."""
     state = text_of(data, "state") or APOLOGIES
@@ -153,6 +155,7 @@ def render_proxy_holder_away(brief: MeetingBrief, data: Data, words: Words) -> M
     return _render_missing_cover(brief, data, words, lead)
 
 
+@renders("deputy-away")
 def render_deputy_away(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Tell a member that the deputy who was to cover a meeting has sent apologies for it."""
     keys = {APOLOGIES: "deputy-away", EXPECTED: "deputy-away-back", PRESENT: "deputy-away-back"}
@@ -197,6 +200,7 @@ def _render_agenda_row(brief: MeetingBrief, words: Words) -> Block:
     return actions("chair", button("agenda.show", words.say("button-agenda"), brief.meeting.id))
 
 
+@renders("stand-in-named")
 def stand_in_named(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Tell a member that the Chair has named them to take the chair, or no longer needs them."""
     if brief.stand_in != text_of(data, "seat"):
@@ -208,6 +212,7 @@ def stand_in_named(brief: MeetingBrief, data: Data, words: Words) -> Message:
     return render_about_meeting(brief, words, lead, notes, _render_agenda_row(brief, words))
 
 
+@renders("chair-absent")
 def chair_absent(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Warn the other officers that no one is named to take the chair, or that a member needed in person is away."""
     needed = find_needed_in_person(brief.terms)
@@ -231,6 +236,7 @@ def chair_absent(brief: MeetingBrief, data: Data, words: Words) -> Message:
     return render_about_meeting(brief, words, lead, notes, _render_agenda_row(brief, words))
 
 
+@renders("view-given")
 def view_given(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     """Pass an absent member's views to the person who will be in the chair."""
     view = next((view for view in brief.around.views if view.id == text_of(data, "view")), None)

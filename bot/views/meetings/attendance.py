@@ -13,7 +13,7 @@ from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, paragraph, primary, rich
 from bot.views.components.fields import NAME, carrier
 from bot.views.components.form import Field
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, text_of
 from bot.views.components.pages import page
 from bot.views.components.person_field import ask_for_person
 from bot.views.meetings.cover_question import ask_about_cover
@@ -236,6 +236,7 @@ def _name_deputy(call: NamedMeeting, seat: str, who: str, words: Words) -> str:
     return words.say("attendance-deputy", name=name, seat=title_of(terms, seat), **body_words(terms))
 
 
+@renders("chair-handed")
 def chair_handed(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Tell the person who now chairs the meeting, and the person who chaired it before."""
     new_chair, scope = text_of(data, "presides"), "-item" if data.get("for_item") else ""

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import Words, own, person, strong
 from bot.views.components.blocks import Block, Message, actions, button, message, note, paragraph, quote, rich, section
+from bot.views.components.message_data import renders
 from bot.views.meetings.items import listed_title
 from bot.views.meetings.meeting import nothing_to_declare
 
@@ -18,6 +19,7 @@ TAKEN, MAX_ITEMS = ("proposed", "accepted"), 20
 NAME = 100
 
 
+@renders("declare-asked")
 def declare_asked(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Ask a member whether they have an interest in anything on a meeting's agenda."""
     question = words.say("tomorrow-conflict")

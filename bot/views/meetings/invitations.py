@@ -18,7 +18,7 @@ from bot.views.components.blocks import (
     rich,
 )
 from bot.views.components.form import Field, question
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.meetings.items import item_now, listed_title
 from bot.views.meetings.meeting import WORDS, coming, render_message, state_of, where, which
 from bot.views.meetings.papers import offer_uploads
@@ -86,6 +86,7 @@ def _render_invitations(brief: MeetingBrief, words: Words) -> list[Block]:
     return blocks
 
 
+@renders("invitation-ended")
 def ended(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     """Tell a guest that their invitation was withdrawn."""
     item = next((item for item in brief.items if item.item.id == text_of(data, "item")), None)
@@ -95,6 +96,7 @@ def ended(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     return render_message(brief, words, words.say("invitation-over"), lines, title=listed_title(item, brief, words))
 
 
+@renders("invitation-recorded")
 def render_recorded(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Tell the Chair that the secretary has recorded an invitation in their name."""
     guest = person(text_of(data, "guest"), words.say("somebody"))
@@ -106,6 +108,7 @@ def _name_sender(data: Data, words: Words) -> str:
     return person(text_of(data, "by"), words.say("somebody"))
 
 
+@renders("guest-by-hand")
 def by_hand(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Ask the person who invited a guest to add or remove them, because Slack would not let Quorate do it."""
     key = "guest-by-hand-out" if text_of(data, "doing") == "out" else "guest-by-hand-in"
@@ -118,6 +121,7 @@ def _get_default_item(brief: MeetingBrief, ahead: list[ItemBrief]) -> str:
     return brief.sitting.item if any(entry.item.id == brief.sitting.item for entry in ahead) else WHOLE
 
 
+@renders("invited-to-all")
 def invited_to_all(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Invite a guest to the whole meeting."""
     headline, inviter = words.say("headline-invited"), words.say("invited-by", who=_name_sender(data, words))
@@ -127,6 +131,7 @@ def invited_to_all(brief: MeetingBrief, data: Data, words: Words) -> Message:
     return render_message(brief, words, headline, lines, _list_guest_buttons(brief, words))
 
 
+@renders("no-longer-invited")
 def render_uninvited(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Render the email that takes a meeting out of someone's calendar."""
     return render_message(brief, words, words.say("headline-uninvited"), [words.say("uninvited-calendar")])
@@ -137,6 +142,7 @@ def _list_guest_buttons(brief: MeetingBrief, words: Words) -> list[Block]:
     return [agenda, *offer_uploads(brief, words), *coming(brief, words)[1]]
 
 
+@renders("invited")
 def invited(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     """Invite a guest to one item, with its papers. Once the invitation has lapsed, say why instead."""
     item = next((item for item in brief.items if item.item.id == text_of(data, "item")), None)

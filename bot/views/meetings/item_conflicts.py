@@ -12,7 +12,7 @@ from bot.services.conflicts.recording import list_recordable_rulings
 from bot.services.read_models.ruling_request import ItemRequest
 from bot.text import HOME_ZONE, Words, body_words, own, own_lines, person, strong
 from bot.views.components.blocks import Block, Message, actions, button, message, quote, rich, section, select_menu
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.components.rulers import name_directors
 from bot.views.decisions.in_error import describe_withdrawal, render_ask_button
 from bot.views.meetings.extent import list_further_lines, render_extent
@@ -30,6 +30,7 @@ RULINGS = (
 SEND_ALTERNATE = ("item.rule.send-alternate", "ruling-let-alternate")
 
 
+@renders("item-ruling")
 def ruling_asked(about: object, data: Data, words: Words) -> Message:
     """Render the request about an interest in an agenda item. Without an `ItemRequest`, show it as it was queued."""
     current = about if isinstance(about, ItemRequest) else None
@@ -95,6 +96,7 @@ def _describe_parts(data: Data, words: Words) -> list[str]:
     return [words.say("ruling-on-parts.differ" if data.get("parts_differ") else "ruling-on-parts", count=data["parts"])]
 
 
+@renders("item-ruled")
 def ruled(about: object, data: Data, words: Words) -> Message | None:
     """Tell the member the ruling on their interest, or the answer to their request to withdraw it."""
     if text_of(data, "recorded_by"):

@@ -8,7 +8,7 @@ from bot.services.meetings.lack_of_authority import LACKS_AUTHORITY
 from bot.text import own, person
 from bot.views.components import form
 from bot.views.components.blocks import button
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.meetings.items import cite_item, item_title
 from bot.views.meetings.meeting import render_message
 
@@ -31,6 +31,7 @@ def ask_who_lacks_authority(entry: ItemBrief, brief: MeetingBrief, words: Words,
     return [form.chosen(field, choices, entered=entered or entry.item.authority_seat or "")] if choices else []
 
 
+@renders("authority-recorded")
 def render_authority_recorded(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Tell someone that they were recorded as lacking authority. A confidential item's title is left out."""
     entry = next((entry for entry in brief.items if entry.item.id == text_of(data, "item")), None)

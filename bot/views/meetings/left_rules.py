@@ -8,7 +8,7 @@ from bot.interview.summary import list_left_to_people
 from bot.text import own, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, context, message, quote, rich, section
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.components.shortened import in_pieces
 
 if TYPE_CHECKING:
@@ -26,6 +26,7 @@ def render_sentences(sentences: Sequence[str]) -> list[Block]:
     return in_pieces(rich(*(quote(own(sentence, SENTENCE)) for sentence in sentences))) if sentences else []
 
 
+@renders("rules-left")
 def render_notice(_brief: DecisionBrief | None, data: Mapping[str, object], words: Words) -> Message:
     """Tell someone who may chair what is left to them, when the terms take effect."""
     listed = data.get("sentences")

@@ -28,6 +28,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.callers import add_capacity
 from bot.views.components.clock_fields import length
+from bot.views.components.message_data import renders
 from bot.views.components.shortened import split_text
 from bot.views.decisions.one_line import put_line
 from bot.views.meetings.agenda_rows import render_numbered
@@ -135,6 +136,7 @@ def kind_of(brief: MeetingBrief, words: Words) -> str:
     return own(brief.sitting.name or "", NAME) or kind_of_meeting(brief.terms, brief.meeting.kind, words)
 
 
+@renders("meeting-notice")
 def notice(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Render the notice of a meeting, which also invites agenda items while the agenda is open."""
     if brief.sitting.state == "stood-down":
@@ -259,6 +261,7 @@ def nothing_to_declare(brief: MeetingBrief, words: Words) -> Block:
     return button("meeting.nothing-to-declare", words.say("button-nothing"), brief.meeting.id)
 
 
+@renders("meeting-panel")
 def panel(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Render the channel's live message for a meeting: current item, open votes, quorum, attendance and agenda."""
     now = [] if brief.sitting.state == "sitting" else [words.say(f"meeting-state-{brief.sitting.state}")]

@@ -19,7 +19,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.clock_fields import bank_holiday, clock_change
 from bot.views.components.form import Field, question
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.meetings.consent import ask_consent, describe_consent
 from bot.views.meetings.meeting import list_preparations, render_message, state_of, where
 from bot.views.meetings.who_is_there import who
@@ -105,6 +105,7 @@ def _render_notice_check(brief: MovingBrief, words: Words) -> list[Block]:
     return [context(words.say("call-no-notice"))]
 
 
+@renders("meeting-moved")
 def moved(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     """Tell the channel, the members and the guests that the meeting has a new date, and why."""
     move = next((move for move in brief.around.moved if move.id == text_of(data, "moving")), None)
@@ -124,6 +125,7 @@ def moved(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     return render_message(brief, words, words.say("headline-moved"), lines, buttons, quoted=reason)
 
 
+@renders("venue-changed")
 def render_venue_change(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     """Tell the channel, the members and the guests where the meeting now is."""
     change = next((change for change in brief.around.venue_changes if change.id == text_of(data, "moving")), None)

@@ -11,6 +11,7 @@ from bot.services.agenda.upload_readers import list_item_uploads
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, asking_first, button
 from bot.views.components.form import Field, question
+from bot.views.components.message_data import renders
 from bot.views.meetings.agenda_rows import needs_agreement
 from bot.views.meetings.items import listed_title
 from bot.views.meetings.meeting import render_message, state_of, which
@@ -114,6 +115,7 @@ def offer_update(brief: MeetingBrief, words: Words) -> list[Block]:
     return [button("agenda.send", words.say("button-send-update"), brief.meeting.id)] if is_due and can_send else []
 
 
+@renders("papers-changed")
 def render_papers_changed(brief: MeetingBrief, _data: Mapping[str, object], words: Words) -> Message:
     """Offer to tell members that the papers have changed since the agenda was sent."""
     if brief.sitting.agenda_edited_at is None:
@@ -126,6 +128,7 @@ def render_papers_changed(brief: MeetingBrief, _data: Mapping[str, object], word
     return render_message(brief, words, headline, [words.say("papers-not-told")], buttons)
 
 
+@renders("paper-not-in-pack")
 def render_not_in_pack(brief: MeetingBrief, data: Mapping[str, object], words: Words) -> Message:
     """Tell the secretary that a PDF can't go into the pack. The Papers page names it, to those who may read it."""
     papers = button("papers.show", words.say("title-page-papers"), brief.meeting.id)

@@ -26,7 +26,7 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.cover import MAX_NAME_LENGTH
 from bot.views.components.form import Field, question
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.meetings.apologies import render_about_meeting, render_apologies
 from bot.views.meetings.items import item_title, listed_title, menu_title
 from bot.views.meetings.meeting import heading
@@ -195,6 +195,7 @@ def ask_different_question(item: ItemBrief, brief: MeetingBrief, words: Words) -
     return [form.ticked(field, [("yes", words.say("proxy-votes-different"), words.say("proxy-votes-different.gloss"))])]
 
 
+@renders("proxy-votes")
 def render_receipt(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Show a member their proxy votes. The notification has no item and no choice."""
     apologies, apology_rows = _render_own_apologies(brief, data, words)
@@ -317,6 +318,7 @@ def _list_receipt_buttons(brief: MeetingBrief, *, is_recorded: bool, words: Word
     return row
 
 
+@renders("proxy-votes-disowned")
 def render_disowned(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Tell an officer that a member says the proxy votes that they lodged are wrong."""
     lead = words.say("proxy-votes-objected", who=_name(brief, text_of(data, "member")))

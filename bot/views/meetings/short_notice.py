@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.views.components.blocks import button
+from bot.views.components.message_data import renders
 from bot.views.meetings.meeting import render_message, state_of
 from bot.views.meetings.who_is_there import who
 
@@ -15,6 +16,7 @@ if TYPE_CHECKING:
     from bot.views.components.message_data import Data
 
 
+@renders("short-notice")
 def render_consent(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Show whether the reader's consent is recorded and whether there is enough, with a button to change it."""
     short, reader = brief.short_notice, brief.reader.person if brief.reader else ""

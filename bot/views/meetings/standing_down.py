@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import Words, holder_of, own
 from bot.views.components.blocks import Block, Message, button
+from bot.views.components.message_data import renders
 from bot.views.meetings.meeting import render_message
 
 if TYPE_CHECKING:
@@ -15,11 +16,13 @@ if TYPE_CHECKING:
 Data = Mapping[str, object]
 
 
+@renders("meeting-stood-down")
 def stood_down(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Tell everyone that the meeting is cancelled, and why."""
     return render_message(brief, words, words.say("headline-cancelled"), quoted=own(brief.sitting.reason, 500))
 
 
+@renders("stand-down-asked")
 def stand_down_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Ask someone to agree to a cancellation. Once it is settled, show the outcome instead."""
     if brief.sitting.state == "stood-down":

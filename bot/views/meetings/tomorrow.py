@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from bot.text import own
 from bot.views.components.blocks import Message, actions, button, header, menu, message, section
 from bot.views.components.cover import describe_not_covered
+from bot.views.components.message_data import renders, renders_expired
 from bot.views.meetings.agenda_rows import render_outline
 from bot.views.meetings.declarations import asked_to_declare, declare_on_item
 from bot.views.meetings.forecast import describe_forecast, describe_quorum, render_forecast
@@ -24,6 +25,7 @@ Data = Mapping[str, object]
 MAX_TITLE_LENGTH = 100
 
 
+@renders("meeting-tomorrow")
 def tomorrow(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
     """Render the reminder, unless the meeting is over. Someone who has sent apologies is not shown the agenda."""
     if brief.sitting.state in ("closed", "stood-down"):
@@ -83,6 +85,7 @@ def _render_warning(brief: MeetingBrief, words: Words) -> Message:
     return render_message(brief, words, words.say(headline), [forecast], [agenda])
 
 
+@renders_expired("meeting-tomorrow")
 def render_expired(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Replace a reminder that was sent, once its meeting is over or cancelled, or a warning that no longer applies."""
     if _data.get("is_warning") and brief.sitting.state == "called":

@@ -13,7 +13,7 @@ from bot.views.components.blocks import (
     button,
 )
 from bot.views.components.earlier import marked
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.meetings.meeting import render_message
 from storage.facts import EVERYONE
 from storage.facts.acts import REPEATED
@@ -40,6 +40,7 @@ def point(action: ActionPoint, words: Words) -> str:
     return words.say("pair", first=line, second=words.say("action-done")) if action.done_at else line
 
 
+@renders("action-given")
 def action_given(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     """Tell someone about an action that a meeting gave them, or that it has since been removed or reassigned."""
     action = next((action for action in brief.actions if action.id == text_of(data, "action")), None)

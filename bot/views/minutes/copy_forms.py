@@ -11,6 +11,7 @@ from bot.views.components import form
 from bot.views.components.blocks import Block, Message, bullets, button, context, paragraph, rich
 from bot.views.components.form import question
 from bot.views.components.from_paper import blocks_of
+from bot.views.components.message_data import renders
 from bot.views.meetings.meeting import render_message, which
 from bot.views.minutes.copies import copying_lines
 from bot.views.minutes.drafted import minutes_blocks
@@ -110,6 +111,7 @@ def _label_recipient(recipient: Recipient, about: NamedMeeting) -> str:
     )
 
 
+@renders("minutes-released")
 def released(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Tell the channel that all members can read the approved minutes."""
     show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)

@@ -12,7 +12,7 @@ from bot.views.components import form, pages
 from bot.views.components.blocks import Block, Message, button, paragraph, primary, quote, rich, section
 from bot.views.components.files import file_button
 from bot.views.components.form import Field, question
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.meetings.meeting import render_message, which
 from bot.views.meetings.times import render_times, render_venue
 from bot.views.minutes.notes import note_fields
@@ -40,6 +40,7 @@ def _quote_correction(correction: Correction) -> str:
     return "" if correction.words == WITHHELD else own_lines(correction.words, NOTE)
 
 
+@renders("minutes-correction")
 def correction(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     """Tell the secretary that a member has asked for a correction, with a button until it is answered."""
     request = _find_correction(brief, text_of(data, "correction"))
@@ -58,6 +59,7 @@ def correction(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     return render_message(brief, words, headline, lines, buttons, quoted=_quote_correction(request))
 
 
+@renders("minutes-corrected")
 def answered(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
     """Tell a member whether their correction was accepted."""
     request = _find_correction(brief, text_of(data, "correction"))

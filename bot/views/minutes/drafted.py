@@ -24,6 +24,7 @@ from bot.views.components.blocks import (
 from bot.views.components.files import file_button
 from bot.views.components.form import modal
 from bot.views.components.from_paper import block_of, blocks_of, lines_of
+from bot.views.components.message_data import renders
 from bot.views.components.pages import not_found, page
 from bot.views.components.shortened import fit_in_modal
 from bot.views.decisions.entries import describe_cost_answer
@@ -107,6 +108,7 @@ def _explain_absence(brief: MeetingBrief, words: Words) -> list[str]:
     return [text, words.say("minutes-before-where", where=where)] if where else [text]
 
 
+@renders("minutes-ready")
 def ready(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Ask the secretary, and the person who closed the meeting, to check and send the draft minutes."""
     meeting, state = brief.meeting.id, brief.sitting.minutes.value
@@ -148,6 +150,7 @@ def render_verification_code(brief: MeetingBrief, words: Words) -> Block:
     return view
 
 
+@renders("minutes-draft")
 def draft(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Ask a member to check the draft minutes. Once they are approved, say so instead."""
     if brief.sitting.minutes == "approved":
@@ -163,6 +166,7 @@ def draft(brief: MeetingBrief, data: Data, words: Words) -> Message:
     return render_message(brief, words, words.say("headline-check-minutes"), [words.say("minutes-please")], buttons)
 
 
+@renders("minutes-approved")
 def approved(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Announce that the minutes are approved."""
     show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)
@@ -170,6 +174,7 @@ def approved(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     return render_message(brief, words, words.say("headline-minutes-approved"), (), buttons)
 
 
+@renders("meeting-over")
 def over(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Give the channel a summary of the meeting, with the note of decisions to download."""
     show = button("minutes.show", words.say("title-minutes"), brief.meeting.id)

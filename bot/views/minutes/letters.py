@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from bot.papers import Heading, Paper, Para
 from bot.text import own, words
 from bot.views.components.blocks import Message
+from bot.views.components.message_data import renders
 from bot.views.meetings.meeting import render_message
 from bot.views.minutes.copies import copy_button, named, office_called
 from bot.views.papers.runs import NAME, runs
@@ -80,6 +81,7 @@ def _get_facts(brief: LetterBrief, words: Words) -> dict[str, str]:
     return {"body": own(brief.enclosed.body.name, NAME), "date": words.date(brief.held_at, brief.zone)}
 
 
+@renders("copies-refused")
 def refused(brief: MeetingBrief, data: Mapping[str, object], words: Words) -> Message | None:
     """Tell the secretariat whose copy of the minutes could not be emailed, and why.
 

@@ -10,6 +10,7 @@ from bot.text import own, person
 from bot.views.components import form, pages
 from bot.views.components.blocks import actions, asking_first, bullets, button, paragraph, primary, rich, section
 from bot.views.components.form import Field, question
+from bot.views.components.message_data import renders
 from bot.views.decisions.paper_fields import describe_file
 from bot.views.meetings.items import cite_items, is_named_by_heading
 from bot.views.meetings.meeting import render_message, which
@@ -84,6 +85,7 @@ def _list_answers(brief: MeetingBrief, file: FileBrief, words: Words) -> list[Bl
     return buttons
 
 
+@renders("minutes-file-question")
 def render_question(brief: MeetingBrief, data: Mapping[str, object], words: Words) -> Message:
     """Ask the secretary to replace her file or keep it. Once that is settled, say so."""
     file, show = brief.file, button("minutes.show", words.say("title-minutes"), brief.meeting.id)

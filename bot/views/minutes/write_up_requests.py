@@ -8,7 +8,7 @@ from bot.rules.facts.record import Choice
 from bot.rules.forecast.ratified import count_present, count_votes
 from bot.text import own, person, strong
 from bot.views.components.blocks import Message, actions, button, primary, section
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, renders_expired, text_of
 from bot.views.decisions.entries import (
     describe_outside_notice,
     describe_own_proxy,
@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from bot.views.meetings.meeting import Data
 
 
+@renders("write-up-request")
 def render_request(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
     """Show everything that waits for the reader. The button confirms exactly what is shown."""
     others, motions, zone = brief.entries_to_confirm, brief.motions_to_confirm, brief.meeting.zone
@@ -87,10 +88,12 @@ def _describe(other: OtherEntry, brief: MeetingBrief, words: Words) -> tuple[str
     )
 
 
+@renders_expired("write-up-request")
 def render_answered(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     return render_message(brief, words, words.say("write-up-answered"))
 
 
+@renders("write-up-refused")
 def render_refused(brief: MeetingBrief, data: Data, words: Words) -> Message:
     """Tell the person who recorded something that it was not confirmed, and what follows."""
     what = text_of(data, "what")

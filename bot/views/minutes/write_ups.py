@@ -10,6 +10,7 @@ from bot.rules.parsing.motion_titles import repeats_title
 from bot.services.common.visibility import WITHHELD
 from bot.text import holder_of, own, person, strong
 from bot.views.components.blocks import TEXT_IN_MESSAGE, Block, Message, button, section, weight
+from bot.views.components.message_data import renders, renders_expired
 from bot.views.decisions.entries import describe_cost_answer
 from bot.views.decisions.layout import MAX_NAME, compose, join_facts
 from bot.views.decisions.readers import describe_agreeing
@@ -66,15 +67,18 @@ class _Row:
         return self.status is not None and bool(self.decision.cost_confirmed_by)
 
 
+@renders("write-up-summary")
 def render_summary_so_far(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
     """Announce the results of a meeting that has not been closed. A closed meeting has its own summary."""
     return None if brief.sitting.state == "closed" else render_summary(brief, words, words.say("write-up-so-far"))
 
 
+@renders_expired("write-up-summary")
 def render_summary_replaced(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     return render_message(brief, words, words.say("write-up-so-far-replaced"))
 
 
+@renders("write-up-receipt")
 def render_receipt(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
     """List how the reader was recorded on each entry. The notification names no motion and no vote."""
     rows, approvals = _list_rows(brief), _render_approvals(brief, words)

@@ -23,7 +23,7 @@ from bot.views.components.blocks import (
     weight,
 )
 from bot.views.components.from_paper import blocks_of
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.components.shortened import in_pieces
 from bot.views.papers.corrected import redraft
 from bot.views.papers.runs import runs
@@ -60,6 +60,7 @@ def changed_since(brief: DocumentBrief, data: Mapping[str, object], words: Words
     return "" if change is None else "".join(run.words for run in runs(change[1], words))
 
 
+@renders("file")
 def elsewhere(_brief: object, data: Mapping[str, object], words: Words) -> Message:
     """Render the message sent instead of a file that could not be made or uploaded.
 
@@ -98,6 +99,7 @@ def render_recalled(languages: Sequence[Words]) -> Message:
     return note([words.say("file-recalled") for words in languages])
 
 
+@renders("files-barred")
 def barred(_brief: object, data: Mapping[str, object], words: Words) -> Message:
     """Render the one-off notice to the secretariat that Slack refuses files, and how to fix that."""
     fix_key = "files-barred-scope" if text_of(data, "why") == SCOPE else "files-barred-settings"

@@ -8,7 +8,7 @@ from bot.services.read_models.decision import DecisionBrief
 from bot.text import HOME_ZONE, Words, own
 from bot.views.components.blocks import Message, actions, button
 from bot.views.components.cover import span
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, text_of
 from bot.views.decisions.consensus import to_answer
 from bot.views.decisions.titles import by_names
 from bot.views.decisions.vote_blocks import render_notice, render_proposal
@@ -17,6 +17,7 @@ from bot.views.people.cover_requests import MAX_BODY, Subject, render_outcome
 from bot.views.people.names import name_both_ways
 
 
+@renders("proxy-at-risk")
 def render_vote_warning(brief: DecisionBrief, data: Data, words: Words) -> Message:
     proxy = next((proxy for proxy in brief.proxies if proxy.id == text_of(data, "proxy")), None)
     if proxy is None or proxy.state != "accepted":
@@ -30,6 +31,7 @@ def render_vote_warning(brief: DecisionBrief, data: Data, words: Words) -> Messa
     return render_notice(brief, words, lines, *render_proposal(brief, words), *to_answer(brief, words))
 
 
+@renders("proxy-period-at-risk")
 def render_period_warning(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Render the dates for which the holder is away, which may be only part of the proxy's period."""
     begins, ends = (

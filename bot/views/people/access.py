@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.text import own, person, strong
 from bot.views.components import form, pages
 from bot.views.components.blocks import OPEN_WEB, Block, Message, actions, button, menu, note, row_button, section
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, text_of
 from storage.facts.addresses import Address
 
 if TYPE_CHECKING:
@@ -92,16 +92,19 @@ def render_link_code(code: str, words: Words) -> Block:
     return pages.page(words, "link", [*words.say("link-code-how", code=code).splitlines(), words.say("link-code-then")])
 
 
+@renders("browser-new")
 def render_new_browser(_brief: object, data: Data, words: Words) -> Message:
     when = words.deadline(datetime.fromisoformat(text_of(data, "at")), text_of(data, "zone"))
     disown = button("browser.disown", words.say("button-browser-disown"), text_of(data, "browser"))
     return note([words.say("browser-new", when=when), words.say("browser-new-next")], actions("browser", disown))
 
 
+@renders("code-unsent")
 def render_unsent_code(_brief: object, _data: Data, words: Words) -> Message:
     return note([words.say("code-unsent"), words.say("code-unsent.next")])
 
 
+@renders("browser-disowned")
 def render_disowned(_brief: object, data: Data, words: Words) -> Message:
     lines = [words.say("browser-disowned", who=person(text_of(data, "person")))]
     if not data.get("by_email"):
@@ -110,6 +113,7 @@ def render_disowned(_brief: object, data: Data, words: Words) -> Message:
     return note([*lines, words.say("browser-disowned-mailbox")], actions("address", change))
 
 
+@renders("address-asked", "address-answered")
 def render_request(_brief: object, data: Data, words: Words) -> Message:
     """Render a request to change an address or, once it has been answered, its outcome."""
     state, ident, successor = text_of(data, "state"), text_of(data, "change"), text_of(data, "successor")
@@ -127,6 +131,7 @@ def render_request(_brief: object, data: Data, words: Words) -> Message:
     return note(lines, row) if state in ("asked", "waiting") else note([lines[2], *lines[:2], lines[3]])
 
 
+@renders("address-check")
 def render_check(_brief: object, data: Data, words: Words) -> Message:
     """Ask an officer to confirm a deputy's address, or show the answer. A refused address can still be put right."""
     state, facts = text_of(data, "state"), _read_check(data)
@@ -148,6 +153,7 @@ def render_check_page(body: str, address: Address, words: Words) -> Block:
     return {**page, "blocks": [*page["blocks"], _render_check_buttons(body, address.person, words, can_refuse=True)]}
 
 
+@renders("address-check-news")
 def render_check_news(_brief: object, data: Data, words: Words) -> Message:
     """Tell a deputy or their member how the check of the address stands."""
     key, facts = f"address-check-{text_of(data, 'state')}", _read_check(data)
@@ -170,6 +176,7 @@ def _render_check_buttons(body: str, deputy: str, words: Words, *, can_refuse: b
     )
 
 
+@renders("address-changed")
 def render_change(_brief: object, data: Data, words: Words) -> Message:
     """Tell a channel how someone's address changed, and who agreed."""
     facts = {"who": person(text_of(data, "person")), "successor": person(text_of(data, "successor"))}
@@ -177,12 +184,14 @@ def render_change(_brief: object, data: Data, words: Words) -> Message:
     return note([words.say(f"address-changed-{text_of(data, 'how')}", **facts), _name_approvers(data, words)])
 
 
+@renders("address-ended")
 def render_ended(_brief: object, data: Data, words: Words) -> Message:
     """Tell an old address that it no longer works."""
     lines = [words.say("address-ended", who=person(text_of(data, "person"))), _name_approvers(data, words)]
     return note([*lines, words.say("address-ended-next", body=own(text_of(data, "body_name"), 100))])
 
 
+@renders("address-given")
 def render_given(_brief: object, data: Data, words: Words) -> Message:
     """Tell a new address whose it is."""
     lines = [words.say("address-given", who=person(text_of(data, "person"))), _name_approvers(data, words)]
@@ -194,17 +203,3 @@ def _name_approvers(data: Data, words: Words) -> str:
     if not isinstance(people, list | tuple) or data.get("how") == "own":
         return ""
     return words.say("handover-agreed-where", agreed=words.listing(person(str(ident)) for ident in people))
-
-
-MESSAGES = {
-    "browser-new": render_new_browser,
-    "code-unsent": render_unsent_code,
-    "browser-disowned": render_disowned,
-    "address-asked": render_request,
-    "address-answered": render_request,
-    "address-check": render_check,
-    "address-check-news": render_check_news,
-    "address-changed": render_change,
-    "address-ended": render_ended,
-    "address-given": render_given,
-}

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import HOME_ZONE, Words, own, plainly, strong
 from bot.views.components.blocks import Block, Message, actions, button, header, message, primary, section
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.decisions.conflicts import member_barred
 from bot.views.decisions.wording import running
 from bot.views.people.names import name_both_ways
@@ -93,6 +93,7 @@ def get_request_state(brief: DecisionBrief, seat: str, state: str) -> str:
     return "ended" if has_voted else state
 
 
+@renders("alternate-offer")
 def alternate_offer(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Ask someone to deputise on one vote."""
     offer = next((n for n in brief.nominations if n.id == text_of(data, "nomination")), None)
@@ -119,6 +120,7 @@ def alternate_offer(brief: DecisionBrief, data: Data, words: Words) -> Message |
     return render_request(question, subject, effects, render_answers("alternate", offer.id, words))
 
 
+@renders("proxy-offer")
 def proxy_offer(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Ask a member to hold a free proxy on one vote, or tell them that they hold an instructed one."""
     proxy = next((p for p in brief.proxies if p.id == text_of(data, "proxy")), None)

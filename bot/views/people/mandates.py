@@ -22,7 +22,7 @@ from bot.views.components.cover import (
     span,
     withdraw_button,
 )
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, renders_expired, text_of
 from bot.views.decisions.buttons import offer_papers
 from bot.views.decisions.details import kept
 from bot.views.decisions.wording import running
@@ -47,6 +47,7 @@ Data = Mapping[str, object]
 MAX_PROPOSAL, MAX_ITEM_TITLE = 600, 150
 
 
+@renders("mandate-offer")
 def offer(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Ask someone to be a deputy or proxy, or show how the request stands."""
     kind, state, facts = _get_kind(data), text_of(data, "state"), _read_facts(data)
@@ -107,6 +108,7 @@ def _describe_limits(data: Data, words: Words) -> list[str]:
     return describe_left_out(meetings, text_of(data, "zone") or HOME_ZONE, words)
 
 
+@renders("cover-changed")
 def render_changed_cover(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell a deputy that they are not needed at one meeting in their period, or are needed there after all."""
     lead = words.say("cover-needed" if data.get("is_needed") else "cover-not-needed", **_read_facts(data))
@@ -114,6 +116,7 @@ def render_changed_cover(_brief: DecisionBrief | None, data: Data, words: Words)
     return render_outcome(lead, _describe_mandate(data, words), notes)
 
 
+@renders("cover-held")
 def render_held_cover(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Ask a member to start the cover that their deputy could not start by entering the absence or ruling."""
     facts, subject = _read_facts(data), _describe_mandate(data, words, is_own=True)
@@ -143,6 +146,7 @@ def _render_naming(data: Data, words: Words) -> Message:
     return render_request(words.say("named-ask", **facts), subject, notes, answers)
 
 
+@renders("standing-question")
 def standing_question(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Ask a member whether their standing deputy should act only when they are away, or show their answer."""
     facts, mandate, committee = _read_facts(data), text_of(data, "mandate"), own(text_of(data, "body"), 100)
@@ -157,6 +161,7 @@ def standing_question(_brief: DecisionBrief | None, data: Data, words: Words) ->
     return _render_lines(words.say("standing-ask", **facts), committee, words.say("standing-now", **facts), rows=[row])
 
 
+@renders("cover-requested")
 def render_own_request(brief: DecisionBrief | None, data: Data, words: Words) -> Message | None:
     """Show a member the request for cover that they sent. They can cancel it here until it is answered."""
     if text_of(data, "mandate"):
@@ -197,6 +202,7 @@ def _find_request(brief: DecisionBrief, data: Data) -> tuple[str, str, str] | No
     return (f"nomination:{offer.id}", offer.person, get_request_state(brief, offer.seat, offer.state))
 
 
+@renders("mandate-answered")
 def answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell the member whether their deputy or proxy has accepted."""
     kind, state, facts = _get_kind(data), text_of(data, "state"), _read_facts(data)
@@ -233,6 +239,7 @@ def _render_ask_another(data: Data, words: Words) -> list[Block]:
     return [actions("mandate", again)] if target and not data.get("has_ended") else []
 
 
+@renders("mandate-ended")
 def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell both people, and anyone else who ended it, that the arrangement is over."""
     recipient = text_of(data, "to")
@@ -263,6 +270,7 @@ def ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     return render_outcome(outcome, subject, notes, *rows)
 
 
+@renders("return-asked")
 def return_asked(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Ask the person in the chair whether a member who is back can take over from their deputy."""
     facts, answer, mandate = _read_facts(data), text_of(data, "answer"), text_of(data, "mandate")
@@ -276,18 +284,21 @@ def return_asked(_brief: DecisionBrief | None, data: Data, words: Words) -> Mess
     return _render_lines(words.say("return-request", **facts), words.say("return-asked-between"), rows=[row])
 
 
+@renders("return-noted")
 def return_noted(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Confirm to a member that their request to take over from their deputy awaits an answer."""
     facts = _read_facts(data)
     return _render_lines(words.say("away-requested", who=facts["by"]), words.say("return-pending", **facts))
 
 
+@renders("return-answered")
 def return_answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Say whether a member who is back may take over from their deputy."""
     key, facts = f"return-answered-{'no' if text_of(data, 'answer') == 'no' else 'yes'}", _read_facts(data)
     return _render_lines(words.say(key, **facts), words.say(f"{key}.note", **facts))
 
 
+@renders("proxy-ballot")
 def render_proxy_request(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Render a request to cast a proxy, unless voting ended without it. That is not worth a new message."""
     if not running(brief) and data.get("proxy") not in brief.chosen:
@@ -295,6 +306,7 @@ def render_proxy_request(brief: DecisionBrief, data: Data, words: Words) -> Mess
     return proxy_ballot(brief, data, words)
 
 
+@renders_expired("proxy-ballot", "proxy-reminder")
 def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Ask the holder of a free proxy to cast it, then confirm it. The notification and first block omit the choice."""
     proxy = _find_proxy(brief, data)
@@ -341,6 +353,7 @@ def _explain_no_proxy_vote(brief: DecisionBrief, proxy: LodgedProxy) -> str:
     return "must-plan" if brief.needs_no_vote else ""
 
 
+@renders("proxy-reminder")
 def proxy_reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Repeat the request to cast a free proxy, unless that is settled."""
     proxy = _find_proxy(brief, data)
@@ -349,6 +362,7 @@ def proxy_reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | 
     return proxy_ballot(brief, data, words)
 
 
+@renders("proxy-receipt")
 def proxy_receipt(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Confirm how a free proxy was cast, to a holder who has no request in Slack that does so."""
     seat = text_of(data, "seat")

@@ -6,7 +6,7 @@ from bot.services.alternates.members_choice import NAMED, OPEN, ProposingBrief
 from bot.text import Words, own
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, context, primary, section
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, text_of
 from bot.views.people.cover_requests import Subject, render_outcome, render_request
 from bot.views.people.names import name_both_ways
 
@@ -26,6 +26,7 @@ def render_form(brief: ProposingBrief, words: Words) -> Block:
     return form.sheet("deputy.propose", "deputy-proposal", blocks, words, about=brief.body.id)
 
 
+@renders("deputy-proposed")
 def render_members_request(_brief: object, data: Data, words: Words) -> Message:
     """Ask a member to agree to the deputy, or show how the request stands."""
     if text_of(data, "state") != OPEN:
@@ -42,6 +43,7 @@ def render_members_request(_brief: object, data: Data, words: Words) -> Message:
     return render_request(words.say("deputy-proposed"), _describe(data, words), effects, actions("deputy", agree))
 
 
+@renders("deputy-proposal-sent")
 def render_receipt(_brief: object, data: Data, words: Words) -> Message:
     """Show the secretary how many members have agreed."""
     if text_of(data, "state") != OPEN:
@@ -50,6 +52,7 @@ def render_receipt(_brief: object, data: Data, words: Words) -> Message:
     return render_outcome(words.say("deputy-proposal-sent"), _describe(data, words), [count])
 
 
+@renders("proposed-deputy-answered")
 def render_deputys_answer(_brief: object, data: Data, words: Words) -> Message:
     """Tell the secretary whether the person whom the members named has accepted."""
     if text_of(data, "state") == "accepted":

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import own, strong
 from bot.views.components.blocks import Message, message, section
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 
 if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from bot.views.components.message_data import Data
 
 
+@renders("member-missed")
 def member_missed(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell a member how much they have missed, and what follows from that."""
     lead = words.say(f"missed-{text_of(data, 'what')}", count=data.get("number", 0))

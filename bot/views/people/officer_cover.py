@@ -14,7 +14,7 @@ from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, context, message, note, quote, rich, section
 from bot.views.components.cover import back_button, describe_left_out, describe_scope, identify_absence, span
 from bot.views.components.form import question
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, text_of
 from bot.views.people.cover_requests import describe_apologies
 from bot.views.people.members_choice import render_ask_button
 from bot.views.people.names import name_both_ways
@@ -85,6 +85,7 @@ def _describe_cover(data: Data, words: Words) -> str:
     return _describe_deputy(who if data.get("mandate") or data.get("is_covered") else "", words)
 
 
+@renders("absence-recorded")
 def absence_recorded(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Confirm a member's own absence, or tell them or a second officer that an officer has recorded it."""
     begins, ends = (
@@ -106,6 +107,7 @@ def absence_recorded(_brief: DecisionBrief | None, data: Data, words: Words) -> 
     return _render_report("absence-recorded", data, words, notes, back_button(absence, words) if absence else None)
 
 
+@renders("absence-ended")
 def absence_ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell the officer who recorded an absence, or someone whose proxy the member holds, that it is over."""
     lead = words.say("absence-over", member=_read_names(data)["member"])
@@ -113,6 +115,7 @@ def absence_ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Mes
     return message([lead, committee], [section(strong(lead), committee)])
 
 
+@renders("cover-ended-by-officer")
 def cover_ended(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell a member, or a second officer, that an officer has ended the member's cover."""
     again = button("away.open", words.say("button-arrange-cover"), text_of(data, "body_id") or "any")

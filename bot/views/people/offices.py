@@ -14,7 +14,7 @@ from bot.views.bodies.setup import office_title
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, Message, actions, button, message, note, section
 from bot.views.components.form import Field, question
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from storage.facts import PlaceKind
 
 if TYPE_CHECKING:
@@ -46,6 +46,7 @@ def _get_office(data: Data, words: Words) -> str:
     return own(text_of(data, "title"), 100) or office_title(text_of(data, "place"), words)
 
 
+@renders("office-over")
 def render_office_over(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell someone that they have given up an office, and are still a member."""
     facts = {name: own(text_of(data, name), 100) for name in ("body_name", "stays_as")}
@@ -53,6 +54,7 @@ def render_office_over(_brief: DecisionBrief | None, data: Data, words: Words) -
     return note([words.say("office-over", **facts), words.say("office-over.next", **facts)])
 
 
+@renders("not-appointed")
 def render_not_appointed(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     facts = {"who": person(text_of(data, "person")), "place": _get_office(data, words)}
     facts["body"] = own(text_of(data, "body_name"), 100)
@@ -60,6 +62,7 @@ def render_not_appointed(_brief: DecisionBrief | None, data: Data, words: Words)
     return note([words.say(key, **facts), words.say(f"{key}.{text_of(data, 'why')}", **facts)])
 
 
+@renders("check-members")
 def render_check_request(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     lines = [words.say("check-members", body=own(text_of(data, "body_name"), 100)), words.say("check-members.why")]
     check = button("members.check", words.say("title-check-members"), text_of(data, "body_id"))

@@ -22,7 +22,7 @@ from bot.views.components.blocks import (
     section,
 )
 from bot.views.components.form import Field
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, renders_expired, text_of
 from bot.views.decisions.layout import compose_about
 from bot.views.decisions.wording import running, seat_title
 from bot.views.people.interests import NAME, ORGANISATION, own_entries
@@ -67,6 +67,7 @@ def confirming(brief: InterestsBrief, words: Words) -> Block:
     return form.sheet("confirm.yearly", "confirm", blocks, words, about=brief.body.id)
 
 
+@renders("confirmation-prompt")
 def prompt(_brief: DecisionBrief | None, data: Data, words: Words) -> Message | None:
     """Ask a member for a yearly confirmation or, once they have answered, say what was recorded."""
     about, body = text_of(data, "confirms"), text_of(data, "body_id")
@@ -87,6 +88,7 @@ def prompt(_brief: DecisionBrief | None, data: Data, words: Words) -> Message | 
     return message([question, due, committee, how], [section(strong(question), f"{due} {how}"), row], footer=committee)
 
 
+@renders("confirmations-missing")
 def missing(_brief: DecisionBrief | None, data: Data, words: Words) -> Message | None:
     """Tell the chair who missed the confirmation deadline, and that no one is removed for it."""
     silent = data.get("people")
@@ -99,17 +101,20 @@ def missing(_brief: DecisionBrief | None, data: Data, words: Words) -> Message |
     return message([*lines, committee], [section(*lines), actions("interests", show)], footer=committee)
 
 
+@renders("member-stops")
 def stops(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell the chair that a member will not continue on the committee."""
     who = person(text_of(data, "person"), words.say("somebody"))
     return note([words.say("confirm-stops", who=who, body=own(text_of(data, "body"), NAME))])
 
 
+@renders("interest-suggestion")
 def render_timely_suggestion(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Return None once voting has ended, so that a reminder which is too late is not sent."""
     return suggestion(brief, data, words) if running(brief) else None
 
 
+@renders_expired("interest-suggestion")
 def suggestion(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Tell a voter why they may have an interest in a proposal, with a button that fills in the form."""
     key = "suggested-own" if data.get("own") is not False else "suggested-with-the-seat"

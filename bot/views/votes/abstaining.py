@@ -9,7 +9,7 @@ from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, section
 from bot.views.components.fields import carrier
 from bot.views.components.form import Field, question
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, text_of
 from bot.views.decisions.layout import Quote, compose
 from bot.views.votes.ended import list_vote_effects
 
@@ -36,6 +36,7 @@ def asking(about: str, title: str, seats: Iterable[str], terms: Terms, words: Wo
     return form.sheet("abstain.ask", "abstain", [intro, *fields], words, about=about)
 
 
+@renders("abstention-asked")
 def asked(_brief: object, data: Data, words: Words) -> Message | None:
     """Tell a member that the Chair asks them to abstain. The Chair's copy has a button to withdraw the request."""
     conflict, is_chair = text_of(data, "conflict"), data.get("mine") is True

@@ -18,7 +18,7 @@ from bot.views.components.blocks import (
     rich,
     row_button,
 )
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import member_barred
 from bot.views.decisions.details import closing_time
@@ -41,6 +41,7 @@ if TYPE_CHECKING:
     from storage.facts import Nomination
 
 
+@renders("refusal")
 def refusal(place: DecisionBrief | Seated | None, data: Data, words: Words) -> Message:
     """Tell a user that their action was refused, citing the clause and offering what they can do instead."""
     stored = data.get("finding")
@@ -68,6 +69,7 @@ def _name_discreetly(brief: DecisionBrief, words: Words) -> str:
     return named(brief, words) if brief.confidential is None else brief.ref
 
 
+@renders("private-answer")
 def private_answer(brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Answer a user's question privately with a finding, citing its clause if it has one."""
     stored = data.get("finding")
@@ -78,6 +80,7 @@ def private_answer(brief: DecisionBrief | None, data: Data, words: Words) -> Mes
     return note(lines)
 
 
+@renders("alternate-answered")
 def alternate_answered(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the member whether their deputy accepted. A deputy who has accepted gets the request to vote instead."""
     offer = next((nomination for nomination in brief.nominations if nomination.id == text_of(data, "nomination")), None)
@@ -149,6 +152,7 @@ def _ask_deputy_to_vote(brief: DecisionBrief, offer: Nomination, words: Words) -
     return render_request(brief, words, on_behalf, warning)
 
 
+@renders("proxy-answered")
 def proxy_answered(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the member whether their proxy was accepted. The notification never has their instruction."""
     proxy = next((lodged_proxy for lodged_proxy in brief.proxies if lodged_proxy.id == text_of(data, "proxy")), None)
@@ -172,11 +176,13 @@ def proxy_answered(brief: DecisionBrief, data: Data, words: Words) -> Message:
     return render_notice(brief, words, [lines[0], instructed, lines[1]], *rows, summary=lines)
 
 
+@renders("result-notice")
 def result_notice(brief: DecisionBrief, _data: Data, words: Words) -> Message:
     """Send one person the same result as the channel gets."""
     return result(brief, words)
 
 
+@renders("signature-given")
 def signature_given(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the Chair and proposer about a signature, or them and the channel of a refusal or a veto."""
     signature = brief.signature
@@ -199,11 +205,13 @@ def signature_given(brief: DecisionBrief, data: Data, words: Words) -> Message:
     return compose_about(brief, words, lead, reason, *lines, *row, facts=[get_cost(brief, words)])
 
 
+@renders("ratified")
 def ratified(brief: DecisionBrief, data: Data, words: Words) -> Message:  # noqa: ARG001 - every renderer takes these
     """Render a ratification announcement queued by an earlier release. It now shows the decision's result."""
     return result(brief, words)
 
 
+@renders("withdrawn")
 def withdrawn(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the channel that a proposal was withdrawn, or replaced by an amended one."""
     by = text_of(data, "by") or text_of(data, "person")

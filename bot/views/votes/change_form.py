@@ -12,7 +12,7 @@ from bot.text import own_lines, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, context, note, quote, rich, section
 from bot.views.components.form import question
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.layout import get_title
 from bot.views.decisions.paper_fields import NO_PAPERS, PaperOptions, ask_files
@@ -97,6 +97,7 @@ def confirm_withdrawal(decision: str, words: Words) -> Message:
     return note([words.say("decision-withdrawn-done")], actions("restart", restart))
 
 
+@renders("vote-changed")
 def render_vote_changed(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Tell a member of a later paper, a removed one or a note. The note is not in a confidential notification."""
     if brief.withheld:

@@ -9,6 +9,7 @@ from bot.text import strong
 from bot.views.components import form
 from bot.views.components.blocks import actions, section
 from bot.views.components.form import question
+from bot.views.components.message_data import renders
 from bot.views.decisions import buttons
 from bot.views.decisions.funding import describe_status
 from bot.views.decisions.layout import Heading, compose_about, get_title
@@ -23,6 +24,7 @@ if TYPE_CHECKING:
 MAX_AMOUNT_LENGTH = 40
 
 
+@renders("committed-request")
 def render_request(brief: DecisionBrief, _data: Mapping[str, object], words: Words) -> Message:
     """Ask for the amount, or show the answer with a way to correct it."""
     status = brief.spending

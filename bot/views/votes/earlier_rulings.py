@@ -11,7 +11,7 @@ from bot.text import HOME_ZONE, body_words, own, own_lines, person
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, Message, actions, button, discreetly, paragraph, quote, rich, section
 from bot.views.components.form import Field, question
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, text_of
 from bot.views.components.rulers import name_directors
 from bot.views.decisions.layout import Heading, compose
 
@@ -31,6 +31,7 @@ _LABELS = {
 }
 
 
+@renders("earlier-ruling")
 def render_notice(_brief: object, data: Data, words: Words) -> Message | None:
     """Render the notice for the member, or for the person who can change the ruling."""
     ruled_at, successor, committee_words = text_of(data, "ruled_at"), text_of(data, "successor"), data.get("words")

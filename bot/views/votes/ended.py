@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import Words, body_words
 from bot.views.components.blocks import Message, actions
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import to_answer
 from bot.views.decisions.layout import Part, compose_about
@@ -25,6 +25,7 @@ _RULINGS = frozenset({"recused", "holder-recused", "ruling-changed"})
 """The reasons that concern one decision, and leave the rest of the cover in force."""
 
 
+@renders("ballot-void")
 def ballot_void(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell a member that their vote no longer counts, and why, or that their deputy's does not."""
     if (deputy := text_of(data, "deputy")) and brief.reader is not None and brief.reader.person.id != deputy:
@@ -40,6 +41,7 @@ def ballot_void(brief: DecisionBrief, data: Data, words: Words) -> Message:
     )
 
 
+@renders("vote-restored")
 def vote_restored(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell someone that a vote of theirs which was set aside counts again."""
     lead, *others = list_restored(data, words) or [words.say("restored-vote")]
@@ -58,6 +60,7 @@ def list_vote_effects(data: Data, words: Words) -> list[str]:
     return [*list_restored(data, words), *([words.say(f"ruled-lodged-{lodged}")] if lodged else [])]
 
 
+@renders("alternate-ended")
 def alternate_ended(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell a deputy that they no longer act for the member, or the member that no one is covering for them."""
     offer = next((offer for offer in brief.nominations if offer.id == text_of(data, "nomination")), None)
@@ -82,6 +85,7 @@ def _render_uncovered(brief: DecisionBrief, offer: Nomination, why: str, words: 
     return compose_about(brief, words, lead, *parts)
 
 
+@renders("proxy-void")
 def proxy_void(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the member who gave a proxy, or the one who held it, that it no longer counts."""
     proxy = next((proxy for proxy in brief.proxies if proxy.id == text_of(data, "proxy")), None)

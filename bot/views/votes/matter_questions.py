@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.text import own_lines, person
 from bot.text.urgent import choose_variant
 from bot.views.components.blocks import Block, actions, asking_first, button, label_and, message, paragraph, quote, rich
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.decisions.same_matter import name_occasion
 
 if TYPE_CHECKING:
@@ -19,6 +19,7 @@ if TYPE_CHECKING:
 TEXT = 2900
 
 
+@renders("matter-question")
 def render_question(_brief: object, data: Data, words: Words) -> Message | None:
     """Render the question with its buttons, or its answer. Titles may be confidential, so they come second."""
     if data.get("is_replaced"):

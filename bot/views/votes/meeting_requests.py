@@ -11,7 +11,7 @@ from bot.services.meetings.calling import MATTERS_LIMIT
 from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, header, message, primary, quote, rich, section
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 
 if TYPE_CHECKING:
     from bot.views.components.message_data import Data
@@ -59,6 +59,7 @@ def _render_agenda(data: Data) -> list[Block]:
     return [rich(quote(matters))] if matters else []
 
 
+@renders("meeting-draft-sent")
 def render_receipt(_brief: object, data: Data, words: Words) -> Message:
     """Give a secretary a copy of a drafted meeting, which can be withdrawn until it is answered."""
     if data.get("answered_by"):
@@ -71,6 +72,7 @@ def render_receipt(_brief: object, data: Data, words: Words) -> Message:
     return message(lines, [section(*lines), *_render_agenda(data), row], footer=own(text_of(data, "body"), 100))
 
 
+@renders("meeting-request-answered")
 def render_answer(_brief: object, data: Data, words: Words) -> Message:
     """Say what became of a request, to the member who made it or in place of the question."""
     who = person(text_of(data, "answered_by"), words.say("somebody"))

@@ -11,8 +11,8 @@ from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, context, message, note, quote, rich, section
 from bot.views.components.callers import name_callers
 from bot.views.components.form import Field
-from bot.views.components.message_data import text_of
-from bot.views.votes.meeting_requests import render_answer, render_receipt, render_request
+from bot.views.components.message_data import renders, text_of
+from bot.views.votes.meeting_requests import render_request
 
 if TYPE_CHECKING:
     from bot.rules.terms.parts import Terms
@@ -24,6 +24,7 @@ Data = Mapping[str, object]
 TITLE, TEXT = 150, 2900
 
 
+@renders("petition")
 def shown(brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Render a petition for the channel, with its support so far and a button to join while it is open."""
     if data.get("is_removed"):
@@ -41,6 +42,7 @@ def wants_stop(data: Data) -> bool:
     return data.get("wants") == "stop"
 
 
+@renders("petition-due")
 def due(_brief: object, data: Data, words: Words) -> Message:
     """Ask those who can call a requested meeting to set its date. The button goes once it is called.
 
@@ -119,11 +121,3 @@ def _list_supporters(data: Data, words: Words) -> str:
 def _read_number(data: Data, name: str) -> int:
     value = data.get(name)
     return value if isinstance(value, int) else 0
-
-
-MESSAGES = {
-    "petition": shown,
-    "petition-due": due,
-    "meeting-request-answered": render_answer,
-    "meeting-draft-sent": render_receipt,
-}

@@ -18,7 +18,7 @@ from bot.views.components.blocks import (
     rich,
     section,
 )
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.decisions.buttons import CHOICES
 from bot.views.decisions.layout import join_facts
 from bot.views.decisions.titles import some
@@ -30,6 +30,7 @@ Data = Mapping[str, Any]
 NAME = 100
 
 
+@renders("practice-card")
 def card(_brief: object, data: Data, words: Words) -> Message:
     """Render the practice card, which loses its buttons when the practice ends."""
     title, proposal = words.say("practice-title"), words.say("practice-question")
@@ -50,6 +51,7 @@ def card(_brief: object, data: Data, words: Words) -> Message:
     )
 
 
+@renders("practice-receipt")
 def receipt(_brief: object, data: Data, words: Words) -> Message:
     """Show the voter their choice. As in a real vote, the notification does not reveal it."""
     voted = words.say("you-voted", choice=text_of(data, "choice") or "for")
@@ -58,6 +60,7 @@ def receipt(_brief: object, data: Data, words: Words) -> Message:
     return message([words.say("practice-receipt-notified")], blocks, footer=words.say("practice-unrecorded"))
 
 
+@renders("practice-result")
 def result(_brief: object, data: Data, words: Words) -> Message:
     """Tell the channel who took part, and what the result of a real vote would have been."""
     names = some([own(name, NAME) for name in data.get("names") or ()], words)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.text import own, own_lines
 from bot.views.components.blocks import Block, Message, actions
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import to_open_again
 from bot.views.decisions.hindrances import describe_others, objections
@@ -27,6 +27,7 @@ MAX_REASON_LENGTH, TEXT = 500, 1900
 OF_PROXY = ("by-proxy", "set-aside")
 
 
+@renders("counted")
 def counted(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell a member how someone else recorded their part in a meeting, with a way to correct it."""
     if brief.state == "withdrawn":
@@ -100,6 +101,7 @@ def _get_denials(brief: DecisionBrief) -> tuple[Denial, ...]:
     return brief.dispute.denials if brief.dispute is not None else ()
 
 
+@renders("count-denied")
 def count_denied(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the channel, the secretary and the recorder that a member disputes the record, and what follows."""
     who, seat = text_of(data, "person"), text_of(data, "seat")

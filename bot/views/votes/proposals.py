@@ -28,7 +28,7 @@ from bot.views.components.blocks import (
     section,
 )
 from bot.views.components.form import Field, question
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.decisions import consulted, funding
 from bot.views.decisions.new_decision import URGENT_SUFFIX
 from bot.views.decisions.opening_form import preset_budget
@@ -140,6 +140,7 @@ def _choose_outcome(data: Data) -> str:
     return "proposal-declined" if text_of(data, "reason") else "proposal-declined.no-reason"
 
 
+@renders("proposal-made")
 def made(_brief: object, data: Data, words: Words) -> Message:
     """Ask those who can start a vote to do so or decline. Once answered, the outcome replaces the question."""
     words = words.in_currency(text_of(data, "currency") or STERLING)
@@ -168,6 +169,7 @@ def made(_brief: object, data: Data, words: Words) -> Message:
     )
 
 
+@renders("proposal-sent")
 def render_receipt(_brief: object, data: Data, words: Words) -> Message:
     """Give the proposer a copy of their proposal, and say who has it. The answer follows as a message of its own."""
     facts, text = _read_facts(data, words), own_lines(text_of(data, "text"), TEXT)
@@ -184,6 +186,7 @@ def render_receipt(_brief: object, data: Data, words: Words) -> Message:
     return message([outcome, *_list_public(data, facts["title"])], blocks, footer=facts["body"])
 
 
+@renders("proposal-answered")
 def answered(_brief: object, data: Data, words: Words) -> Message:
     """Tell the proposer whether the vote has started."""
     facts = _read_facts(data, words)
@@ -206,6 +209,3 @@ def _read_facts(data: Data, words: Words) -> dict[str, str]:
         "ref": own(text_of(data, "ref"), 60),
         "reason": own(text_of(data, "reason"), REASON),
     }
-
-
-MESSAGES = {"proposal-made": made, "proposal-sent": render_receipt, "proposal-answered": answered}

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.views.components.blocks import Message, actions, primary
+from bot.views.components.message_data import renders, renders_expired
 from bot.views.decisions import buttons
 from bot.views.decisions.details import closing_time, kept, list_extensions
 from bot.views.decisions.layout import Heading, compose_about
@@ -22,6 +23,7 @@ if TYPE_CHECKING:
 MAX_NAMES = 3
 
 
+@renders("quorum-warning")
 def render_warning(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Warn the channel or the Chair. Return None if the warning no longer applies."""
     if data.get("expired") or brief.withheld or brief.outlook is None:
@@ -57,6 +59,7 @@ def render_warning(brief: DecisionBrief, data: Data, words: Words) -> Message | 
     )
 
 
+@renders_expired("quorum-warning")
 def render_expired(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Replace a warning once enough have voted, the vote is over or extended, or someone else is in the chair."""
     if not running(brief):

@@ -21,7 +21,7 @@ from bot.views.components.blocks import (
     section,
     top_text,
 )
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, renders_expired, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.details import kept
 from bot.views.decisions.hindrances import has_waiting_refusal, objections
@@ -46,6 +46,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
 
 
+@renders("ratification-notice")
 def render_current_notice(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Render the notice of a ratification, or None if the meeting has changed or has nothing left to answer."""
     waiting = [decision for decision in _list_decisions(brief, words) if not _describe_answer(decision, "", words)]
@@ -60,6 +61,7 @@ def render_current_notice(brief: DecisionBrief, data: Data, words: Words) -> Mes
     return _render_list(Heading(lead), waiting, "", words, agenda)
 
 
+@renders_expired("ratification-notice")
 def render_expired_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Replace a notice that no longer applies. It gives no date for the meeting, which may move again."""
     change = words.say("ratification-changed", change=text_of(data, "change"))
@@ -93,6 +95,7 @@ def render_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
     )
 
 
+@renders("ratification-prompt")
 def ratification_prompt(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Offer to run the meeting at its start time. If that leaves decisions unratified, ask what happened."""
     meeting = text_of(data, "meeting")
@@ -200,6 +203,7 @@ def _describe_answer(brief: DecisionBrief, meeting: str, words: Words) -> str:
     return words.say("ratification-moved") if meeting and (has_fallen or not is_asked) else ""
 
 
+@renders("not-ratified")
 def render_stop_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the channel or one person that a decision was not ratified. If that is no longer so, give the result."""
     lead, row = Heading(words.say("not-ratified-stop"), "🛑"), actions("explain", buttons.how_decided(brief, words))

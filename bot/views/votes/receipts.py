@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.text import Words, own, strong
 from bot.views.components.blocks import Block, Message, actions, button, menu, message, section
 from bot.views.components.cover import proxy_choices
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.comments import offer_comment
 from bot.views.decisions.consensus import own_lines_for, render_choices
@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from bot.services.read_models.decision import DecisionBrief
 
 
+@renders("receipt")
 def receipt(
     brief: DecisionBrief, data: Data, words: Words, *, changing: bool = False, is_temporary: bool = False
 ) -> Message:
@@ -109,6 +110,7 @@ def _render_next_proxy(brief: DecisionBrief, words: Words, *, is_temporary: bool
     ]
 
 
+@renders("deputy-voted")
 def deputy_voted(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell a member that their deputy has voted, and whether they can replace that vote."""
     key = "deputy-responded" if brief.consenting else "you-voted-by"

@@ -9,7 +9,7 @@ from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
 from bot.text import Words, own, person
 from bot.views.components.blocks import Block, Message, actions, button, quote, rich
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.details import by_when
 from bot.views.decisions.hindrances import describe_others, objections
@@ -32,6 +32,7 @@ def _find_vote(brief: DecisionBrief, data: Data) -> RecordedVote | None:
     return next((vote for vote in brief.recorded if vote.ballot == text_of(data, "ballot")), None)
 
 
+@renders("vote-recorded")
 def vote_recorded(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Tell the channel who recorded whose vote and how it arrived, but never the choice."""
     vote = _find_vote(brief, data)
@@ -41,6 +42,7 @@ def vote_recorded(brief: DecisionBrief, data: Data, words: Words) -> Message | N
     return render_notice(brief, words, [words.say("vote-recorded", who=by_name(brief, vote.recorded_by), **facts)])
 
 
+@renders("recorded-receipt")
 def recorded_receipt(brief: DecisionBrief, data: Data, words: Words, *, changing: bool = False) -> Message | None:
     """Show a member the vote that was recorded for them. With `changing`, the vote buttons replace Change vote."""
     vote = _find_vote(brief, data)
@@ -157,6 +159,7 @@ def stand_by(brief: DecisionBrief, words: Words) -> Block:
     return buttons.about(brief, "vote.object", words.say("button-confirm-again"), words)
 
 
+@renders("vote-objected")
 def vote_objected(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Tell the channel and the officers that a member disputes their recorded vote, or no longer does."""
     vote = _find_vote(brief, data)
@@ -192,6 +195,7 @@ def _offer_new_vote(brief: DecisionBrief, prompt: str, words: Words) -> list[Blo
     return _render_new_vote(brief, prompt, words)
 
 
+@renders("interest-after-decision")
 def render_late_interest(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Say that the result rests on a member whose interest came to light later. The Chair is offered a new vote."""
     offer = text_of(data, "offer")

@@ -9,7 +9,7 @@ from bot.services.decisions.vote_reminders import OPENED
 from bot.text import Words, own
 from bot.views.components.blocks import Message, actions, header, message, paragraph, rich
 from bot.views.components.cover import describe_not_covered
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, renders_expired, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.details import by_when, list_early_close, list_extensions, warn_of_replacing
 from bot.views.decisions.layout import join_facts
@@ -52,6 +52,7 @@ def render_request(brief: DecisionBrief, words: Words, *notes: str, heading: str
     return message([text], blocks, footer=footer)
 
 
+@renders("reminder")
 def reminder(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Ask for a vote when it opens, and again before it closes. Return None if the reader no longer owes one."""
     reader, slot, seat = brief.reader, text_of(data, "slot"), text_of(data, "seat")
@@ -82,6 +83,7 @@ def _warn_if_not_covered(brief: DecisionBrief, seat: str, words: Words) -> list[
     return [describe_not_covered(person, brief.names, words) for person in asked[:1]]
 
 
+@renders("vote-asked")
 def vote_asked(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Ask for the vote that follows the consensus stage, or that was called on planned spending.
 
@@ -100,6 +102,7 @@ def vote_asked(brief: DecisionBrief, data: Data, words: Words) -> Message:
     return render_request(brief, words, *notes, words.say("request-earlier-vote") if has_voted else "")
 
 
+@renders("nudge")
 def nudge(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
     """Give the buttons to someone who typed a vote, which never counts."""
     if not running(brief):
@@ -110,11 +113,13 @@ def nudge(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
     return render_request(brief, words, words.say("request-typed-why"), heading=heading)
 
 
+@renders("card-direct")
 def card_direct(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
     """Ask for a vote while the committee's channel cannot be reached."""
     return render_request(brief, words, words.say("request-no-channel")) if _is_owed(brief) else None
 
 
+@renders_expired("reminder", "nudge", "card-direct", "matter-told", "stand-in-request", "vote-stand-in")
 def spent(brief: DecisionBrief, _data: Data, words: Words) -> Message:
     """Replace a request that needs no answer now. It omits the choice, since it is not updated when that changes."""
     reader = brief.reader

@@ -11,7 +11,7 @@ from bot.rules.facts.findings import Waiting
 from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.text import body_words, own_lines
 from bot.views.components.blocks import Block, Message, actions, button, menu, select_menu
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.components.rulers import name_directors
 from bot.views.decisions import buttons
 from bot.views.decisions.conflicts import after_close, many_recused
@@ -146,6 +146,7 @@ def _render_follow_up(request: Request, words: Words) -> list[Part]:
     ]
 
 
+@renders("conflict-ruling")
 def conflict_ruling(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Render the request about an interest in a vote."""
     conflict = next((conflict for conflict in brief.conflicts if conflict.id == text_of(data, "conflict")), None)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.rules.facts.record import Channel
 from bot.text import Words, body_words, holder_of, own
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, menu
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, text_of
 from bot.views.components.repeated_requests import is_asked_elsewhere
 from bot.views.decisions import buttons
 from bot.views.decisions.hindrances import disputed
@@ -60,6 +60,7 @@ def final_rulings(conflict: str, ref: str, who: str, words: Words) -> list[Block
     return controls
 
 
+@renders("conflict-ruled")
 def conflict_ruled(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the member who declared an interest what the ruling means for their vote, or that it was recorded."""
     conflict_id = text_of(data, "conflict")
@@ -134,6 +135,7 @@ def _is_barred_by_another(brief: DecisionBrief, conflict_id: str) -> bool:
     return any(conflict.ruling is not None and conflict.ruling.recuses for conflict in others)
 
 
+@renders("ruling-given")
 def ruling_given(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the channel about a ruling after the close, and the result that it leads to."""
     facts = {
@@ -145,6 +147,7 @@ def ruling_given(brief: DecisionBrief, data: Data, words: Words) -> Message:
     return compose_about(brief, words, lead, _describe_result(brief, words), what_follows(brief, words))
 
 
+@renders("ruled-after-close")
 def ruled_after_close(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the member who declared an interest whether they count, and the result."""
     key = "directors-ruled" if brief.terms.is_left_to_directors(text_of(data, "of_seat")) else "ruled-by"

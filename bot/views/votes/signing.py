@@ -11,7 +11,7 @@ from bot.services.record.decision_status import SUPERSEDED, State
 from bot.text import Words, own, own_lines, strong
 from bot.text.urgent import choose_urgent_key
 from bot.views.components.blocks import Block, Message, actions, asking_first, button, primary
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.details import kept, to_read
 from bot.views.decisions.funding import describe_balance
@@ -37,6 +37,7 @@ NATURE = 1900
 MAX_REASON = 500
 
 
+@renders("signature-request")
 def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
     """Ask a signatory to sign. Once that is answered or no longer needed, say so instead."""
     signature, facts = brief.signature, [get_cost(brief, words)]
@@ -153,6 +154,7 @@ def _list_replaced(brief: DecisionBrief, words: Words) -> list[str]:
     return [words.say("signature-replaces", ref=words.listing(refs))] if refs else []
 
 
+@renders("signed-disputed")
 def render_spending_notice(brief: DecisionBrief, _data: Data, words: Words) -> Message:
     """Tell someone who was told that spending could start that it must stop or, once that has ended, may resume."""
     if not brief.status.allows_action or brief.outcome is None:
@@ -163,6 +165,7 @@ def render_spending_notice(brief: DecisionBrief, _data: Data, words: Words) -> M
     return compose_about(brief, words, lead, result, *lines, facts=[get_cost(brief, words)])
 
 
+@renders("action-vote-lost")
 def render_vote_lost(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Say that members have voted against the spending that a chair's action approved during their vote."""
     lead = Heading(words.say("action-vote-lost"), "⚠️")
@@ -195,6 +198,7 @@ def _render_sign_button(brief: DecisionBrief, words: Words) -> Block:
     return asking_first(sign, title, words.say("sign-sure"), label, words.say("close-form"))
 
 
+@renders("signatory-missing")
 def signatory_missing(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
     """Tell the Chair, and those who appoint signatories, that no one can sign. None once someone can."""
     if brief.unsigned is None or in_dispute(brief):

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from bot.text import Words, body_words, strong
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, Message, actions, section
-from bot.views.components.message_data import Data, text_of
+from bot.views.components.message_data import Data, renders, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.details import closing_time
 from bot.views.decisions.layout import Part, compose, compose_about, get_title
@@ -34,6 +34,7 @@ def offer_naming(brief: DecisionBrief, words: Words) -> list[Block]:
     return [buttons.about(brief, "stand-in.name", label, words)]
 
 
+@renders("stand-in-request")
 def render_request(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Ask the Chair to name a member, or say how that stands. A confidential vote is given by its reference alone."""
     if not running(brief):
@@ -65,6 +66,7 @@ def _describe_request(brief: DecisionBrief, former: str, words: Words) -> list[s
     ]
 
 
+@renders("vote-stand-in")
 def render_named(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
     """Tell a member that they stand in, or that they no longer do."""
     if not running(brief):

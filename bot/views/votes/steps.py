@@ -17,7 +17,7 @@ from bot.views.components.blocks import (
     menu,
     primary,
 )
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.components.repeated_requests import is_asked_elsewhere
 from bot.views.decisions import buttons
 from bot.views.decisions.consensus import answering, awaits_confirmation, knows_block, move_on, recused, to_answer
@@ -55,6 +55,7 @@ def _find_statement(brief: DecisionBrief, data: Data) -> Statement | None:
     return next((statement for statement in brief.statements if statement.id == text_of(data, "statement")), None)
 
 
+@renders("consensus-receipt")
 def consensus_receipt(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Confirm a member's response at the consensus stage, with the buttons to change it."""
     statement = _find_statement(brief, data)
@@ -68,6 +69,7 @@ def consensus_receipt(brief: DecisionBrief, data: Data, words: Words) -> Message
     return compose_about(brief, words, words.say(key), *parts)
 
 
+@renders("concern-raised")
 def concern_raised(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Tell the Chair who does not agree and why, with the button that moves to a vote."""
     statement = _find_statement(brief, data)
@@ -82,6 +84,7 @@ def concern_raised(brief: DecisionBrief, data: Data, words: Words) -> Message | 
     return compose_about(brief, words, words.say(f"concern-raised-{statement.kind}", who=who), *parts)
 
 
+@renders("vote-opened")
 def vote_opened(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the channel that a proposal has gone to a vote."""
     by, lead = text_of(data, "by"), words.say("vote-opened", moment=until(brief, words))
@@ -103,11 +106,13 @@ def _is_planned(brief: DecisionBrief) -> bool:
     return planned and not is_consensus_first(brief.terms, brief.channel)
 
 
+@renders("money-said")
 def money_said(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Tell the channel that a member has made or withdrawn a spending claim, why, and what that changes."""
     return _render_money_notice(brief, data, words, by_name)
 
 
+@renders("rule-changed")
 def rule_changed(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Tell a member that a spending claim has changed the rule, with their own vote and the vote buttons.
 
@@ -160,6 +165,7 @@ def _describe_rule_change(brief: DecisionBrief, data: Data, words: Words) -> lis
     return [*lines, *passed(brief, data, words)]
 
 
+@renders("statement-receipt")
 def statement_receipt(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Confirm a member's views, position or lack of authority, and say what it counts for."""
     statement = _find_statement(brief, data)
@@ -176,6 +182,7 @@ def statement_receipt(brief: DecisionBrief, data: Data, words: Words) -> Message
     )
 
 
+@renders("statement-shared")
 def statement_shared(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Pass a member's views, position or lack of authority to the Chair."""
     statement = _find_statement(brief, data)
@@ -212,6 +219,7 @@ def authority_given(brief: DecisionBrief, words: Words) -> Block:
     return actions("authority", buttons.about(brief, "authority.given", words.say("button-authority-given"), words))
 
 
+@renders("casting-request")
 def casting_request(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
     """Ask for the casting vote. Once the reader can no longer give it, say what became of the tie instead."""
     outcome = brief.outcome
@@ -257,11 +265,13 @@ def casting(brief: DecisionBrief, choice: str, words: Words) -> Block:
     return asking_first(control, title, question, label, words.say("close-form"))
 
 
+@renders("casting-given")
 def casting_given(brief: DecisionBrief, data: Data, words: Words) -> Message | None:  # noqa: ARG001 - every renderer takes these
     """Render a casting vote announcement queued by an earlier release. It now shows the decision's result."""
     return None if brief.outcome is None else result(brief, words)
 
 
+@renders("confirmation-request")
 def confirmation_request(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
     """Ask a second person to confirm what was recorded, or the Chair to confirm that a vote was in order."""
     if brief.outcome is None:

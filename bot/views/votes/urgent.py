@@ -8,7 +8,7 @@ from bot.services.record.decision_status import NOT_FINAL, State
 from bot.text import own, own_lines, strong
 from bot.text.urgent import choose_urgent_key
 from bot.views.components.blocks import Message, header, message, paragraph, quote, rich, section, spaced
-from bot.views.components.message_data import text_of
+from bot.views.components.message_data import renders, text_of
 from bot.views.components.repeated_requests import remove_repeated_vote
 from bot.views.decisions import buttons
 from bot.views.decisions.card import card, history
@@ -35,17 +35,19 @@ _NOT_IN_EFFECT = {
 }
 
 
-def announced(brief: DecisionBrief, words: Words) -> Message:
+@renders("card")
+def announced(brief: DecisionBrief, _data: Mapping[str, object], words: Words) -> Message:
     """Render a decision's main channel message: the announcement of a chair's action, or else the vote card."""
     return urgent(brief, {}, words) if _is_chairs_action(brief) else card(brief, words)
 
 
+@renders("matter-told")
 def render_private_copy(brief: DecisionBrief, _data: Mapping[str, object], words: Words) -> Message | None:
     """Give a member the whole of a confidential decision. It has no turnout, since it is not updated on each vote."""
     if brief.withheld:
         return None
     if not running(brief):
-        return announced(brief, words)
+        return announced(brief, {}, words)
     request = render_request(brief, words, heading=words.say("card-confidential-title") if brief.confidential else "")
     return remove_repeated_vote(request, brief, _data)
 
@@ -54,6 +56,7 @@ def _is_chairs_action(brief: DecisionBrief) -> bool:
     return brief.terms.channels[brief.channel].alone and brief.state == "closed"
 
 
+@renders("urgent-decided")
 def urgent(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Message:
     """Announce a chair's action to the channel and to each member. Every copy is updated when it is signed."""
     heading, title = _name_action(brief, words), own(brief.title, TITLE)

@@ -6,8 +6,9 @@ from datetime import UTC, datetime
 
 from bot.services.common.permissions import TERMS_SECTIONS
 from bot.services.read_models.register import BriefQuery, brief
-from bot.services.reminders.reasons import KINDS, occasion
+from bot.services.reminders.reasons import occasion
 from storage.facts import OutboxMessage
+from storage.message_kinds import KINDS
 
 NOW = datetime(2026, 11, 22, 9, tzinfo=UTC)
 
@@ -19,10 +20,8 @@ def parcel(kind, **data):
     )  # fmt: skip
 
 
-def test_each_kind_of_message_has_something_that_brings_it_and_a_part_of_the_terms_that_there_is():
-    assert {
-        kind for kind, (because, rule) in KINDS.items() if not because or (rule and rule not in TERMS_SECTIONS)
-    } == set()
+def test_each_kind_of_message_rests_on_a_section_of_the_terms_that_exists():
+    assert {kind.section for kind in KINDS.values()} - TERMS_SECTIONS.keys() == {""}
 
 
 def test_what_the_parcel_says_of_its_clause_goes_first():

@@ -7,7 +7,7 @@ import pytest
 
 from bot import message_loading
 from bot.handlers.core.stored_minutes import send_and_store
-from bot.message_loading import KINDS_WITHOUT_HANDS, load_message_data, share_reads
+from bot.message_loading import load_message_data, share_reads
 from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_agenda
 from bot.services.agenda.invitations import Invite, invite
 from bot.services.bodies.matters import MarkMatter, mark_matter
@@ -21,6 +21,8 @@ from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHan
 from bot.text import words
 from bot.views.messages import render
 from storage.facts import OutboxMessage
+from storage.message_kinds import list_kinds
+from storage.message_traits import Load
 from tests.support.services.meeting_world import HELD, called, matters, put
 from tests.support.services.secrecy.months import (
     ATTENDEE,
@@ -97,7 +99,7 @@ async def test_a_message_that_skips_the_hands_reads_the_same_with_them(world):
     )
     await do(world, record_show_of_hands, RecordHands, LEAD, decision=motion, entered=entered)
     await do(world, close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
-    for kind in sorted(KINDS_WITHOUT_HANDS):
+    for kind in list_kinds(Load.NO_HANDS):
         (message,) = address(world, meeting, (OWNER,), kind)
         (about,) = await load_together(world, [message])
         whole = await world.ask(meeting_brief, MeetingQuery, OWNER, meeting=meeting, reader=OWNER)
