@@ -111,8 +111,8 @@ async def respond_to_form(desk: HandlerContext, tap: Interaction, result: object
     words = await desk.words(tap)
     if not isinstance(result, FieldErrors | Refusal):
         return await desk.confirm(tap, note([words.say(done, **facts)]))
-    context = await read_refusal_context(desk, tap)
-    terms, words_with_names = context.terms if context else None, knowing(words, context)
+    subject = await read_refusal_context(desk, tap)
+    terms, words_with_names = subject.terms if subject else None, knowing(words, subject)
     if isinstance(result, FieldErrors):
         errors = decision_forms.field_errors(result.errors, tap.view, words_with_names, terms)
         return {"response_action": "errors", "errors": errors}

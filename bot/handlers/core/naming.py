@@ -63,8 +63,8 @@ async def _offer_choices(desk: HandlerContext, tap: Interaction, query: MeantQue
 
 
 async def _explain_refusal(desk: HandlerContext, tap: Interaction, decision: str, finding: Finding) -> str:
-    context = await read_refusal_context(desk, replace(tap, value=decision))
-    return knowing(await desk.words(tap), context).reason(finding, context.terms if context else None)
+    subject = await read_refusal_context(desk, replace(tap, value=decision))
+    return knowing(await desk.words(tap), subject).reason(finding, subject.terms if subject else None)
 
 
 async def _doubt_reference(desk: HandlerContext, query: MeantQuery) -> MeantQuery:

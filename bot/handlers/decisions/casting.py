@@ -69,8 +69,8 @@ def _make_chair_command(kind: StepKind, handler: Handler) -> Handler:
         refusal = await desk.read(not_asked, PresiderQuery(act=tap.act, decision=tap.value, kind=kind))
         if refusal is None:
             return await handler(desk, tap)
-        context = await read_refusal_context(desk, tap)
-        return knowing(await desk.words(tap), context).reason(refusal.finding, context.terms if context else None)
+        subject = await read_refusal_context(desk, tap)
+        return knowing(await desk.words(tap), subject).reason(refusal.finding, subject.terms if subject else None)
 
     return make_decision_command(verb, ended=True, waits=Waiting.CASTING_VOTE if kind is StepKind.CASTING else None)
 

@@ -104,8 +104,8 @@ async def ask_interest(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open the form for an interest. A completed item is reopened first, because only an open one can take it."""
     item, _, conflict = tap.value.partition(" ")
     tap = replace(tap, value=item)
-    context = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
-    if context and context[1].item.kind is ItemKind.MATTER and context[1].item.state is not ItemState.ACCEPTED:
+    located = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
+    if located and located[1].item.kind is ItemKind.MATTER and located[1].item.state is not ItemState.ACCEPTED:
         result = await desk.run(open_item, OpenItem(act=tap.act_on_page, item=tap.value))
         if isinstance(result, Refusal):
             await _show(desk, tap, Position(Mode.AGENDA, tap.value), result)

@@ -96,19 +96,19 @@ async def leave(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def _find_meeting_id(desk: HandlerContext, tap: Interaction) -> str:
     """Return the ID of the meeting that has the form's agenda item, or "" if there is none."""
-    context = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
-    return context[0].meeting.id if context else ""
+    located = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
+    return located[0].meeting.id if located else ""
 
 
 async def ask_settle(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open the form that finishes or defers an agenda item."""
-    context = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
+    located = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
     words = await desk.words(tap)
-    if context is None:
+    if located is None:
         await desk.open_modal(tap, pages.not_found(words))
-    elif not await refuse_if_forbidden(desk, tap, context[0], "item"):
+    elif not await refuse_if_forbidden(desk, tap, located[0], "item"):
         await desk.open_modal(
-            tap, meeting_forms.settle(*context, words, "deferred" if tap.name == "console.defer" else "done")
+            tap, meeting_forms.settle(*located, words, "deferred" if tap.name == "console.defer" else "done")
         )
     return None
 

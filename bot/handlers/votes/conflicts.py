@@ -122,12 +122,12 @@ async def answer_request_to_withdraw(desk: HandlerContext, tap: Interaction) -> 
 async def ask_abstain(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open the form in which the Chair asks a member to abstain on a decision or on the current agenda item."""
     words = await desk.words(tap)
-    context = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
-    if context is not None:
-        seats = (seat.id for seat in context[0].terms.seats if seat.votes and seat.id not in context[1].recused)
-        title = context[1].about.title if context[1].about else context[1].item.title
+    located = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
+    if located is not None:
+        seats = (seat.id for seat in located[0].terms.seats if seat.votes and seat.id not in located[1].recused)
+        title = located[1].about.title if located[1].about else located[1].item.title
         await desk.open_modal(
-            tap, abstaining.asking(tap.value, title, seats, context[0].terms, words.naming(context[0].held))
+            tap, abstaining.asking(tap.value, title, seats, located[0].terms, words.naming(located[0].held))
         )
         return None
     query = BriefQuery(act=tap.act, decision=tap.value, reader=tap.act.person, outlook=False, names=True)
@@ -146,10 +146,10 @@ async def abstain(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record the Chair's request that a member abstains."""
     command = AskToAbstain(act=tap.act, about=tap.value, seat=tap.entered("seat"), reason=tap.entered("reason"))
     result = await desk.run(ask_to_abstain, command)
-    context = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
+    located = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
     who = person(result.person) if isinstance(result, AskedToAbstain) else ""
-    if context is not None:
-        return await respond_to_meeting_form(desk, tap, result, "abstain-done", context[0].meeting.id, who=who)
+    if located is not None:
+        return await respond_to_meeting_form(desk, tap, result, "abstain-done", located[0].meeting.id, who=who)
     return await respond_to_form(desk, tap, result, "abstain-done", who=who)
 
 

@@ -50,11 +50,11 @@ async def _report_unknown_decision(desk: HandlerContext, tap: Interaction) -> No
 
 
 async def _show_refusal(desk: HandlerContext, tap: Interaction, refusal: Refusal) -> None:
-    words, context = await desk.words(tap), await read_refusal_context(desk, tap)
+    words, subject = await desk.words(tap), await read_refusal_context(desk, tap)
     act = name_act(
-        "ballot" if tap.name.startswith(("vote.", "proxyvote.")) else "consensus", refusal.finding, decision_of(context)
+        "ballot" if tap.name.startswith(("vote.", "proxyvote.")) else "consensus", refusal.finding, decision_of(subject)
     )
-    reason = knowing(words, context).reason(refusal.finding, context.terms if context else None, act=act)
+    reason = knowing(words, subject).reason(refusal.finding, subject.terms if subject else None, act=act)
     await desk.send_ephemeral(tap, reason)
 
 

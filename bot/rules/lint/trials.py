@@ -63,12 +63,12 @@ class Trial:
         present: set[str] = set()
         ballots: list[Ballot] = []
         voters = self.terms.voters
-        for seats, counts in zip(self.groups, state, strict=True):
-            if not any(counts):
+        for seats, numbers in zip(self.groups, state, strict=True):
+            if not any(numbers):
                 continue
-            present.update(seats[: sum(counts)])
+            present.update(seats[: sum(numbers)])
             start = 0
-            for choice, number in zip(_CHOICES, counts, strict=True):
+            for choice, number in zip(_CHOICES, numbers, strict=True):
                 if choice is not Choice.ABSTAIN or self.channel is not Channel.MEETING:
                     ballots += [_make_ballot(seat, choice) for seat in seats[start : start + number] if seat in voters]
                 start += number

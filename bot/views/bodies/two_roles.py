@@ -36,8 +36,8 @@ def ask_which_counts(
 ) -> list[Block]:
     """Ask about each person. Only an earlier answer is preset."""
     fields = []
-    for person, seats in rivals.items():
-        label = words.say("two-roles-ask", who=name(person))
+    for holder, seats in rivals.items():
+        label = words.say("two-roles-ask", who=name(holder))
         field = form.Field(name=f"{COUNTS}.{min(seats)}", label=label, hint=words.say("two-roles-ask.hint"))
         choices = [
             (seat, title_of(terms, terms.seat(seat).organisation or ""), title_of(terms, seat)) for seat in seats

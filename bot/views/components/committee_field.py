@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 def render_committee(
-    committees: Sequence[tuple[str, str]], chosen: str, action_id: str, words: Words, *, in_form: bool = True
+    committees: Sequence[tuple[str, str]], current: str, action_id: str, words: Words, *, in_form: bool = True
 ) -> Block:
     """Name the only committee, or ask which one. `committees` are (ID, name).
 
@@ -26,5 +26,5 @@ def render_committee(
         return context(own(committees[0][1]))
     field = form.Field(name="body", label=words.say("open-body"), action=action_id)
     choices = [(committee, own(name, LABEL)) for committee, name in committees]
-    block = form.chosen(field, choices, entered=chosen, at_once=True)
+    block = form.chosen(field, choices, entered=current, at_once=True)
     return block if in_form else {**section(field.label, accessory=block["element"]), "block_id": field.name}

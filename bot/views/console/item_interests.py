@@ -67,9 +67,9 @@ def _describe_part_withdrawals(console: Console, heading: ItemBrief, words: Word
     withdrawals: dict[str, list[str]] = {}
     for ident, part in shown.items():
         already_named = _list_withdrawing(shown.get(part.item.heading or "", heading))
-        for person in _list_withdrawing(part):
-            if person not in already_named:
-                withdrawals.setdefault(name_person(console, person, words), []).append(ident)
+        for member in _list_withdrawing(part):
+            if member not in already_named:
+                withdrawals.setdefault(name_person(console, member, words), []).append(ident)
     return [
         strong(words.say("console-must-withdraw-from", name=name, items=_name_parts(idents, console, words)))
         for name, idents in withdrawals.items()
