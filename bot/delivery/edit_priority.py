@@ -19,7 +19,7 @@ def add_hidden_parts(content_hash: str, parcel: OutboxMessage, about: object) ->
     hidden: list[str] = []
     if isinstance(about, MeetingBrief):
         hidden = sorted(entry.item.id for entry in about.items if entry.is_withheld or is_confidential(entry))
-    elif isinstance(about, DecisionBrief) and about.confidential is not None:
+    elif isinstance(about, DecisionBrief) and about.decision.confidential is not None:
         hidden = [parcel.decision or ""]
     elif isinstance(about, CurrentData) and about.public.get("confidential"):
         hidden = [parcel.id]

@@ -238,7 +238,7 @@ def _subject_flags(brief: DocumentBrief) -> list[str]:
     """Return the `quorate file` flags that select the document's meeting, decision or dates."""
     about = brief.about
     if isinstance(about, NoticeBrief):
-        return [f"--decision {about.decision.ref}"]
+        return [f"--decision {about.decision.decision.ref}"]
     if isinstance(about, MeetingBrief):
         return [f"--meeting {brief.day}"]
     if isinstance(about, ReportBrief | Asked):

@@ -114,22 +114,22 @@ class Reader:
     async def _load_decision(
         self, path: str, ident: str, notes: Sequence[Block], linked: OutboxMessage | None = None
     ) -> Page | None:
-        decision = await self.store.read(
+        about = await self.store.read(
             brief, BriefQuery(act=self.act, decision=ident, reader=self.act.person, names=True)
         )
-        if decision is None:
+        if about is None:
             return None
-        query = SubjectQuery(act=self.act, body=decision.body.id, decision=decision.id)
-        shared = render("result" if decision.outcome is not None else "card", decision, {}, (self.words,))
-        above, card = await self._list_own(query, notes, linked, decision), shared.blocks if shared else []
-        if running(decision) and not _may_press_vote(decision):
-            card = _without(card, {(f"vote.{choice.value}", decision.id) for choice in Choice})
-            has_voted = decision.reader is not None and decision.reader.my_ballot is not None
+        query = SubjectQuery(act=self.act, body=about.body.id, decision=about.decision.id)
+        shared = render("result" if about.outcome is not None else "card", about, {}, (self.words,))
+        above, card = await self._list_own(query, notes, linked, about), shared.blocks if shared else []
+        if running(about) and not _may_press_vote(about):
+            card = _without(card, {(f"vote.{choice.value}", about.decision.id) for choice in Choice})
+            has_voted = about.reader is not None and about.reader.my_ballot is not None
             if not above or (has_voted and not _list_offers(notes) and CHANGE_VOTE not in dict(_list_offers(above))):
-                above = _join(above, render_own_vote(read_in(decision, self.words), self.words).blocks)
-        if decision.outcome is None and len(offers := _list_offers(card)) > 1 and offers <= _list_offers(above):
-            return self._build(path, "web-decision", decision.body.name, _add_standing(above, card))
-        return self._build(path, "web-decision", decision.body.name, _join(above, card))
+                above = _join(above, render_own_vote(read_in(about, self.words), self.words).blocks)
+        if about.outcome is None and len(offers := _list_offers(card)) > 1 and offers <= _list_offers(above):
+            return self._build(path, "web-decision", about.body.name, _add_standing(above, card))
+        return self._build(path, "web-decision", about.body.name, _join(above, card))
 
     async def _load_meeting(
         self, path: str, ident: str, notes: Sequence[Block], linked: OutboxMessage | None = None

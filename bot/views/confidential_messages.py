@@ -75,14 +75,14 @@ def _redact(about: object) -> DecisionBrief | MeetingBrief | CurrentData | None:
 
 
 def _redact_decision(brief: DecisionBrief) -> DecisionBrief:
-    return brief if brief.confidential is None else redact(brief)
+    return brief if brief.decision.confidential is None else redact(brief)
 
 
 def _is_confidential(parcel: OutboxMessage, about: object) -> bool:
     """Return whether the reader's copy has confidential words. Someone who may not read them has none to hide."""
     if isinstance(about, DecisionBrief):
         quoted = (comment for comment in about.comments if comment.id == parcel.data.get("comment"))
-        is_readable = about.confidential is not None and not about.withheld
+        is_readable = about.decision.confidential is not None and not about.withheld
         return is_readable or any(comment.is_confidential for comment in quoted)
     return isinstance(about, ItemRequest) and bool(about.data["confidential"])
 

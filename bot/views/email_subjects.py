@@ -39,7 +39,7 @@ def shorten(
     """Make each language's subject a short lead and an ending that they can share. `titles` are a vote's."""
     parts = [_split(subject, about, title, words) for (words, subject), title in zip(subjects, titles, strict=True)]
     is_withheld = parts[0][0] in map(subjects[0][0].say, ("email-asks", "email-waits", "email-saved"))
-    is_withheld |= isinstance(about, DecisionBrief) and about.confidential is not None
+    is_withheld |= isinstance(about, DecisionBrief) and about.decision.confidential is not None
     own_topic = get_kind(kind).topic
     if own_topic and not is_withheld and len(" / ".join(lead for lead, _ in parts)) > MAX_LEAD_LENGTH:
         leads = (words.say(f"email-topic-{topic or own_topic}") for words, _ in subjects)

@@ -25,9 +25,9 @@ def describe_urgency(kind: str, brief: DecisionBrief, data: Data, words: Words) 
     if kind != "signature-request" or brief.outcome is None or Waiting.SIGNATURE not in brief.outcome.waiting_for:
         return ""
     if brief.periods.veto_until is not None:
-        return words.say("email-asks.by", when=words.deadline(brief.periods.veto_until, brief.zone))
-    if brief.terms.channels[brief.channel].alone or brief.was_urgent:
+        return words.say("email-asks.by", when=words.deadline(brief.periods.veto_until, brief.decision.zone))
+    if brief.terms.channels[brief.decision.channel].alone or brief.was_urgent:
         return words.say("email-asks.urgent")
     asked_at = text_of(data, "asked_at")
     due = compute_signature_due(brief, datetime.fromisoformat(asked_at) if asked_at else None)
-    return words.say("email-asks.by", when=words.due(due, brief.zone))
+    return words.say("email-asks.by", when=words.due(due, brief.decision.zone))

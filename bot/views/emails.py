@@ -84,7 +84,11 @@ def describe_news(kind: str, about: Subject, data: Data) -> str:
         return ""
     if has_trait(kind, Mail.TOLD_AGAIN):
         return "" if data.get("has_ended") else message.text  # It is not news that cover has run its course.
-    is_over = kind == "matter-told" and isinstance(about, DecisionBrief) and about.state is not DecisionState.OPEN
+    is_over = (
+        kind == "matter-told"
+        and isinstance(about, DecisionBrief)
+        and about.decision.current_state is not DecisionState.OPEN
+    )
     is_over |= kind == "casting-request" and isinstance(about, DecisionBrief) and about.casting_voter is None
     is_asking = not is_over and any(block["type"] == "actions" for block in message.blocks)
     return re.split(r": |\n", message.text)[0] if is_asking else ""
@@ -93,7 +97,7 @@ def describe_news(kind: str, about: Subject, data: Data) -> str:
 def _gives_result(kind: str, brief: DecisionBrief, data: Data) -> bool:
     """The notice of a hold that has already ended says only that."""
     if kind == "result-corrected":
-        return data.get("stage") != "held" or brief.hold is not None
+        return data.get("stage") != "held" or brief.decision.hold is not None
     return kind == "result-notice" or has_trait(kind, Spending.CHANGES_RESULT)
 
 
@@ -132,7 +136,9 @@ def write_text(kind: str, about: Subject, data: Data, words: Words) -> str | Non
         data = {**data, "ballot": about.reader.my_ballot[1]}  # The same vote may have been repeated since.
     if has_trait(kind, Mail.NEVER) or (message := render(kind, about, {**data, "numbered": True}, (words,))) is None:
         return None
-    is_confidential = data.get("confidential") or (isinstance(about, DecisionBrief) and about.confidential is not None)
+    is_confidential = data.get("confidential") or (
+        isinstance(about, DecisionBrief) and about.decision.confidential is not None
+    )
     if has_trait(kind, Mail.TO_PROPOSER):
         text = _describe_own_proposal(kind, message.text, data, words, is_confidential=bool(is_confidential))
     elif has_trait(kind, Mail.IN_FULL) and not is_confidential:
@@ -221,25 +227,35 @@ def _separate_quotation(text: str, quotation: str) -> str:
 
 
 def _say_something_waits(kind: str, about: Subject, data: Data, words: Words) -> str:
-    is_open = isinstance(about, DecisionBrief) and about.state is DecisionState.OPEN
+    is_open = isinstance(about, DecisionBrief) and about.decision.current_state is DecisionState.OPEN
     is_request = get_weight(kind) is Weight.ASKS or has_trait(kind, Mail.ASKS)
     is_request |= kind == "matter-told" and is_open
     lead = words.say("email-saved" if kind.endswith("receipt") else "email-asks" if is_request else "email-waits")
-    if has_trait(kind, Mail.DESCRIBED) and not (isinstance(about, DecisionBrief) and about.confidential is not None):
+    if has_trait(kind, Mail.DESCRIBED) and not (
+        isinstance(about, DecisionBrief) and about.decision.confidential is not None
+    ):
         lead = words.say(f"email-about-{kind}")
     if not isinstance(about, DecisionBrief):
         return lead
-    closes_at = about.closes_at if is_open else None
-    deadline = words.say("email-closes", when=words.deadline(closes_at, about.zone)) if closes_at else ""
-    matter = about.ref if about.confidential is not None else escape(own(read_in(about, words).title, 200))
+    closes_at = about.decision.closes_at if is_open else None
+    deadline = words.say("email-closes", when=words.deadline(closes_at, about.decision.zone)) if closes_at else ""
+    matter = (
+        about.decision.ref
+        if about.decision.confidential is not None
+        else escape(own(read_in(about, words).decision.title, 200))
+    )
     if has_trait(kind, Mail.RECEIPT):
         lead = words.say(f"{kind}-notified")
     elif urgency := describe_urgency(kind, about, data, words):
         lead = urgency
-    elif about.confidential is not None and is_open and has_trait(kind, Mail.ASKS_FOR_VOTE):
+    elif about.decision.confidential is not None and is_open and has_trait(kind, Mail.ASKS_FOR_VOTE):
         lead = words.say("duty-vote-proxy" if kind.startswith("proxy-") else "card-confidential-title")
         return f"{lead}: {matter} · {as_text(by_when(about, words))}"
-    elif about.confidential is not None and about.outcome is not None and kind in {"result-notice", "matter-told"}:
+    elif (
+        about.decision.confidential is not None
+        and about.outcome is not None
+        and kind in {"result-notice", "matter-told"}
+    ):
         lead = words.say("email-confidential-result")
     return f"{words.say('colon', label=lead, said=matter)}\n{deadline}".strip()
 
@@ -299,7 +315,7 @@ def _name_vote(about: Subject, words: Words) -> str:
     if not isinstance(about, DecisionBrief):
         return ""
     title = as_text(format_title(read_in(about, words), words))
-    return about.ref if about.confidential is not None else _to_plain(title, words, {}, has_link=True)
+    return about.decision.ref if about.decision.confidential is not None else _to_plain(title, words, {}, has_link=True)
 
 
 def _get_title(about: Subject, envelope: Envelope, words: Words) -> str:
@@ -310,7 +326,11 @@ def _get_title(about: Subject, envelope: Envelope, words: Words) -> str:
 
 def _get_plain_request(about: Subject, words: Words) -> str:
     """Return "Vote by" and the deadline, or "" if this is not an open vote."""
-    if not isinstance(about, DecisionBrief) or about.state is not DecisionState.OPEN or about.closes_at is None:
+    if (
+        not isinstance(about, DecisionBrief)
+        or about.decision.current_state is not DecisionState.OPEN
+        or about.decision.closes_at is None
+    ):
         return ""
     is_special = about.needs_no_vote or about.consenting or about.periods.discussed_until
     return "" if is_special or about.is_being_recorded else as_text(by_when(about, words))

@@ -59,14 +59,17 @@ def guard_notification(kind: str, message: Message) -> Message:
 def write_notification(about: object, message: Message, languages: Sequence[Words]) -> str:
     """Return the `text` of a message about confidential business, unless its view has quoted the decision."""
     if isinstance(about, DecisionBrief) and _quotes(message.text, about, languages):
-        lines = [words.say("colon", label=words.say("card-confidential-title"), said=about.ref) for words in languages]
+        lines = [
+            words.say("colon", label=words.say("card-confidential-title"), said=about.decision.ref)
+            for words in languages
+        ]
         return top_text(lines)
     return message.text
 
 
 def _quotes(text: str, brief: DecisionBrief, languages: Sequence[Words]) -> bool:
     """Return whether a message's `text` gives a decision's title, wording or cost."""
-    secrets = [own(words.called(part)) for words in languages for part in (brief.title, brief.text)]
+    secrets = [own(words.called(part)) for words in languages for part in (brief.decision.title, brief.decision.text)]
     secrets += [
         words.in_currency(brief.terms.currency).money(brief.amount_pence) for words in languages if brief.amount_pence
     ]

@@ -112,7 +112,7 @@ async def decided(tmp_path):
         ]
         for number, one in enumerate(opened[:2]):
             await world.close(one, at=DEADLINE + timedelta(hours=number))
-        refs = [(await world.brief(one)).ref for one in opened]
+        refs = [(await world.brief(one)).decision.ref for one in opened]
     return url, refs
 
 

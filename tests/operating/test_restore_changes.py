@@ -117,7 +117,7 @@ async def test_a_removed_motion_is_named_only_if_it_comes_back_and_never_by_its_
         meeting, earlier = await enter_spending(world, title="Settle the grievance")
         await database.back_up()
         later = await enter_motion(world, meeting, 1, title="Hear the grievance", is_in_slack=False)
-        refs = [(await world.brief(motion)).ref for motion in (earlier, later)]
+        refs = [(await world.brief(motion)).decision.ref for motion in (earlier, later)]
         for motion in (later, earlier):
             assert (await draft(world, meeting, never_put(motion))).is_saved
 

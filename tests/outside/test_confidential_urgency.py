@@ -49,13 +49,13 @@ async def test_a_signature_or_veto_gives_its_deadline(world):
 async def test_two_languages_do_not_replace_the_deadline_with_the_topic(world):
     brief = await carry(world)
     lines = [(language, write_text("signature-request", brief, {}, language)) for language in tongues(BOTH)]
-    assert shorten("signature-request", lines, brief, [brief.ref] * 2) == [line for _, line in lines]
+    assert shorten("signature-request", lines, brief, [brief.decision.ref] * 2) == [line for _, line in lines]
 
 
 async def test_a_warning_to_stop_is_urgent(world):
     brief = await carry(world)
     world.now = MEETING
-    await ratifies(world, brief.id, ratified=False)
-    brief = await world.brief(brief.id, SIGNATORY)
+    await ratifies(world, brief.decision.id, ratified=False)
+    brief = await world.brief(brief.decision.id, SIGNATORY)
     assert write("not-ratified", brief, world) == URGENT
     assert describe_urgency("signature-request", brief, {}, words()) == ""

@@ -59,6 +59,7 @@ from tests.support.services.secrecy import months
 from tests.support.services.secrecy.played_twice import ZEBRA
 from tests.support.services.world import COLLEAGUE, GUEST, PEOPLE, SEATS, SECRETARY, SIGNATORY, Query
 from tests.support.views import every
+from tests.support.views.handed_in import vary
 
 __all__ = ["bare", "no_waiting"]
 
@@ -444,9 +445,11 @@ async def test_a_named_deputy_is_not_told_that_an_answer_is_needed(bare):
 
 
 def test_rule_10_a_short_subject_does_not_say_what_waits_on_a_confidential_vote():
-    brief = replace(every.decisions("Zebra")[0], confidential="Zebra")
-    lines = [(words, f"{words.say('email-asks')}: {brief.ref}") for words in tongues(BOTH)]
-    assert email_subjects.shorten("conflict-ruling", lines, brief, [brief.ref] * 2) == [line for _, line in lines]
+    brief = vary(every.decisions("Zebra")[0], confidential="Zebra")
+    lines = [(words, f"{words.say('email-asks')}: {brief.decision.ref}") for words in tongues(BOTH)]
+    assert email_subjects.shorten("conflict-ruling", lines, brief, [brief.decision.ref] * 2) == [
+        line for _, line in lines
+    ]
 
 
 async def test_two_languages_leave_dates_out_of_the_subject_and_give_a_reason_once(bare):
@@ -509,10 +512,10 @@ def test_rule_10_no_kind_of_email_has_a_choice_an_interest_a_view_or_anything_co
     emailed = {kind for trait in (Mail.IN_FULL, Mail.NEVER, Mail.ASKED_AGAIN) for kind in list_kinds(trait)}
     assert {*RENDER, *AT_MEETINGS, *RENDER_DAILY} >= emailed
     marked = {
-        "conflicts": tuple(replace(conflict, nature="Zebra") for conflict in every.decisions("Plain")[0].conflicts),
+        "conflicts": tuple(vary(conflict, nature="Zebra") for conflict in every.decisions("Plain")[0].conflicts),
         "statements": every.decisions("Zebra")[0].statements,
     }
-    secret = [replace(brief, confidential="Zebra") for brief in every.decisions("Zebra")]
+    secret = [vary(brief, confidential="Zebra") for brief in every.decisions("Zebra")]
     written = set()
     for kind in RENDER:
         plain, hidden = (every.data(words).get(kind, {}) for words in ("Plain", "Zebra"))
@@ -520,7 +523,7 @@ def test_rule_10_no_kind_of_email_has_a_choice_an_interest_a_view_or_anything_co
             name: "Zebra" for name in ("nature", "organisation", "words") if isinstance(plain.get(name), str)
         }
         for words in (language.away() for language in tongues(BOTH)):
-            for brief in (replace(brief, **marked) for brief in every.decisions("Plain")):
+            for brief in (vary(brief, **marked) for brief in every.decisions("Plain")):
                 choices = [{**plain, "choice": choice, "replaced": choice} for choice in ("for", "against", "abstain")]
                 (text,) = {emails.write_text(kind, brief, data, words) or "" for data in choices}
                 assert "Zebra" not in text, kind

@@ -56,8 +56,8 @@ async def test_an_answer_about_a_deputy_gives_only_the_result_that_it_changes(ro
     [post], [email] = await read_news(room)
     brief = await world.brief(close)
     result = "Carried" if sent else "Not carried"
-    assert f"({brief.ref}): {result}" in post
-    assert (brief.ref if is_confidential else result) in email
+    assert f"({brief.decision.ref}): {result}" in post
+    assert (brief.decision.ref if is_confidential else result) in email
     assert (items[1].title.lower() in (post + email).lower()) is not is_confidential
 
 
@@ -108,7 +108,7 @@ async def test_each_stage_of_a_confidential_correction_is_emailed_once_without_i
     _, [held] = await read_news(room)
     accepted(await confirm(world, meeting))
     _, [corrected] = await read_news(room)
-    ref = (await world.brief(motion)).ref
+    ref = (await world.brief(motion)).decision.ref
     for email in (held, corrected):
         assert email.startswith(f"Needs your urgent attention: {ref}")
         assert item.title.lower() not in email.lower()

@@ -188,12 +188,12 @@ async def test_a_motion_is_struck_out_however_it_was_entered(world, service):
         listed = await world.ask(find_show_of_hands, HandsQuery, SECRETARY, decision=decision)
         entered = HandsEntered(fingerprint=listed.fingerprint, most="for", exceptions={}, names_shown=True)
         accepted(await world.do(record_hands, RecordHands, SECRETARY, decision=decision, entered=entered))
-    if (await world.brief(decision)).state is DecisionState.OPEN:
+    if (await world.brief(decision)).decision.current_state is DecisionState.OPEN:
         accepted(await close(world, decision))
     await finish_meeting(world, meeting)
     assert await get_result(world, decision) == ("carried",)
     await put_right(world, meeting, ResultChange(decision=decision, how=HowDecided.NOT_PUT))
-    assert (await world.brief(decision)).state is DecisionState.WITHDRAWN
+    assert (await world.brief(decision)).decision.current_state is DecisionState.WITHDRAWN
 
 
 async def test_a_confirmed_correction_is_corrected_again(world):
@@ -210,7 +210,7 @@ async def test_a_write_up_that_was_confirmed_is_still_corrected(world):
     accepted(await world.do(confirm_and_store, AnswerEntries, LEAD, decisions=(motion,), is_correct=True))
     assert (await get_result(world, motion))[0] == "carried"
     await put_right(world, meeting, ResultChange(decision=motion, how=HowDecided.NOT_PUT))
-    assert (await world.brief(motion)).state is DecisionState.WITHDRAWN
+    assert (await world.brief(motion)).decision.current_state is DecisionState.WITHDRAWN
 
 
 @pytest.mark.parametrize("service", [confirm_result, confirm_and_finish, change_progress])
@@ -226,7 +226,7 @@ async def test_a_result_that_the_chair_confirmed_is_still_corrected(world, servi
     assert await get_result(world, motion) == ("carried",)
     accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
     await put_right(world, meeting, ResultChange(decision=motion, how=HowDecided.NOT_PUT))
-    assert (await world.brief(motion)).state is DecisionState.WITHDRAWN
+    assert (await world.brief(motion)).decision.current_state is DecisionState.WITHDRAWN
 
 
 async def test_a_recorded_casting_vote_is_refused(world):

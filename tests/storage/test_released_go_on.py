@@ -112,7 +112,7 @@ async def test_offers_on_an_open_decision_are_answered_its_conflict_is_ruled_on_
     assert (await world.vote(lifts, "optometry", Choice.AGAINST)).replaced is Choice.FOR
     closed = await world.close(lifts, DEADLINE)
     assert (closed.result, closed.votes_for, closed.votes_against) == ("carried", 6, 2)
-    told = (await world.brief(lifts)).announced
+    told = (await world.brief(lifts)).decision.outcome
     assert (told.needed, told.base, told.present, told.quorum) == (6, 11, 6, 6)
 
 

@@ -10,6 +10,7 @@ from bot.views.messages import RENDER
 from bot.views.votes.explanation import explanation
 from tests.support.stories.workspace import CHANNEL
 from tests.support.views import every
+from tests.support.views.handed_in import vary
 from tests.support.views.reading import read
 
 SECRET = "Hafan settlement"
@@ -17,10 +18,10 @@ SECRET = "Hafan settlement"
 
 @pytest.mark.parametrize("state", [0, 1], ids=["open", "closed"])
 def test_an_outsider_gets_no_votes_or_interests_on_a_confidential_proposal(state):
-    brief = replace(every.decisions("Hidden")[state], confidential="Commercial")
+    brief = vary(every.decisions("Hidden")[state], confidential="Commercial")
     assert "Interests" in read(explanation(brief, every.SAY)["blocks"])
     lines = read(explanation(replace(brief, withheld=True), every.SAY)["blocks"])
-    assert (len(lines), lines[-1]) == (4, brief.ref)
+    assert (len(lines), lines[-1]) == (4, brief.decision.ref)
     assert "Commercial" in lines[2]
 
 
@@ -28,7 +29,7 @@ def test_an_outsider_gets_no_votes_or_interests_on_a_confidential_proposal(state
 def test_a_notification_does_not_name_a_confidential_proposal(kind):
     brief, data = every.decisions(SECRET)[0], every.data("x")[kind]
     assert SECRET in RENDER[kind](brief, data, every.SAY).text
-    assert SECRET not in RENDER[kind](replace(brief, confidential="Commercial"), data, every.SAY).text
+    assert SECRET not in RENDER[kind](vary(brief, confidential="Commercial"), data, every.SAY).text
 
 
 @pytest.mark.parametrize("state", [0, 1, 2], ids=["open", "closed", "withdrawn"])
@@ -36,7 +37,7 @@ def test_a_notification_does_not_name_a_confidential_proposal(kind):
 def test_no_message_about_a_confidential_proposal_previews_its_words_or_cost(state, in_confidence):
     brief = every.decisions(SECRET)[state]
     comments = tuple(replace(comment, name="Huw Bevan", is_confidential=in_confidence) for comment in brief.comments)
-    brief = replace(brief, confidential="Commercial", body=replace(brief.body, name="Cluster"), comments=comments)
+    brief = vary(brief, confidential="Commercial", body=replace(brief.body, name="Cluster"), comments=comments)
     messages = {kind: render(brief, every.data("x").get(kind, {}), every.SAY) for kind, render in RENDER.items()}
     previews = {kind: f"{shown.text} {shown.blocks[0]}" for kind, shown in messages.items() if shown}
     assert sum(SECRET in str(messages[kind].blocks) for kind in previews) > 30

@@ -18,6 +18,7 @@ from tests.support.views import acting_briefs as a
 from tests.support.views import away_briefs
 from tests.support.views import briefs as b
 from tests.support.views.duty_briefs import waiting
+from tests.support.views.handed_in import vary
 from tests.support.views.reading import buttons, read
 
 SAY = words().at(b.OPENED)
@@ -95,7 +96,7 @@ def test_whoever_presides_gives_leave_by_a_button_until_it_is_answered():
 def free(**changes):
     lodged = b.proxy(id="P2", state=OfferState.ACCEPTED)
     made = b.opened(proxies=(lodged,), free_proxies=frozenset({"P2"}), reader=b.reader("development-manager"))
-    return dataclasses.replace(made, **changes)
+    return vary(made, **changes)
 
 
 def test_a_free_proxy_has_three_buttons_of_its_own_that_name_the_member():

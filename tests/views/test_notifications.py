@@ -24,6 +24,7 @@ from storage.message_traits import Privacy, Sending
 from tests.gallery.screens import list_samples
 from tests.support.views import briefs as b
 from tests.support.views import every
+from tests.support.views.handed_in import vary
 from tests.support.views.meetings.meeting_briefs import DATA, called, closed
 from tests.support.views.meetings.meeting_briefs import brief as meetings_brief
 from tests.support.views.reading import buttons, controls, read
@@ -72,7 +73,7 @@ def count_showing(sent, secret) -> int:
 @LANGUAGES
 @pytest.mark.parametrize("state", range(3), ids=["open", "closed", "withdrawn"])
 def test_a_confidential_decision_is_in_no_message(state, languages):
-    brief = replace(every.decisions("x")[state], confidential="Staffing", title=SECRET, text=f"Pay the {SECRET}")
+    brief = vary(every.decisions("x")[state], confidential="Staffing", title=SECRET, text=f"Pay the {SECRET}")
     sent = send_about_decision(brief, languages)
     assert len(list_opening(sent)) > 30
     assert list_keeping(sent, SECRET, "12,500") == []
@@ -83,7 +84,7 @@ def test_a_confidential_decision_is_in_no_message(state, languages):
 def test_nothing_typed_about_a_confidential_decision_is_in_a_message(state, is_withheld):
     plain, typed = every.decisions("x")[state], every.decisions(SECRET)[state]
     public = {name: getattr(plain, name) for name in ("body", "terms", "names", "seats", "class_title", "attendees")}
-    brief = replace(typed, **public, confidential="Staffing")
+    brief = vary(typed, **public, confidential="Staffing")
     brief = replace(redact(brief), withheld=True) if is_withheld else brief
     with_decision = [
         kind
@@ -98,7 +99,7 @@ def test_nothing_typed_about_a_confidential_decision_is_in_a_message(state, is_w
 
 @pytest.mark.parametrize("kind", ["result-notice", "signed-disputed", "signature-given"])
 def test_whether_to_spend_needs_no_tap(kind):
-    brief = replace(every.decisions("x")[1], confidential="Staffing", title=SECRET)
+    brief = vary(every.decisions("x")[1], confidential="Staffing", title=SECRET)
     sent = send_about_decision(brief)[kind]
     assert "Do not spend" in sent.text
     assert "Do not spend" in "\n".join(read(sent.blocks))
@@ -125,7 +126,7 @@ def test_a_confidential_item_is_in_no_message(make, languages):
 @pytest.mark.parametrize("state", range(3), ids=["open", "closed", "withdrawn"])
 def test_what_an_interest_is_is_shown_but_not_notified(state):
     brief = every.decisions("x")[state]
-    brief = replace(brief, conflicts=tuple(replace(conflict, nature=NATURE) for conflict in brief.conflicts))
+    brief = replace(brief, conflicts=tuple(vary(conflict, nature=NATURE) for conflict in brief.conflicts))
     sent = send_about_decision(brief, nature=NATURE)
     assert count_showing(sent, NATURE)
     assert list_leaks(sent, NATURE) == []
@@ -154,7 +155,7 @@ def test_notifications_are_the_same_whichever_way_someone_voted(state):
 
 def test_a_new_kind_is_safe_although_its_view_is_careless(monkeypatch):
     brief = b.opened(confidential="Staffing", title=SECRET)
-    for line in (f"News of {SECRET}", brief.text, "It costs £12,500"):
+    for line in (f"News of {SECRET}", brief.decision.text, "It costs £12,500"):
         monkeypatch.setitem(RENDER, "new-kind", lambda *_, line=line: message([line], [header(line), section(line)]))
         sent = send_all(["new-kind"], brief, lambda _kind: {})["new-kind"]
         assert [sent.text, *read(sent.blocks)] == ["Confidential vote: cluster-2026-3"] * 2

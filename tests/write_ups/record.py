@@ -53,12 +53,14 @@ def read_record(entry: Entry) -> dict[str, Any]:
         "results": {line.decision.stored_title: line.outcome for line in register.decisions},
         "register": [register_paper._make_decision_row(line, register, exported)[1:] for line in register.decisions],
         "decision log": {
-            get_stored_title(line.title): _DAY.findall(state(line, english))
+            get_stored_title(line.decision.title): _DAY.findall(state(line, english))
             for line in register_lines(tx, [body], DecisionState.CLOSED, 10)
         },
-        "cards": {get_stored_title(shown.title): _DAY.findall(str(card(shown, english).blocks)) for shown in briefs},
+        "cards": {
+            get_stored_title(shown.decision.title): _DAY.findall(str(card(shown, english).blocks)) for shown in briefs
+        },
         "timelines": {
-            get_stored_title(shown.title): [
+            get_stored_title(shown.decision.title): [
                 event for event in list_events(shown, english) if not _CONFIRMED.match(event)
             ]
             for shown in briefs

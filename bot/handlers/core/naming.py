@@ -126,15 +126,13 @@ def make_message_handler(kind: str) -> Handler:
     """Return a handler that privately shows the message of this kind for the decision in `tap.value`."""
 
     async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
-        decision = await desk.read(
+        about = await desk.read(
             brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, reader=tap.act.person)
         )
         words = await desk.words(tap)
-        message = RENDER[kind](
-            read_in(decision, words), {}, words.in_currency(decision.terms.currency) if decision else words
-        )
+        message = RENDER[kind](read_in(about, words), {}, words.in_currency(about.terms.currency) if about else words)
         if message is None:
-            return words.say("nothing-asked", ref=decision.ref if decision else tap.text)
+            return words.say("nothing-asked", ref=about.decision.ref if about else tap.text)
         return build_ephemeral(message.text, message.blocks)
 
     return handle
@@ -149,10 +147,10 @@ async def confirm_command(desk: HandlerContext, tap: Interaction, result: object
     if tap.act.via != "command":
         return None
     words = await desk.words(tap)
-    decision = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
+    about = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
     if isinstance(result, Refusal):
         return words.reason(result.finding, None) if result.finding.reading == "register" else None
-    return words.say(done, ref=decision.ref if decision else "")
+    return words.say(done, ref=about.decision.ref if about else "")
 
 
 def build_ephemeral(text: str, blocks: list[dict[str, Any]]) -> Mapping[str, Any]:

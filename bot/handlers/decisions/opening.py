@@ -239,21 +239,23 @@ async def _switch_wording(desk: HandlerContext, tap: Interaction) -> Block:
 
 async def put_right(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open the form that corrects a mistake in an open vote, filled in with its current values."""
-    decision = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
+    about = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
     words = await desk.words(tap)
-    if decision is None:
+    if about is None:
         await desk.open_modal(tap, pages.not_found(words))
         return None
-    bodies = await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, body=decision.body.id, after=decision.id))
-    entered = filling.to_correct(decision, bodies[0]) | ({RELATION: RESCINDS} if decision.rescinds else {})
-    followed = await _read_followed(desk, tap, decision.id)
-    options = await desk.read(read_change_options, ChangeQuery(act=tap.act, decision=decision.id, channel=tap.channel))
+    bodies = await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, body=about.body.id, after=about.decision.id))
+    entered = filling.to_correct(about, bodies[0]) | ({RELATION: RESCINDS} if about.decision.rescinds else {})
+    followed = await _read_followed(desk, tap, about.decision.id)
+    options = await desk.read(
+        read_change_options, ChangeQuery(act=tap.act, decision=about.decision.id, channel=tap.channel)
+    )
     kind, papers = (
         "restart" if options and options.restarts else "mistake",
-        await read_paper_options(desk, tap, decision.id),
+        await read_paper_options(desk, tap, about.decision.id),
     )
     form = opening_form.opening(
-        bodies, words, entered, form_of=kind, after=decision.id, followed=followed, papers=papers
+        bodies, words, entered, form_of=kind, after=about.decision.id, followed=followed, papers=papers
     )
     await desk.open_modal(tap, form)
     return None
@@ -261,16 +263,16 @@ async def put_right(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def correct_action(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open the form for chair's action, filled in from the one that it is to correct."""
-    decision = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
+    about = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
     finding = await desk.read(check_can_withdraw, WithdrawalQuery(act=tap.act, decision=tap.value, channel=tap.channel))
     words = await desk.words(tap)
-    if decision is None or finding is not None:
+    if about is None or finding is not None:
         await desk.open_modal(tap, await render_refusal_page(desk, tap, finding) if finding else pages.not_found(words))
         return None
-    query = BodiesQuery(act=tap.act, body=decision.body.id, way=Channel.URGENT, after=decision.id)
+    query = BodiesQuery(act=tap.act, body=about.body.id, way=Channel.URGENT, after=about.decision.id)
     bodies = await desk.read(bodies_to_open_in, query)
-    entered, papers = filling.to_correct(decision, bodies[0]), await read_paper_options(desk, tap, decision.id)
-    form = opening_form.opening(bodies, words, entered, form_of="urgent", after=decision.id, papers=papers)
+    entered, papers = filling.to_correct(about, bodies[0]), await read_paper_options(desk, tap, about.decision.id)
+    form = opening_form.opening(bodies, words, entered, form_of="urgent", after=about.decision.id, papers=papers)
     await desk.open_modal(tap, form)
     return None
 

@@ -23,20 +23,20 @@ if TYPE_CHECKING:
 
 async def move_to_rescind(desk: HandlerContext, tap: Interaction) -> Answer:
     query = BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False)
-    decision, followed = await desk.read(brief, query), await desk.read(read_followed, query)
+    about, followed = await desk.read(brief, query), await desk.read(read_followed, query)
     words = await desk.words(tap)
-    if decision is None or followed is None:
+    if about is None or followed is None:
         await desk.open_modal(tap, pages.not_found(words))
-    elif followed.in_force != decision.id:
+    elif followed.in_force != about.decision.id:
         refusal = Finding(code="nothing-to-rescind", met=False, reading="state")
-        await desk.open_modal(tap, pages.refusal(refusal, decision.terms, words))
+        await desk.open_modal(tap, pages.refusal(refusal, about.terms, words))
     elif followed.can_vote:
         await open_following_form(desk, tap, RESCINDS)
-    elif decision.next_meeting is None:
+    elif about.next_meeting is None:
         await desk.open_modal(tap, pages.page(words, "refusal", [words.say("rescind-no-meeting")]))
     else:
-        render = partial(add_item, entered=to_rescind(decision, words), rescinds=decision.id)
-        await open_meeting_modal(desk, replace(tap, value=decision.next_meeting.id), render, "agenda-item")
+        render = partial(add_item, entered=to_rescind(about, words), rescinds=about.decision.id)
+        await open_meeting_modal(desk, replace(tap, value=about.next_meeting.id), render, "agenda-item")
     return None
 
 

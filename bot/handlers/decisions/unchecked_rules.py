@@ -28,10 +28,10 @@ async def confirm(desk: HandlerContext, tap: Interaction) -> Answer:
 async def ask_reason(desk: HandlerContext, tap: Interaction) -> Answer:
     about, part = views.read_part(tap.value)
     query = BriefQuery(act=tap.act, decision=about, reader=tap.act.person, outlook=False)
-    decision, words = await desk.read(brief, query), await desk.words(tap)
-    held = [row for row in decision.rules_to_confirm if row.decision.id == decision.id] if decision else []
-    if decision is not None and held and select_part(held[0].rules, part):
-        await desk.open_modal(tap, views.render_reason_form(decision, held[0].rules, words, part))
+    vote, words = await desk.read(brief, query), await desk.words(tap)
+    held = [row for row in vote.unchecked.to_confirm if row.decision.id == vote.decision.id] if vote else []
+    if vote is not None and held and select_part(held[0].rules, part):
+        await desk.open_modal(tap, views.render_reason_form(vote, held[0].rules, words, part))
     else:
         await desk.open_modal(tap, pages.refusal(refuse_unknown("nothing-to-confirm").finding, None, words))
     return None

@@ -45,7 +45,7 @@ async def _open_notice_form(desk: HandlerContext, tap: Interaction, reference: s
     if isinstance(result, Refusal):
         await desk.open_modal(tap, await render_refusal_page(desk, tap, result.finding))
     elif isinstance(result.about, NoticeBrief):
-        about = result.about.decision.id
+        about = result.about.decision.decision.id
         await _open_form(desk, tap, OfferQuery(act=tap.act, about=about, channel=tap.channel), Document.NOTICE.value)
     return None
 

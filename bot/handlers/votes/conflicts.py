@@ -131,13 +131,13 @@ async def ask_abstain(desk: HandlerContext, tap: Interaction) -> Answer:
         )
         return None
     query = BriefQuery(act=tap.act, decision=tap.value, reader=tap.act.person, outlook=False, names=True)
-    decision = await desk.read(brief, query)
-    if decision is None:
+    about = await desk.read(brief, query)
+    if about is None:
         await desk.open_modal(tap, pages.not_found(words))
         return None
-    voting = (member.seat for member in decision.seats if not member.recused and member.seat in decision.terms.voters)
+    voting = (member.seat for member in about.seats if not member.recused and member.seat in about.terms.voters)
     await desk.open_modal(
-        tap, abstaining.asking(tap.value, decision.title, voting, decision.terms, words.naming(decision.held))
+        tap, abstaining.asking(tap.value, about.decision.title, voting, about.terms, words.naming(about.held))
     )
     return None
 

@@ -59,14 +59,14 @@ async def open_form(
 async def open_for_vote(desk: HandlerContext, tap: Interaction, entered: Mapping[str, str] | None = None) -> Answer:
     """Open the form for the vote whose ID or reference is `tap.value`, or say why that is not possible."""
     query = BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, reader=tap.act.person, outlook=False)
-    decision = await desk.read(brief, query)
-    if decision is None:
+    about = await desk.read(brief, query)
+    if about is None:
         await desk.open_modal(tap, pages.not_found(await desk.words(tap)))
-    elif (finding := await desk.read(check_vote, SubjectQuery(act=tap.act, id=decision.id))) is not None:
+    elif (finding := await desk.read(check_vote, SubjectQuery(act=tap.act, id=about.decision.id))) is not None:
         await desk.open_modal(tap, await _render_vote_refusal(desk, tap, finding))
     else:
-        values = {**(entered or {}), "about": f"{VOTE}:{decision.id}"}
-        await open_form(desk, tap, DeclarationQuery(act=tap.act, vote=decision.id), values)
+        values = {**(entered or {}), "about": f"{VOTE}:{about.decision.id}"}
+        await open_form(desk, tap, DeclarationQuery(act=tap.act, vote=about.decision.id), values)
     return None
 
 
@@ -169,7 +169,7 @@ async def confirm(
     """Close the form and show its outcome, with the open votes that still have no declaration from this person."""
     votes = await read_open_votes(desk, tap) if offer_votes else ()
     uncovered, declared = [vote for vote in votes if not vote.declared], []
-    quoted = [vote.id for vote in uncovered if not vote.confidential]
+    quoted = [vote.decision.id for vote in uncovered if vote.decision.confidential is None]
     for result in results:
         if isinstance(result, ConflictDeclared | ItemConflictDeclared):
             is_vote = isinstance(result, ConflictDeclared)

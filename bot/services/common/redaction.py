@@ -60,16 +60,11 @@ _PUBLIC_FIELDS = {
     "ViewShared": "team id meeting item seat person at",
     # Read models.
     "DecisionBrief": """
-        id ref body decision_class class_title opened_as channel opened_by opened_at closes_at zone state closed_at
-        opened_for
-        terms outlook outcome announced seats conflicts nominations proxies signature ratification next_meeting
-        asked_meeting answered reader attendees votes_received free_proxies chosen names consenting steps recorded
-        taken_down presiding dispute unsigned signatories room in_place_of approvals confidential check periods
-        meeting_at dated_at entry entered_by has_late_departure confirmers counted_by reached hold
-        corrected_as withheld outstanding needs_no_vote casting_by casting_until signature_asked_at ratified_at
-        withdrawal corrects is_casting_on_hold casting_held_by has_casting_passed
-        referred_to proposed_by waiting_answer rescinds rule_answers rule_confirmers refusal_count
-        comment_count is_unannounced is_ratification_unannounced compromise endings was_urgent stand_in
+        decision casting signing ratifying recording confirming unchecked
+        body class_title opened_for terms outlook outcome seats conflicts nominations proxies signature ratification
+        next_meeting reader attendees votes_received free_proxies chosen names consenting steps presiding dispute room
+        in_place_of approvals check periods dated_at reached withheld outstanding needs_no_vote withdrawal corrects
+        referred_to proposed_by comment_count compromise was_urgent stand_in
     """,
     "DecisionLine": """
         decision terms outcome dispute withheld meeting agreed again signature ratification dated_at ratified_at
@@ -87,14 +82,13 @@ _PUBLIC_FIELDS = {
         rule_answers later_outcome recorded_outcome conditions reached needs_casting_vote
     """,
     "Answered": "answer meeting vote finding people",
+    "CastingBrief": "by until is_on_hold held_by has_passed",
     "Conditions": """
         is_chairs_action is_delegated is_declined needs_approval awaits_chair has_waiting_refusal has_casting_lapsed
         loses_ties is_unannounced is_ratification_unannounced compromise
     """,
-    "ConflictBrief": """
-        id seat declared_by kind declared_at ruling ruled_by ruled_at asked asked_as of_member raised_by in_error rulers
-        recorded_by entered_by
-    """,
+    "ConfirmingBrief": "entry entered_by has_late_departure confirmers waiting_answer is_unannounced",
+    "ConflictBrief": "declaration asked asked_as rulers entered_by",
     "Counted": "meeting seat person by how held_at answer about other_answers is_final",
     "DeputyVote": "id person",
     "Dispute": "seats stands refused ratifiable again overtaken rescinded denials fallen is_left_to_new_vote meeting",
@@ -106,11 +100,13 @@ _PUBLIC_FIELDS = {
         discussed_until extended extended_by extended_at veto_until unopposed sent_above is_urgent downtime_minutes
         is_downtime_in_slack
     """,
+    "RatifyingBrief": "asked_meeting answered at refusal_count is_unannounced",
     "ReaderBrief": """
         person seats acting_for is_chair is_signatory is_secretariat my_ballot owes recused proxies_held attendee
         counted reminds corrects voted_at voted_for not_yet is_former_opener has_cover_ended has_left_seat deputy_vote
         extends corrects_minutes
     """,
+    "RecordingBrief": "votes taken_down counted_by meeting_at endings",
     "Replaced": "ref halted disputed in_force others",
     "Room": "meeting there agreed presiding sent vouched objecting had_quorum item has_dispersed lacks_notice",
     "SeatBrief": """
@@ -118,7 +114,9 @@ _PUBLIC_FIELDS = {
         awaits_alternate proxied voteless over_limit in_count successor
     """,
     "Settlement": "subject ref is_accepted votes voters",
+    "SigningBrief": "signatories asked_at unsigned",
     "StandIn": "is_needed person has_responded candidates",
+    "UncheckedBrief": "answers confirmers",
     "Withdrawal": "at by is_unsigned had_effect",
     "TooFew": "decision_class votes needed",
 }
@@ -137,6 +135,11 @@ def redact(value: _T) -> _T:
     A hidden title becomes "A confidential matter". A dataclass that is not listed above has no public fields.
     """
     return cast("_T", _redact(value))
+
+
+def reveal(redacted: _T, whole: _T, *names: str) -> _T:
+    """Return a redacted record with some of its hidden fields put back."""
+    return cast("_T", replace(cast("Any", redacted), **{name: getattr(whole, name) for name in names}))
 
 
 def _redact(value: Any) -> Any:

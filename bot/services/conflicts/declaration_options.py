@@ -59,12 +59,12 @@ def read_declaration_options(tx: Transaction, query: DeclarationQuery) -> Declar
     person = query.act.person
     bodies = {body.id: body for body in bodies_for(tx, person)}
     votes = list_open_votes(tx, OpenVotesQuery(act=query.act, vote=query.vote))
-    bodies |= {vote.body: body for vote in votes if (body := tx.body(vote.body))}
+    bodies |= {vote.decision.body: body for vote in votes if (body := tx.body(vote.decision.body))}
     items = list_items(tx, person, bodies.values(), query.channel)
     meeting = tx.meeting(query.meeting) if query.meeting else None
     channel_body = tx.body_in_channel(query.channel) if query.channel else None
     candidates = (
-        *(vote.body for vote in votes if vote.id == query.vote),
+        *(vote.decision.body for vote in votes if vote.decision.id == query.vote),
         meeting.body if meeting else "",
         query.body,
         channel_body.id if channel_body else "",
@@ -78,7 +78,7 @@ def read_declaration_options(tx: Transaction, query: DeclarationQuery) -> Declar
         committees=tuple((body.id, body.name) for body in bodies.values()),
         body=chosen.id,
         terms=terms,
-        votes=tuple(vote for vote in votes if vote.body == chosen.id),
+        votes=tuple(vote for vote in votes if vote.decision.body == chosen.id),
         items=tuple(item for item in items if item.body_id == chosen.id),
         within_days=terms.conflicts.declare_within_days,
         is_chair=person in those_presiding(tx, chosen),

@@ -174,11 +174,11 @@ class Console:
     @property
     def offers_appointment(self) -> bool:
         """Whether the result on the screen may have elected or co-opted someone, and the reader can record that."""
-        decision, item = self.decision, self.item
-        if decision is None or decision.outcome is None or item is None or not self.can_appoint:
+        brief, item = self.decision, self.item
+        if brief is None or brief.outcome is None or item is None or not self.can_appoint:
             return False
-        return may_carry(decision.outcome) and looks_like_appointment(
-            self.meeting.terms, decision.text, item.item.title
+        return may_carry(brief.outcome) and looks_like_appointment(
+            self.meeting.terms, brief.decision.text, item.item.title
         )
 
 

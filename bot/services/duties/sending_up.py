@@ -131,7 +131,9 @@ def sending(tx: Transaction, query: SendingQuery) -> SendingBrief | None:
         owed=owed,
         chosen=next((duty for duty in owed if duty.key == query.duty), None),
         decided=tuple(
-            line for line in closed if line.closed_at and line.closed_at > since and _is_unrestricted(tx, line.id)
+            line
+            for line in closed
+            if line.closed_at and line.closed_at > since and _is_unrestricted(tx, line.decision.id)
         ),
         budgets=budgets_now(tx, body),
         refusal=_check_sender(tx, body, query.act.person),

@@ -31,16 +31,12 @@ class OpenVotesQuery:
 class OpenVote:
     """An open vote as the person may see it."""
 
-    id: str
-    ref: str
-    title: str
+    decision: Decision
     committee: str
     own_ruling: bool
     """Members decide for themselves whether they vote."""
     declared: bool
     """The person has already declared an interest in it."""
-    body: str = ""
-    confidential: bool = False
 
 
 def list_open_votes(tx: Transaction, query: OpenVotesQuery) -> tuple[OpenVote, ...]:
@@ -53,14 +49,10 @@ def list_open_votes(tx: Transaction, query: OpenVotesQuery) -> tuple[OpenVote, .
     open_votes.sort(key=lambda vote: (vote.channel is not Channel.MEETING, vote.closes_at or now, vote.opened_at))
     return tuple(
         OpenVote(
-            id=decision.id,
-            ref=decision.ref,
-            title=decision_told(tx, decision, person).title,
+            decision=decision_told(tx, decision, person),
             committee=body.name,
             own_ruling=tx.terms_on(decision).conflicts.members_decide,
             declared=has_declared(tx, decision.id, person),
-            body=body.id,
-            confidential=decision.confidential is not None,
         )
         for decision in open_votes
         if (body := tx.body(decision.body)) is not None

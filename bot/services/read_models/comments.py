@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from bot.services.people.confidence import can_read_in_confidence
 from bot.services.people.recusals import recusals_on
@@ -26,10 +26,10 @@ class CommentBrief:
     """Its author may not vote, because of an interest."""
 
 
-def describe_comments(tx: Transaction, decision: Decision, reader: str) -> dict[str, Any]:
-    """Return the fields of a decision's brief for its comments. An empty `reader` means the channel."""
+def describe_comments(tx: Transaction, decision: Decision, reader: str) -> tuple[tuple[CommentBrief, ...], int]:
+    """Return the comments that the reader may see, and how many there are. An empty `reader` means the channel."""
     if not (comments := tx.comments(decision.id)):
-        return {}
+        return (), 0
     has_confidential = any(comment.is_confidential for comment in comments)
     reads_all = has_confidential and can_read_in_confidence(tx, decision, reader)
     people, recusals = tx.people({comment.person for comment in comments}), recusals_on(tx, decision.id)
@@ -45,4 +45,4 @@ def describe_comments(tx: Transaction, decision: Decision, reader: str) -> dict[
         for comment in comments
         if reads_all or not comment.is_confidential
     )
-    return {"comments": visible, "comment_count": len(comments)}
+    return visible, len(comments)

@@ -17,8 +17,8 @@ from bot.services.record.status_facts import is_awaiting_chair, loses_ties
 from storage.facts import (
     Body,
     Budget,
-    DecisionState,
-    InError,
+    Conflict,
+    Decision,
     LodgedProxy,
     Meeting,
     Nomination,
@@ -34,7 +34,7 @@ if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.rules.facts.findings import Outcome
-    from bot.rules.facts.record import Channel, Choice, Entry, Ruling
+    from bot.rules.facts.record import Choice, Entry
     from bot.rules.forecast.standing import Outlook
     from bot.rules.terms.parts import Terms
     from bot.services.alternates.vote_stand_ins import StandIn
@@ -53,7 +53,6 @@ if TYPE_CHECKING:
     from bot.services.record.unchecked_rules import HeldResult
     from bot.services.record.withdrawn_actions import Withdrawal
     from storage.facts.meeting_entries import MeetingEntry
-    from storage.facts.record_corrections import Hold
     from storage.facts.stating import RuleAnswer
 
 
@@ -121,26 +120,13 @@ class SeatBrief:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ConflictBrief:
-    """An interest declared by a member (`of_member`) or an alternate. Its text is public (clause 3.2.7)."""
+    """An interest declared by a member or an alternate. Its text is public (clause 3.2.7)."""
 
-    id: str
-    seat: str
-    declared_by: str
-    kind: str
-    nature: str
-    declared_at: datetime
-    ruling: Ruling | None
-    ruled_by: str | None
-    ruled_at: datetime | None = None
+    declaration: Conflict
     asked: str | None
     """The person who must rule on it. None if it has been ruled on, or no one is eligible to rule."""
     asked_as: str = ""
     """That person's capacity: chair, vice-chair, alternate or secretariat."""
-    of_member: bool = True
-    raised_by: str | None = None
-    """The person in the chair, if they asked the member to abstain."""
-    in_error: InError | None = None
-    recorded_by: str | None = None
     rulers: tuple[str, ...] | None = None
     """Everyone who can give or change the ruling now. It is only read for the request to rule."""
     entered_by: str | None = None
@@ -168,32 +154,118 @@ class Replaced:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class DecisionBrief:
-    """Everything that a card, a result or an explanation shows."""
+class CastingBrief:
+    """The casting vote on a tie."""
 
-    id: str
-    ref: str
+    by: str | None = None
+    """Who can give it on a waiting tie: "" if no one can, and by default the person who presides."""
+    until: datetime | None = None
+    """When it lapses, if it does."""
+    is_on_hold: bool = False
+    """It waits for a ruling on an interest that its holder declared before the vote closed."""
+    held_by: frozenset[str] = frozenset()
+    """The seats whose interests, declared before the close, it waits for or lapsed waiting for."""
+    has_passed: bool = False
+    """The casting vote that was given or left unused was not the Chair's own."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SigningBrief:
+    """The signature that a decision waits for."""
+
+    signatories: tuple[str, ...] = ()
+    """Who is asked to sign."""
+    asked_at: datetime | None = None
+    """When the signature was first requested."""
+    unsigned: Naming | None = None
+    """Who can name a signatory, if no one in post may sign."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RatifyingBrief:
+    """The meeting that is asked to ratify a decision, or its answer."""
+
+    asked_meeting: Meeting | None = None
+    """The meeting, now due, that is asked."""
+    answered: Answered | None = None
+    """That meeting's answer, if the answer had to wait for a ruling."""
+    at: datetime | None = None
+    """The start of the meeting that ratified the decision or refused to."""
+    names: Mapping[str, str] = field(default_factory=dict)
+    """The name of the person who was in each seat at that meeting: its member or a deputy."""
+    refusal_count: Outcome | None = None
+    """The vote in which the meeting refused, if the votes were counted."""
+    is_unannounced: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordingBrief:
+    """The votes that a secretary recorded for members."""
+
+    votes: tuple[RecordedVote, ...] = ()
+    """Only the member and the recorder see the evidence."""
+    taken_down: frozenset[str] = frozenset()
+    """The references of the recorded votes that still count."""
+    counted_by: str = ""
+    """Who recorded the votes as a count without names, if anyone did."""
+    meeting_at: datetime | None = None
+    """For a motion with recorded votes, when its meeting was held."""
+    endings: Endings = NO_ENDINGS
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ConfirmingBrief:
+    """A second person's confirmation of what was recorded."""
+
+    entry: Entry | None = None
+    """Whether the record is still to be confirmed, or was refused."""
+    entered_by: tuple[str, ...] = ()
+    """Who recorded it, while that can be confirmed or withdrawn."""
+    has_late_departure: bool = False
+    confirmers: tuple[str, ...] = ()
+    can_withdraw_entry: bool = False
+    to_confirm: tuple[WaitingEntry, ...] = ()
+    """The results that the reader is asked to confirm in the same request as this one, which is among them."""
+    waiting_answer: MeetingEntry | None = None
+    """A meeting's answer on ratification that is still to be confirmed."""
+    is_unannounced: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UncheckedBrief:
+    """The rules that Quorate can't check, and that someone confirms instead."""
+
+    answers: tuple[RuleAnswer, ...] = ()
+    confirmers: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    """Who is asked about each rule that the result waits for, by the rule's ID."""
+    to_confirm: tuple[HeldResult, ...] = ()
+    """The results whose rules the reader is asked about in the same request as this one, which is among them."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DecisionBrief:
+    """Everything that a card, a result or an explanation shows.
+
+    Show the decision's `current_state` and `judged_as`. Its own `outcome` is the one that was announced.
+    """
+
+    decision: Decision
+    """It is redacted, with the rest of the brief, if the reader may not read it."""
+    casting: CastingBrief
+    signing: SigningBrief
+    ratifying: RatifyingBrief
+    recording: RecordingBrief
+    confirming: ConfirmingBrief
+    unchecked: UncheckedBrief
     body: Body
-    title: str
-    text: str
-    decision_class: str
     class_title: str
-    channel: Channel
     amount_pence: int | None
-    reason: str
-    plan_line: str
-    opened_by: str
-    opened_at: datetime
-    closes_at: datetime | None
-    zone: str
-    state: DecisionState
-    closed_at: datetime | None
+    """The cost to show: the decision's own, or else one that a member has reported."""
     terms: Terms
     outlook: Outlook | None
     """The state of the open vote: turnout, quorum and who has yet to vote. None once closed or withdrawn."""
     outcome: Outcome | None
     """The current outcome, including later signatures and ratification. None until it is closed."""
-    announced: Outcome | None
     seats: tuple[SeatBrief, ...]
     conflicts: tuple[ConflictBrief, ...]
     nominations: tuple[Nomination, ...]
@@ -202,10 +274,6 @@ class DecisionBrief:
     signature: Signature | None
     ratification: Ratification | None
     next_meeting: Meeting | None
-    asked_meeting: Meeting | None = None
-    """The meeting, now due, that is asked to ratify the decision."""
-    answered: Answered | None = None
-    """That meeting's answer, if the answer had to wait for a ruling."""
     reader: ReaderBrief | None
     attendees: Mapping[str, str]
     votes_received: int = 0
@@ -225,12 +293,6 @@ class DecisionBrief:
     comment_count: int = 0
     steps: tuple[Step, ...] = ()
     money: MoneyBrief | None = None
-    recorded: tuple[RecordedVote, ...] = ()
-    """The votes that a secretary recorded. Only the member and the recorder see the evidence."""
-    taken_down: frozenset[str] = frozenset()
-    """The references of the recorded votes that still count."""
-    counted_by: str = ""
-    """Who recorded the votes as a count without names, if anyone did."""
     reached: HowReached = NOTHING_UNUSUAL
     presiding: str | None = None
     """The person in the chair for this decision now, or None if no one is eligible."""
@@ -238,15 +300,8 @@ class DecisionBrief:
     """It is read with the names, for an open vote on which a member can stand in for the Chair."""
     opened_for: str = ""
     """The name of the absent officer whose deputy started the vote."""
-    opened_as: str = ""
-    """The class that it was opened under. `decision_class` differs if it was later found to involve spending."""
     dispute: Dispute | None = None
     """Objections to recorded votes that were made after the close."""
-    endings: Endings = NO_ENDINGS
-    unsigned: Naming | None = None
-    """Who can name a signatory, if a signature is needed and no one in post may sign."""
-    signatories: tuple[str, ...] = ()
-    """Who is asked to sign, while a signature is waited for."""
     room: Room | None = None
     """For a motion at a meeting, who is present or was present at the close."""
     in_place_of: Replaced | None = None
@@ -256,10 +311,6 @@ class DecisionBrief:
     """The funding details other than the amount."""
     balances: SigningBalances | None = None
     """What would be left in the budget today. Only filled in for a reader who is asked to sign."""
-    confidential: str | None = None
-    """The reason that it is confidential, or None if it is not."""
-    consulted: str | None = None
-    papers: str | None = None
     was_urgent: bool = False
     """It has ended, and was an urgent vote."""
     upload_count: int = 0
@@ -268,9 +319,6 @@ class DecisionBrief:
     check: str = ""
     """The verification code of a closed decision: four words that change if the record is altered."""
     periods: Periods = NO_PERIODS
-    corrected_as: str | None = None
-    """The reference of the corrected decision, if this one was withdrawn because of a mistake."""
-    earlier_titles: tuple[str, ...] = ()
     withdrawal: Withdrawal | None = None
     """Who withdrew a chair's action, when and why."""
     corrects: str = ""
@@ -289,88 +337,47 @@ class DecisionBrief:
     """By decision ID, for each decision in the reader's request to sign or confirm."""
     denied_links: tuple[DeniedLink, ...] = ()
     """For a chair's action: the other matters in which the person who took it has a conflict."""
-    casting_by: str | None = None
-    """Who can give the casting vote on a waiting tie: "" if no one can, and by default the person who presides."""
-    casting_until: datetime | None = None
-    """When that casting vote lapses, if it does."""
-    is_casting_on_hold: bool = False
-    """That casting vote waits for a ruling on an interest that its holder declared before the vote closed."""
-    casting_held_by: frozenset[str] = frozenset()
-    """The seats whose interests, declared before the close, the casting vote waits for or lapsed waiting for."""
-    has_casting_passed: bool = False
-    """The casting vote that was given or left unused was not the Chair's own."""
     rejected_as: str = ""
     """For a chair's action: the reference of the decision in which members rejected the same matter."""
-    signature_asked_at: datetime | None = None
-    """When the signature that it waits for was first requested."""
     dated_at: datetime | None = None
     """For a motion: a time on the day of its meeting, to show in place of the times of entry."""
-    ratified_at: datetime | None = None
-    """The start of the meeting that ratified it or refused to."""
-    ratified_by: Mapping[str, str] = field(default_factory=dict)
-    """The name of the person who was in each seat at that meeting: its member or a deputy."""
     referred_to: Meeting | None = None
     """The meeting whose agenda has it, if it was referred or deferred."""
     proposed_by: str = ""
     """The member who proposed it, if someone else started the vote. It is read with the outlook or result."""
-    meeting_at: datetime | None = None
-    """For a motion with recorded votes, when its meeting was held."""
-    entry: Entry | None = None
-    """Whether its record is still to be confirmed by a second person, or was refused."""
-    hold: Hold | None = None
-    entered_by: tuple[str, ...] = ()
-    has_late_departure: bool = False
-    """Who recorded it, while that can be confirmed or withdrawn."""
-    refusal_count: Outcome | None = None
-    """The vote in which a meeting refused to ratify it, if the votes were counted."""
-    waiting_answer: MeetingEntry | None = None
-    """A meeting's answer on ratification that is still to be confirmed."""
-    is_ratification_unannounced: bool = False
-    is_unannounced: bool = False
     compromise: str = ""
-    can_withdraw_entry: bool = False
-    confirmers: tuple[str, ...] = ()
-    cost_confirmed_by: str = ""
-    """Who confirmed the cost, or that there is none, when the text named another amount."""
-    to_confirm: tuple[WaitingEntry, ...] = ()
-    """The results that the reader is asked to confirm in the same request as this one, which is among them."""
-    rescinds: bool = False
-    """It rescinds the decision in `in_place_of`."""
-    rule_answers: tuple[RuleAnswer, ...] = ()
-    rule_confirmers: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
-    """Who is asked about each unchecked rule that the result waits for, by the rule's ID."""
     also_to_ratify: tuple[DecisionBrief, ...] = ()
     """The same meeting's other decisions. They are loaded only for a prompt to ratify."""
-    rules_to_confirm: tuple[HeldResult, ...] = ()
-    """The results whose rules the reader is asked about in the same request as this one, which is among them."""
 
     @property
     def status(self) -> DecisionStatus:
-        return derive_status(self.state, self.outcome, self.dispute, self.conditions)
+        return derive_status(self.decision.current_state, self.outcome, self.dispute, self.conditions)
 
     @property
     def conditions(self) -> Conditions:
         """What `read_conditions` reads, which the brief already has in more detail."""
         terms = self.terms
         return Conditions(
-            is_chairs_action=bool(terms.channels[self.channel].alone),
+            is_chairs_action=bool(terms.channels[self.decision.channel].alone),
             is_delegated=terms.is_urgent_delegated,
-            is_spending=bool(self.amount_pence) or (terms.classes[self.decision_class].financial and not self.rescinds),
+            is_spending=bool(self.amount_pence)
+            or (terms.classes[self.decision.judged_as].financial and not self.decision.rescinds),
             is_unauthorised=self.spending is not None and self.spending.is_unauthorised,
             is_declined=self.signature is not None and not self.signature.signed,
             needs_approval=bool(self.approvals),
-            awaits_chair=is_awaiting_chair(terms, self.announced, self.steps),
-            has_waiting_refusal=self.waiting_answer is not None and self.waiting_answer.kind == "not-ratified",
-            has_casting_lapsed=self.casting_by == "",
+            awaits_chair=is_awaiting_chair(terms, self.decision.outcome, self.steps),
+            has_waiting_refusal=self.confirming.waiting_answer is not None
+            and self.confirming.waiting_answer.kind == "not-ratified",
+            has_casting_lapsed=self.casting.by == "",
             loses_ties=loses_ties(terms),
-            is_unannounced=self.is_unannounced,
-            is_ratification_unannounced=self.is_ratification_unannounced,
+            is_unannounced=self.confirming.is_unannounced,
+            is_ratification_unannounced=self.ratifying.is_unannounced,
             compromise=self.compromise,
         )
 
     @property
     def needs_signature(self) -> bool:
-        return self.terms.classes[self.decision_class].needs_signature and not self.rescinds
+        return self.terms.classes[self.decision.judged_as].needs_signature and not self.decision.rescinds
 
     @property
     def is_being_recorded(self) -> bool:
@@ -380,8 +387,8 @@ class DecisionBrief:
     @property
     def casting_voter(self) -> str | None:
         """The person who can give the casting vote now, or None if there is no tie or no such person."""
-        if self.casting_by is not None:
-            return self.casting_by or None
+        if self.casting.by is not None:
+            return self.casting.by or None
         return self.presiding if self.outcome and Waiting.CASTING_VOTE in self.outcome.waiting_for else None
 
     @property
@@ -405,30 +412,22 @@ class DecisionBrief:
 class RegisterLine:
     """One line of the register of decisions."""
 
-    id: str
-    ref: str
+    decision: Decision
+    """It is redacted if the reader may not read it."""
     body: Body
-    title: str
-    decision_class: str
     class_title: str
-    channel: Channel
     amount_pence: int | None
-    state: DecisionState
+    """As in `DecisionBrief`."""
     opened_at: datetime
-    closes_at: datetime | None
     outcome: Outcome | None
     """The current outcome, or None until it is closed."""
     closed_at: datetime | None = None
     """This and `opened_at` are for showing, so a motion's are on the day of its meeting."""
     dispute: Dispute | None = None
-    corrected_as: str | None = None
-    is_confidential: bool = False
     withdrawal: Withdrawal | None = None
     conditions: Conditions = NO_CONDITIONS
-    zone: str = "Europe/London"
     currency: str = STERLING
-    text: str = ""
 
     @property
     def status(self) -> DecisionStatus:
-        return derive_status(self.state, self.outcome, self.dispute, self.conditions)
+        return derive_status(self.decision.current_state, self.outcome, self.dispute, self.conditions)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import CastingEnd, Channel
@@ -28,7 +28,18 @@ from bot.services.people.presiding import Presider, presider, presiding_over
 from bot.services.people.seats import map_successors
 from bot.services.people.stays import map_deputies_at, map_members_at
 from bot.services.read_models.comments import describe_comments
-from bot.services.read_models.decision import ConflictBrief, DecisionBrief, Replaced, SeatBrief
+from bot.services.read_models.decision import (
+    CastingBrief,
+    ConfirmingBrief,
+    ConflictBrief,
+    DecisionBrief,
+    RatifyingBrief,
+    RecordingBrief,
+    Replaced,
+    SeatBrief,
+    SigningBrief,
+    UncheckedBrief,
+)
 from bot.services.read_models.readers import ReaderBrief, add_correcting, add_extending, add_register_matches, reader_on
 from bot.services.read_models.seats import seat_briefs
 from bot.services.read_models.withheld import decision_shown
@@ -82,14 +93,14 @@ from bot.services.record.withdrawn_actions import describe_withdrawal
 from storage.facts import DecisionState, ItemState
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Iterable
     from datetime import datetime
 
     from bot.rules.facts.findings import Outcome
     from bot.rules.facts.record import Choice
     from bot.rules.forecast.standing import Outlook
     from bot.rules.terms.parts import Terms
-    from storage.facts import Conflict, Decision, LodgedProxy, Ratification, RecordedVote
+    from storage.facts import Conflict, Decision, LodgedProxy, Meeting, Ratification, RecordedVote
     from storage.transaction import Transaction
 
 _MOMENT = timedelta(microseconds=1)
@@ -113,52 +124,88 @@ def brief_of(
 
     Others' votes appear only if the terms show them. `reckon` adds names and the slow outlook, `names` only names.
     """
-    is_full = reckon or decision.state is DecisionState.CLOSED
+    is_open, is_closed = decision.state is DecisionState.OPEN, decision.state is DecisionState.CLOSED
+    is_full, has_outlook = reckon or is_closed, reckon and is_open
     names, viewer = names or is_full, reader or (EVERYONE if decision.confidential is None else tx.act.person)
     facts, body, terms = load_facts(tx, decision), get_body(tx, decision), _read_terms(tx, decision)
-    outcome, presiding, recorded = outcome_now(tx, facts), presider(tx, decision, terms), _recorded(tx, facts, reader)
-    signing, reached = _describe_signing(tx, facts, terms, outcome), _read_reached(tx, decision, outcome)
-    has_outlook = reckon and decision.state is DecisionState.OPEN
+    outcome, presiding = outcome_now(tx, facts), presider(tx, decision, terms)
+    signing, recording = _describe_signing(tx, facts, terms, outcome), _describe_recording(tx, facts, reader)
+    reached = _read_reached(tx, decision, outcome)
     seats = _add_successors(tx, facts, terms, _list_seats(tx, facts, terms, outcome, reached))
-    others = (*reached.officers, *(seat.successor for seat in seats if seat.successor))
+    proposer = find_proposer(tx, decision) if is_full and decision.channel is not Channel.URGENT else ""
+    others = (proposer, *reached.officers, *(seat.successor for seat in seats if seat.successor))
+    budgets, preset = find_report_options(tx, body, decision) if is_open and not decision.amount_pence else ((), "")
+    comments, comment_count = describe_comments(tx, decision, reader or "") if is_full else ((), 0)
     brief = DecisionBrief(
-        **_describe_opening(tx, decision, terms),
+        decision=decision,
+        casting=_describe_casting(tx, facts, outcome, now),
+        signing=signing,
+        ratifying=_describe_ratifying(tx, facts, outcome, now, with_names=names),
+        recording=recording,
+        confirming=_describe_confirming(tx, facts, reader),
+        unchecked=_describe_unchecked(tx, facts, reader) if terms.unchecked else UncheckedBrief(),
+        body=body,
+        terms=terms,
+        class_title=get_class_title(terms, decision.judged_as),
+        opened_for=_name_covered_officer(tx, decision),
+        proposed_by=proposer,
+        dated_at=date_decision(tx, decision) if decision.channel is Channel.MEETING else None,
+        upload_count=len((decision.uploads or "").split()),
+        comments=comments,
+        comment_count=comment_count,
+        # Money.
+        amount_pence=with_cost(tx, decision).amount_pence,
+        spending=find_spending_status(tx, decision),
+        budgets=budgets,
+        preset_budget=preset,
         funding=funding_of(tx, decision, reader=viewer),
-        balances=read_signing_balances(tx, decision, viewer) if reader in signing.get("signatories", ()) else None,
-        outlook=_build_outlook(facts, terms, reader, now, certainty=certainty) if has_outlook else None,
-        outcome=outcome,
-        announced=decision.outcome,
+        balances=read_signing_balances(tx, decision, viewer) if reader in signing.signatories else None,
+        money=money_brief(tx, decision, presiding.person if presiding else None),
+        # People.
+        reader=_describe_reader(tx, facts, reader, presiding, in_full=reckon) if reader else None,
+        presiding=presiding.person if presiding else None,
         seats=seats,
+        room=facts.room,
+        attendees=tx.attendees(body.id),
+        names=_load_names(tx, facts, signing, recording, others) if names else {},
         conflicts=_list_conflicts(tx, facts, terms),
         nominations=facts.nominations,
         proxies=_list_proxies(facts, terms, reader),
+        free_proxies=frozenset(proxy.id for proxy in facts.proxies if proxy.instruction is None),
+        chosen=_find_proxy_choices(facts, reader),
+        # The vote.
+        outlook=_build_outlook(facts, terms, reader, now, certainty=certainty) if has_outlook else None,
+        periods=_describe_periods(tx, facts, outcome, now, in_full=reckon),
+        votes_received=len(facts.responded),
+        outstanding=list_outstanding_votes(terms, facts) if is_open else (),
+        consenting=facts.consenting,
+        needs_no_vote=facts.needs_no_vote,
+        statements=facts.statements,
+        steps=facts.steps,
+        # How it ended, and what followed.
+        outcome=outcome,
+        reached=reached,
+        check=words_at_close(tx, decision.id) if is_closed else "",
+        was_urgent=not is_open and is_urgent(terms, decision),
+        approvals=approvals_missing(tx, decision),
         signature=facts.signature,
         ratification=None if facts.fallen else facts.ratification,
         next_meeting=next(iter(tx.meetings(body.id, after=now)), None),
-        **(_describe_ratifying(tx, facts, now) if _ratifies(outcome) else {"asked_meeting": None, "answered": None}),
-        reader=_describe_reader(tx, facts, reader, presiding, in_full=reckon) if reader else None,
-        attendees=tx.attendees(body.id),
-        **_describe_turnout(facts, terms),
-        chosen=_find_proxy_choices(facts, reader),
-        **(_name_people(tx, facts, signing, recorded, others, with_proposer=is_full) if names else {}),
-        **_describe_stage(facts) | (describe_comments(tx, decision, reader or "") if is_full else {}),
-        money=money_brief(tx, decision, presiding.person if presiding else None),
-        **_describe_recorded(tx, facts, recorded),
-        presiding=presiding.person if presiding else None,
-        dispute=dispute_of(tx, facts),
+        referred_to=_find_referral_meeting(tx, facts, outcome),
         compromise=find_compromise(tx, decision, outcome),
-        **signing,
-        **_describe_casting(tx, facts, outcome, now),
-        **_describe_entry(tx, facts, reader) | (_describe_unchecked(tx, facts, reader) if terms.unchecked else {}),
-        **_find_later_meetings(tx, facts, outcome),
-        ratified_by=_name_ratifiers(tx, facts.ratification) if names and facts.ratification else {},
-        reached=reached,
-        periods=_describe_periods(tx, facts, outcome, now, in_full=reckon),
+        dispute=dispute_of(tx, facts),
+        withdrawal=describe_withdrawal(tx, decision),
+        can_restart=_can_restart(tx, decision),
+        # Other decisions.
+        in_place_of=_describe_replaced(tx, decision),
+        corrects=_find_corrected(tx, decision),
+        rejected_as=find_rejection(tx, decision),
+        denied_links=list_denied_links(tx, decision),
     )
-    brief = _add_item_uploads(tx, decision, _add_correcting(tx, brief))
-    brief = _add_stand_in(tx, facts, brief) if names and decision.state is DecisionState.OPEN else brief
+    brief = _add_item_uploads(tx, _add_correcting(tx, brief))
+    brief = _add_stand_in(tx, facts, brief) if names and is_open else brief
     brief = _add_rulings_to_change(tx, brief) if has_outlook and certainty and reader == tx.act.person else brief
-    return decision_shown(tx, _add_interest_notes(tx, decision, brief), decision, reader or tx.act.person)
+    return decision_shown(tx, _add_interest_notes(tx, brief), decision, reader or tx.act.person)
 
 
 def _list_seats(
@@ -195,7 +242,9 @@ def _add_stand_in(tx: Transaction, facts: DecisionFacts, brief: DecisionBrief) -
 def _add_rulings_to_change(tx: Transaction, brief: DecisionBrief) -> DecisionBrief:
     if brief.reader is None:
         return brief
-    changeable = list_changeable_rulings(tx, (conflict.id for conflict in brief.conflicts if conflict.ruling))
+    changeable = list_changeable_rulings(
+        tx, (conflict.declaration.id for conflict in brief.conflicts if conflict.declaration.ruling)
+    )
     return replace(brief, reader=replace(brief.reader, rulings_to_change=changeable))
 
 
@@ -205,21 +254,24 @@ def _add_correcting(tx: Transaction, brief: DecisionBrief) -> DecisionBrief:
     return replace(brief, reader=add_correcting(tx, brief.dispute, brief.reader))
 
 
-def _add_item_uploads(tx: Transaction, decision: Decision, brief: DecisionBrief) -> DecisionBrief:
+def _add_item_uploads(tx: Transaction, brief: DecisionBrief) -> DecisionBrief:
     """Count the agenda's papers for the signatory of a motion that has been decided."""
     if brief.reader is None or not brief.reader.is_signatory or brief.outcome is None:
         return brief
-    uploads = list_signatory_uploads(tx, decision, brief.reader.person.id)
+    uploads = list_signatory_uploads(tx, brief.decision, brief.reader.person.id)
     return replace(brief, upload_count=brief.upload_count + len(uploads))
 
 
-def _add_interest_notes(tx: Transaction, decision: Decision, brief: DecisionBrief) -> DecisionBrief:
+def _add_interest_notes(tx: Transaction, brief: DecisionBrief) -> DecisionBrief:
     if brief.reader is None or brief.outcome is None:
         return brief
-    reader = brief.reader.person.id
-    asked = [*(entry.decision for entry in brief.to_confirm), *(held.decision for held in brief.rules_to_confirm)]
+    decision, reader = brief.decision, brief.reader.person.id
+    asked = [
+        *(entry.decision for entry in brief.confirming.to_confirm),
+        *(held.decision for held in brief.unchecked.to_confirm),
+    ]
     confirms_as_chair = reader == brief.presiding and awaits_chair(tx, decision, brief.terms, brief.outcome)
-    if confirms_as_chair or reader in brief.signatories:
+    if confirms_as_chair or reader in brief.signing.signatories:
         asked.append(decision)
     return replace(brief, interest_notes={listed.id: list_interest_notes(tx, listed) for listed in asked})
 
@@ -238,57 +290,36 @@ def _describe_periods(
     return replace(periods, closes_early=True, is_closing=in_full and is_in_last_wait(tx, facts))
 
 
-def _describe_ratifying(tx: Transaction, facts: DecisionFacts, now: datetime) -> dict[str, Any]:
-    return {"asked_meeting": may_be_asked(tx, facts.decision, now), "answered": answered(tx, facts)}
+def _describe_ratifying(
+    tx: Transaction, facts: DecisionFacts, outcome: Outcome | None, now: datetime, *, with_names: bool
+) -> RatifyingBrief:
+    decision, answer = facts.decision, facts.ratification
+    is_awaited = outcome is not None and Waiting.RATIFICATION in outcome.waiting_for
+    return RatifyingBrief(
+        asked_meeting=may_be_asked(tx, decision, now) if is_awaited else None,
+        answered=answered(tx, facts) if is_awaited else None,
+        at=date_ratification(tx, answer) if answer else None,
+        names=_name_ratifiers(tx, answer) if answer and with_names else {},
+        refusal_count=count_refusal(tx, decision, answer) if answer else None,
+        is_unannounced=answer is not None and is_ratification_unannounced(tx, decision),
+    )
 
 
-def _name_people(
-    tx: Transaction,
-    facts: DecisionFacts,
-    signing: Mapping[str, Any],
-    recorded: tuple[RecordedVote, ...],
-    officers: Iterable[str],
-    *,
-    with_proposer: bool,
-) -> dict[str, Any]:
-    is_shown = with_proposer and facts.decision.channel is not Channel.URGENT
-    proposer = find_proposer(tx, facts.decision) if is_shown else ""
-    return {"proposed_by": proposer, "names": _load_names(tx, facts, signing, recorded, (proposer, *officers))}
-
-
-def _describe_recorded(tx: Transaction, facts: DecisionFacts, recorded: tuple[RecordedVote, ...]) -> dict[str, Any]:
-    meeting = tx.meeting(facts.room.meeting) if recorded and facts.room else None
-    return {
-        "recorded": recorded,
-        "endings": read_endings(tx, facts),
-        "counted_by": _find_counter(tx, facts),
-        "meeting_at": meeting.held_at if meeting else None,
-        "taken_down": frozenset(vote.ballot for vote in recorded).intersection(facts.live_votes if recorded else ()),
-    }
+def _describe_recording(tx: Transaction, facts: DecisionFacts, reader: str | None) -> RecordingBrief:
+    votes = _recorded(tx, facts, reader)
+    meeting = tx.meeting(facts.room.meeting) if votes and facts.room else None
+    return RecordingBrief(
+        votes=votes,
+        taken_down=frozenset(vote.ballot for vote in votes).intersection(facts.live_votes if votes else ()),
+        counted_by=_find_counter(tx, facts),
+        meeting_at=meeting.held_at if meeting else None,
+        endings=read_endings(tx, facts),
+    )
 
 
 def _find_counter(tx: Transaction, facts: DecisionFacts) -> str:
     stored = tx.unnamed_count(facts.decision.id) if facts.unnamed else None
     return stored.recorded_by if stored else ""
-
-
-def _describe_stage(facts: DecisionFacts) -> dict[str, Any]:
-    return {
-        "consenting": facts.consenting,
-        "needs_no_vote": facts.needs_no_vote,
-        "statements": facts.statements,
-        "steps": facts.steps,
-        "room": facts.room,
-    }
-
-
-def _describe_turnout(facts: DecisionFacts, terms: Terms) -> dict[str, Any]:
-    is_open = facts.decision.state is DecisionState.OPEN
-    return {
-        "votes_received": len(facts.responded),
-        "free_proxies": frozenset(proxy.id for proxy in facts.proxies if proxy.instruction is None),
-        "outstanding": list_outstanding_votes(terms, facts) if is_open else (),
-    }
 
 
 def _describe_replaced(tx: Transaction, decision: Decision) -> Replaced | None:
@@ -326,56 +357,54 @@ def _describe_replaced(tx: Transaction, decision: Decision) -> Replaced | None:
     )
 
 
-def _describe_casting(tx: Transaction, facts: DecisionFacts, outcome: Outcome | None, now: datetime) -> dict[str, Any]:
+def _describe_casting(tx: Transaction, facts: DecisionFacts, outcome: Outcome | None, now: datetime) -> CastingBrief:
     """Return who has the casting vote on a waiting tie, and until when, or else whose it was."""
     if not needs_casting_vote(tx, facts.decision, outcome):
         voter = find_casting_voter(tx, facts) if facts.casting_ended is CastingEnd.LAPSED else None
-        return {"has_casting_passed": has_casting_passed(tx, facts), "casting_held_by": _list_held_by(facts, voter)}
+        return CastingBrief(has_passed=has_casting_passed(tx, facts), held_by=_list_held_by(facts, voter))
     voter = find_casting_voter(tx, facts) if find_casting_end(tx, facts, now) is None else None
-    return {
-        "casting_by": voter.person if voter else "",
-        "casting_until": find_casting_deadline(tx, facts),
-        "is_casting_on_hold": voter is not None and is_awaiting_ruling(tx, facts, voter),
-        "casting_held_by": _list_held_by(facts, voter),
-    }
+    return CastingBrief(
+        by=voter.person if voter else "",
+        until=find_casting_deadline(tx, facts),
+        is_on_hold=voter is not None and is_awaiting_ruling(tx, facts, voter),
+        held_by=_list_held_by(facts, voter),
+    )
 
 
 def _list_held_by(facts: DecisionFacts, voter: Presider | None) -> frozenset[str]:
     return frozenset(conflict.seat for conflict in list_unruled_interests(facts, voter)) if voter else frozenset()
 
 
-def _describe_unchecked(tx: Transaction, facts: DecisionFacts, reader: str | None) -> dict[str, Any]:
+def _describe_unchecked(tx: Transaction, facts: DecisionFacts, reader: str | None) -> UncheckedBrief:
     asked, confirmers = map_rule_confirmers(tx, facts.decision), dict[str, tuple[str, ...]]()
     for person, rules in asked.items():
         confirmers |= {rule.id: (*confirmers.get(rule.id, ()), person) for rule in rules}
     held = list_held_results(tx, facts.decision, reader) if reader and reader in asked else ()
-    return {"rule_answers": facts.rule_answers, "rule_confirmers": confirmers, "rules_to_confirm": held}
+    return UncheckedBrief(answers=facts.rule_answers, confirmers=confirmers, to_confirm=held)
 
 
-def _describe_entry(tx: Transaction, facts: DecisionFacts, reader: str | None) -> dict[str, Any]:
+def _describe_confirming(tx: Transaction, facts: DecisionFacts, reader: str | None) -> ConfirmingBrief:
     """Return who recorded a result that is to be confirmed, and who is asked to confirm what."""
     if facts.entry is None or not is_answerable(tx, facts.decision):
-        return {
-            "entry": facts.entry,
-            "hold": facts.decision.hold,
-            "waiting_answer": find_waiting_answer(tx, facts.decision),
-            "is_unannounced": is_unannounced(tx, facts.decision),
-        }
+        return ConfirmingBrief(
+            entry=facts.entry,
+            waiting_answer=find_waiting_answer(tx, facts.decision),
+            is_unannounced=is_unannounced(tx, facts.decision),
+        )
     confirmers = list_confirmers(tx, facts)
     requests: list[list[WaitingEntry]] = []
     if reader and reader in confirmers:
         requests = list_requests(tx, facts.room.meeting)[reader] if facts.room else [list_action_request(tx, facts)]
     own = (request for request in requests if any(entry.decision.id == facts.decision.id for entry in request))
-    return {
-        "entry": facts.entry,
-        "hold": facts.decision.hold,
-        "is_unannounced": is_unannounced(tx, facts.decision),
-        "entered_by": list_authors(facts),
-        "has_late_departure": bool(facts.departures),
-        "confirmers": confirmers,
-        "can_withdraw_entry": reader in list_withdrawers(tx, facts),
-        "to_confirm": tuple(next(own, ())),
-    }
+    return ConfirmingBrief(
+        entry=facts.entry,
+        is_unannounced=is_unannounced(tx, facts.decision),
+        entered_by=list_authors(facts),
+        has_late_departure=bool(facts.departures),
+        confirmers=confirmers,
+        can_withdraw_entry=reader in list_withdrawers(tx, facts),
+        to_confirm=tuple(next(own, ())),
+    )
 
 
 def _name_ratifiers(tx: Transaction, answer: Ratification) -> dict[str, str]:
@@ -386,86 +415,26 @@ def _name_ratifiers(tx: Transaction, answer: Ratification) -> dict[str, str]:
     return {seat: names[person] for seat, person in present.items() if person in names}
 
 
-def _find_later_meetings(tx: Transaction, facts: DecisionFacts, outcome: Outcome | None) -> dict[str, Any]:
-    """Return when a closed decision was put to a meeting for ratification, or the meeting that it was referred to."""
+def _find_referral_meeting(tx: Transaction, facts: DecisionFacts, outcome: Outcome | None) -> Meeting | None:
     decision = facts.decision
-    if facts.ratification is not None:
-        count = count_refusal(tx, decision, facts.ratification)
-        return {
-            "ratified_at": date_ratification(tx, facts.ratification),
-            "refusal_count": count,
-            "is_ratification_unannounced": is_ratification_unannounced(tx, decision),
-        }
-    if outcome is None or outcome.result not in (Result.REFERRED, Result.DEFERRED):
-        return {}
+    if facts.ratification is not None or outcome is None or outcome.result not in (Result.REFERRED, Result.DEFERRED):
+        return None
     listed = {item.meeting for item in tx.matter_items(decision.matter) if item.state is not ItemState.NOT_TAKEN}
     origin = facts.room.meeting if facts.room else None
     later = (
         meeting for meeting in tx.meetings(decision.body, after=date_decision(tx, decision)) if meeting.id != origin
     )
-    return {"referred_to": next((meeting for meeting in later if meeting.id in listed), None)}
+    return next((meeting for meeting in later if meeting.id in listed), None)
 
 
-def _ratifies(outcome: Outcome | None) -> bool:
-    return outcome is not None and Waiting.RATIFICATION in outcome.waiting_for
-
-
-def _describe_signing(tx: Transaction, facts: DecisionFacts, terms: Terms, outcome: Outcome | None) -> dict[str, Any]:
+def _describe_signing(tx: Transaction, facts: DecisionFacts, terms: Terms, outcome: Outcome | None) -> SigningBrief:
     """If a signature is awaited, return who is asked to sign, or who can name a signatory if there is none."""
     if outcome is None or Waiting.SIGNATURE not in outcome.waiting_for:
-        return {}
+        return SigningBrief()
     if signers := signatories(tx, terms, facts):
         asked_at = find_first_asked(tx, "signature-request", facts.decision, signers)
-        return {"signatories": signers, "signature_asked_at": asked_at}
-    return {"unsigned": naming_of(tx, get_body(tx, facts.decision), terms)}
-
-
-def _describe_opening(tx: Transaction, decision: Decision, terms: Terms) -> dict[str, Any]:
-    """Return the brief's fields for what was fixed at the opening, and for the decision's current state."""
-    may_become_spending = decision.state is DecisionState.OPEN and not decision.amount_pence
-    body = get_body(tx, decision)
-    budgets, preset = find_report_options(tx, body, decision) if may_become_spending else ((), "")
-    return {
-        "id": decision.id,
-        "ref": decision.ref,
-        "body": body,
-        "title": decision.title,
-        "earlier_titles": decision.titles[:-1],
-        "text": decision.text,
-        "decision_class": decision.judged_as,
-        "class_title": get_class_title(terms, decision.judged_as),
-        "opened_as": decision.decision_class,
-        "channel": decision.channel,
-        "amount_pence": with_cost(tx, decision).amount_pence,
-        "cost_confirmed_by": decision.cost_confirmed_by or "",
-        "spending": find_spending_status(tx, decision),
-        "reason": decision.reason,
-        "plan_line": decision.plan_line,
-        "budgets": budgets,
-        "preset_budget": preset,
-        "confidential": decision.confidential,
-        "consulted": decision.consulted,
-        "papers": decision.papers,
-        **_describe_uploads_and_restart(tx, decision, terms),
-        "corrected_as": decision.corrected_as,
-        "approvals": approvals_missing(tx, decision),
-        "opened_by": decision.opened_by,
-        "opened_for": _name_covered_officer(tx, decision),
-        "opened_at": decision.opened_at,
-        "closes_at": decision.closes_at,
-        "zone": decision.zone,
-        "state": decision.current_state,
-        "withdrawal": describe_withdrawal(tx, decision),
-        "corrects": _find_corrected(tx, decision),
-        "closed_at": decision.closed_at,
-        "dated_at": date_decision(tx, decision) if decision.channel is Channel.MEETING else None,
-        "check": words_at_close(tx, decision.id) if decision.state is DecisionState.CLOSED else "",
-        "terms": terms,
-        "rescinds": bool(decision.rescinds),
-        "in_place_of": _describe_replaced(tx, decision),
-        "rejected_as": find_rejection(tx, decision),
-        "denied_links": list_denied_links(tx, decision),
-    }
+        return SigningBrief(signatories=signers, asked_at=asked_at)
+    return SigningBrief(unsigned=naming_of(tx, get_body(tx, facts.decision), terms))
 
 
 def _name_covered_officer(tx: Transaction, decision: Decision) -> str:
@@ -482,13 +451,9 @@ def _find_corrected(tx: Transaction, decision: Decision) -> str:
     return earlier.ref if earlier is not None and earlier.corrected_as == decision.ref else ""
 
 
-def _describe_uploads_and_restart(tx: Transaction, decision: Decision, terms: Terms) -> dict[str, Any]:
+def _can_restart(tx: Transaction, decision: Decision) -> bool:
     is_withdrawn = decision.state is DecisionState.WITHDRAWN and decision.channel is Channel.REMOTE
-    return {
-        "upload_count": len((decision.uploads or "").split()),
-        "can_restart": is_withdrawn and not decision.corrected_as and not tx.opened_again(decision.id),
-        "was_urgent": decision.state is not DecisionState.OPEN and is_urgent(terms, decision),
-    }
+    return is_withdrawn and not decision.corrected_as and not tx.opened_again(decision.id)
 
 
 def _describe_reader(
@@ -534,21 +499,9 @@ def describe_conflict(
     presiding = presiding_over(tx, decision, terms, conflict) if pending else None
     is_settled = decision.state is not DecisionState.OPEN or conflict.in_error is not None
     return ConflictBrief(
-        id=conflict.id,
-        seat=conflict.seat,
-        declared_by=conflict.declared_by,
-        kind=conflict.kind,
-        nature=conflict.nature,
-        declared_at=conflict.declared_at,
-        ruling=conflict.ruling,
-        ruled_by=conflict.ruled_by,
-        ruled_at=conflict.ruled_at,
+        declaration=conflict,
         asked=presiding.person if presiding else None,
         asked_as=presiding.as_what if presiding else "",
-        of_member=conflict.bars_seat,
-        raised_by=conflict.raised_by,
-        recorded_by=conflict.recorded_by,
-        in_error=conflict.in_error,
         entered_by=find_recorder(tx, conflict, decision.matter) if is_settled else None,
     )
 
@@ -568,8 +521,8 @@ def _find_proxy_choices(facts: DecisionFacts, reader: str | None) -> dict[str, t
 def _load_names(
     tx: Transaction,
     facts: DecisionFacts,
-    signing: Mapping[str, Any],
-    recorded: tuple[RecordedVote, ...],
+    signing: SigningBrief,
+    recording: RecordingBrief,
     others: Iterable[str],
 ) -> dict[str, str]:
     """Return the names of the members, signatories and everyone who acted, as at the close if it is closed."""
@@ -578,14 +531,14 @@ def _load_names(
     acted += [step.person for step in (facts.signature, *facts.steps) if step is not None]
     acted += filter(None, [facts.decision.withdrawn_by])
     acted += [facts.decision.opened_by, *(conflict.declared_by for conflict in facts.conflicts)]
-    acted += filter(None, (*others, _find_counter(tx, facts), facts.decision.cost_confirmed_by))
-    acted += [entry.recorded_by for entry in (*recorded, facts.ratification) if entry is not None]
+    acted += filter(None, (*others, recording.counted_by, facts.decision.cost_confirmed_by))
+    acted += [entry.recorded_by for entry in (*recording.votes, facts.ratification) if entry is not None]
     acted += [who for conflict in facts.conflicts for who in (conflict.ruled_by, conflict.recorded_by) if who]
     if facts.decision.state is not DecisionState.OPEN:
         acted += filter(None, (find_recorder(tx, conflict, facts.decision.matter) for conflict in facts.conflicts))
     acted += [nomination.person for nomination in facts.nominations]
     acted += [*facts.alternates.values(), *(proxy.holder_person for proxy in facts.proxies)]
-    acted += signing["unsigned"].people if "unsigned" in signing else signing.get("signatories", ())
+    acted += signing.unsigned.people if signing.unsigned else signing.signatories
     acted += [link.reviewed_by for link in list_denied_links(tx, facts.decision) if link.reviewed_by]
     acted += [answer.person for answer in facts.rule_answers]
     acted += map_rule_confirmers(tx, facts.decision)

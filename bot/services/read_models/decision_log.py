@@ -261,7 +261,7 @@ class _DecisionScorer(_Scorer):
             decisions = [decision for _, row in batch if (decision := tx.decision(row.id))]
             lines = build_lines(tx, self.bodies, decisions)
             for (key, row), decision, line in zip(batch, decisions, lines, strict=True):
-                text = f"{line.ref} {row.text}" if can_read_decision(tx, decision) else line.ref
+                text = f"{line.decision.ref} {row.text}" if can_read_decision(tx, decision) else line.decision.ref
                 yield key, self.score(row.body, text, line.amount_pence, self._get_day(row), list_outcomes(line)), line
             size = max(min(size * 2, MAX_BATCH), size)
 
@@ -289,6 +289,6 @@ def list_outcomes(line: RegisterLine) -> set[LogOutcome]:
     outcomes = {LogOutcome.REPLACED} if status.successor else set(_OUTCOMES[status.state])
     if status.steps:
         outcomes.add(LogOutcome.NOT_FINAL)
-    if line.corrected_as:
+    if line.decision.corrected_as:
         outcomes.add(LogOutcome.REPLACED)
     return outcomes

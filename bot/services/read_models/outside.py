@@ -9,7 +9,7 @@ from operator import itemgetter
 from typing import TYPE_CHECKING
 
 from bot.rules.parsing.links import LINK
-from bot.services.common.redaction import redact
+from bot.services.common.redaction import redact, reveal
 from bot.services.common.visibility import Readers, Shown
 from bot.services.interests.publication import is_publishable
 from bot.services.matters.interests import get_interest_id
@@ -34,8 +34,8 @@ _JOINING_DETAILS = re.compile(
     rf"{LINK.pattern}|\b(?:[\w.-]+\.[a-z]{{2,}}/|meeting id\b|pass ?(?:code|word)|cyfrinair|\d(?: ?\d){{8}})",
     re.IGNORECASE,
 )
-_PUBLISHED_FIELDS = ("title", "text", "reason", "plan_line", "papers", "amount_pence", "money", "in_place_of")
-"""The fields that a notice for outsiders adds to the public ones, unless the decision is confidential."""
+_PUBLISHED_COLUMNS = ("title", "text", "reason", "plan_line", "papers")
+"""The columns that a notice for outsiders adds to the public ones, unless the decision is confidential."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -48,7 +48,7 @@ class NoticeBrief:
 
     @property
     def is_confidential(self) -> bool:
-        return self.decision.confidential is not None and not self.decision.withheld
+        return self.decision.decision.confidential is not None and not self.decision.withheld
 
 
 def notice(tx: Transaction, asked: Asked, decision: Decision) -> NoticeBrief:
@@ -85,19 +85,23 @@ def _for_outsiders(tx: Transaction, asked: Asked, brief: DecisionBrief) -> Decis
     This starts from the redacted brief, so a new field stays inside the committee until it is added here.
     """
     redacted = redact(brief)
-    published = {entry.id for entry in tx.conflicts(brief.id) if is_publishable(tx, get_interest_id(entry))}
-    natures = {entry.id: entry.nature for entry in brief.conflicts if entry.id in published}
-    conflicts = tuple(replace(entry, nature=natures.get(entry.id, "")) for entry in redacted.conflicts)
+    published = {entry.id for entry in tx.conflicts(brief.decision.id) if is_publishable(tx, get_interest_id(entry))}
+    conflicts = tuple(
+        replace(entry, declaration=reveal(entry.declaration, whole.declaration, "nature"))
+        if entry.declaration.id in published
+        else entry
+        for entry, whole in zip(redacted.conflicts, brief.conflicts, strict=True)
+    )
     return replace(
-        redacted,
-        **{name: getattr(brief, name) for name in _PUBLISHED_FIELDS},
+        reveal(redacted, brief, "amount_pence", "money", "in_place_of"),
+        decision=reveal(redacted.decision, brief.decision, *_PUBLISHED_COLUMNS),
         names=names_told(tx, asked, brief.names),
         # A seat whose proxy was counted has voted, although the notice does not say how.
         seats=tuple(replace(seat, via=None, cast_by="", proxied=seat.via is Via.PROXY) for seat in redacted.seats),
         conflicts=conflicts if asked.readers is Readers.OUTSIDE else (),
         steps=tuple(step for step in redacted.steps if step.choice is None),
         proxies=(),
-        recorded=(),
+        recording=replace(redacted.recording, votes=()),
     )
 
 

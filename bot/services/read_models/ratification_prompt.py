@@ -36,5 +36,7 @@ def read_prompt(tx: Transaction, query: PromptQuery) -> DecisionBrief | None:
     ]
     pending = find_pending_ratifications(tx, first.body.id, tx.now())
     listed += [decision.id for decision, meeting in pending if meeting.id == query.meeting]
-    others = (brief(tx, replace(asked, decision=ident)) for ident in dict.fromkeys(listed) if ident != first.id)
+    others = (
+        brief(tx, replace(asked, decision=ident)) for ident in dict.fromkeys(listed) if ident != first.decision.id
+    )
     return replace(first, also_to_ratify=tuple(other for other in others if other and not other.withheld))

@@ -34,25 +34,15 @@ def _build_line(tx: Transaction, body: Body, stored: Decision) -> RegisterLine:
     conditions = read_conditions(tx, stored, outcome)
     conditions = conditions if can_read_decision(tx, stored) else redact(conditions)
     return RegisterLine(
-        id=decision.id,
-        ref=decision.ref,
+        decision=decision,
         body=body,
-        zone=decision.zone,
-        title=decision.title,
-        text=decision.text,
-        decision_class=decision.judged_as,
         class_title=get_class_title(tx.terms_on(decision), decision.judged_as),
-        channel=decision.channel,
         amount_pence=with_cost(tx, decision).amount_pence if can_read_decision(tx, stored) else None,
         currency=tx.terms(body.terms).currency,
-        state=decision.current_state,
         withdrawal=describe_withdrawal(tx, decision),
         opened_at=date_decision(tx, decision, decision.opened_at),
-        closes_at=decision.closes_at,
         outcome=outcome,
         closed_at=decision.closed_at and date_decision(tx, decision),
         dispute=dispute_on(tx, decision),
-        corrected_as=decision.corrected_as,
-        is_confidential=decision.confidential is not None,
         conditions=conditions,
     )

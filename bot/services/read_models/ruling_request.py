@@ -66,7 +66,8 @@ def read_ruling_request(tx: Transaction, query: RequestQuery) -> DecisionBrief |
     rulers = () if current.in_error is InError.AGREED else list_rulers(tx, occasion, current)
     recorder = find_recorder(tx, entry)
     conflicts = tuple(
-        replace(row, rulers=rulers, entered_by=recorder) if row.id == entry.id else row for row in vote.conflicts
+        replace(row, rulers=rulers, entered_by=recorder) if row.declaration.id == entry.id else row
+        for row in vote.conflicts
     )
     return replace(vote, conflicts=conflicts)
 

@@ -42,13 +42,13 @@ def may_repeat_request(message: OutboxMessage, brief: DecisionBrief) -> bool:
     if message.kind == "receipt":
         return bool(brief.reader.proxies_to_cast)
     if message.kind == REQUEST:
-        return bool(brief.to_confirm) and _is_live(message)
+        return bool(brief.confirming.to_confirm) and _is_live(message)
     return message.kind in ("conflict-ruled", "rule-changed") and brief.reader.owes
 
 
 def list_asked_elsewhere(tx: Transaction, query: LiveRequestQuery) -> tuple[str, ...]:
     """Return the IDs of the decision and of the proxies that the reader's other live requests ask about."""
-    message, decision = query.message, query.brief.id
+    message, decision = query.message, query.brief.decision.id
     if message.kind == REQUEST:
         others = filter(_is_live, _list_requests_to_confirm(tx, query))
         return (decision,) if any(float(other.sent_ts) > float(message.sent_ts) for other in others) else ()
@@ -72,11 +72,11 @@ def find_proxy_request(tx: Transaction, query: RepeatQuery) -> OutboxMessage | N
 def _list_requests_to_confirm(tx: Transaction, query: LiveRequestQuery) -> list[OutboxMessage]:
     """Return the reader's requests that list this decision among the results to confirm."""
     reader, brief = query.message.to, query.brief
-    keys = [make_key(REQUEST, entry.decision.id, reader) for entry in brief.to_confirm]
-    tabled = tx.tabled(brief.id)
+    keys = [make_key(REQUEST, entry.decision.id, reader) for entry in brief.confirming.to_confirm]
+    tabled = tx.tabled(brief.decision.id)
     if tabled is not None and (entries := map_other_entries(tx, tabled.meeting).get(reader)):
         shared = find_shared_motions(list_requests(tx, tabled.meeting).get(reader, ()))
-        if any(motion.decision.id == brief.id for motion in shared):
+        if any(motion.decision.id == brief.decision.id for motion in shared):
             keys += [make_key(WRITE_UP_REQUEST, entry.id, reader) for entry in entries]
     return list(filter(None, map(tx.parcel, keys)))
 

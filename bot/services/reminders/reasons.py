@@ -25,7 +25,7 @@ def occasion(parcel: OutboxMessage, about: object) -> dict[str, object]:
     section = TERMS_SECTIONS[kind.section](terms) if terms is not None and kind.section else None
     defaults = {
         "because": kind.trigger.value,
-        "about": about.ref if isinstance(about, DecisionBrief) else "",
+        "about": about.decision.ref if isinstance(about, DecisionBrief) else "",
         "clause": str(parcel.data.get("clause") or (section.clause if section else "")),
     }
     overrides = parcel.data.get("why")

@@ -82,7 +82,7 @@ def render_restart_request(brief: DecisionBrief, _data: Mapping[str, Any], words
 @renders("restore-check")
 def render_check_request(brief: DecisionBrief, _data: Mapping[str, Any], words: Words) -> Message:
     details = buttons.how_decided(brief, words)
-    if brief.hold is not Hold.RESTORED:
+    if brief.decision.hold is not Hold.RESTORED:
         return compose_about(brief, words, words.say("restore-checked"), actions("check", details))
     label = words.say("button-restore-confirm")
     confirm = buttons.about(brief, "restore.confirm", label, words)

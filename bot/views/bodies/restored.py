@@ -66,7 +66,7 @@ def render_new_deadline(brief: DecisionBrief, data: Mapping[str, Any], words: Wo
     deadline_type, until = text_of(data, "what"), datetime.fromisoformat(text_of(data, "until"))
     if deadline_type == "casting_until":
         until -= timedelta.resolution  # It lapses at the end of a day, which must not read as the next one.
-    lead = words.say("restore-new-deadline", what=deadline_type, moment=words.deadline(until, brief.zone))
+    lead = words.say("restore-new-deadline", what=deadline_type, moment=words.deadline(until, brief.decision.zone))
     return compose_about(
         brief, words, lead, words.say("restore-more-time", what=deadline_type), *passed(brief, data, words)
     )

@@ -23,7 +23,7 @@ def is_repeated(kind: str, brief: object, data: Data) -> bool:
 
 
 def is_asked_elsewhere(brief: DecisionBrief) -> bool:
-    return brief.reader is not None and brief.id in brief.reader.asked_elsewhere
+    return brief.reader is not None and brief.decision.id in brief.reader.asked_elsewhere
 
 
 def remove_repeated_vote(shown: Message, brief: DecisionBrief, data: Data) -> Message:

@@ -402,7 +402,7 @@ def render_vote(console: Console, _entered: Entered, words: Words) -> Middle:
 def _describe_turnout(console: Console, words: Words) -> str:
     voted = get_motion(console).voted
     total = voted + len(console.outstanding)
-    if console.counted and console.decision is not None and console.decision.counted_by:
+    if console.counted and console.decision is not None and console.decision.recording.counted_by:
         voted, total = console.counted.total(), sum(seat.in_count for seat in console.decision.seats)
     return words.say("card-voted", unit="seat", voted=voted, all=max(voted, total))
 
@@ -467,16 +467,16 @@ def _offer_appointment(console: Console, decision: str, words: Words) -> Block:
 
 def describe_result(console: Console, words: Words) -> tuple[list[Block], list[str]]:
     """Return the decision's text and result, and what happens next. A reader who must confirm it is asked here."""
-    decision = console.decision
-    if decision is None or decision.outcome is None:
+    brief = console.decision
+    if brief is None or brief.outcome is None:
         raise LookupError(console.step.decision)
-    outcome, question = decision.outcome, render_own_rules(decision, words)
-    steps, figures = NextSteps(decision, outcome, words), describe_figures(decision, outcome, words)
-    cost = words.money(decision.amount_pence) if decision.amount_pence else ""
-    lines = [strong(get_headline(decision, outcome, words).text), join_facts(cost, figures) if cost else figures]
+    outcome, question = brief.outcome, render_own_rules(brief, words)
+    steps, figures = NextSteps(brief, outcome, words), describe_figures(brief, outcome, words)
+    cost = words.money(brief.amount_pence) if brief.amount_pence else ""
+    lines = [strong(get_headline(brief, outcome, words).text), join_facts(cost, figures) if cost else figures]
     lines.append(funding.describe_balance(console.overspending, words))
-    lines += [*list_notes(decision, outcome, words), steps.get_instruction() if question else ""]
-    return [render_quote(decision.text), section(*lines), *question], [] if question else steps.list_lines()
+    lines += [*list_notes(brief, outcome, words), steps.get_instruction() if question else ""]
+    return [render_quote(brief.decision.text), section(*lines), *question], [] if question else steps.list_lines()
 
 
 def render_result(console: Console, _entered: Entered, words: Words) -> Middle:

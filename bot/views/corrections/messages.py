@@ -105,9 +105,11 @@ def render_result(brief: DecisionBrief, data: Data, words: Words) -> Message:
     stage, outcome = text_of(data, "stage"), brief.outcome
     if stage == "stands" and brief.dispute is not None and not brief.dispute.stands:
         stage = "unchanged"
-    is_held = stage in {"held", "relied"} and (brief.hold is not None or brief.state == "open")
+    is_held = stage in {"held", "relied"} and (
+        brief.decision.hold is not None or brief.decision.current_state == "open"
+    )
     details = actions("explain", buttons.how_decided(brief, words))
-    was_pence = data.get("was_pence") if brief.confidential is None else None
+    was_pence = data.get("was_pence") if brief.decision.confidential is None else None
     cost_was = words.say("corrected-cost-was", cost=words.money(was_pence)) if isinstance(was_pence, int) else ""
     if data.get("is_overtaken") or (stage == "held" and not is_held):
         lead = Heading(words.say(f"corrected-{stage}" if stage in {"corrected", "relied"} else "corrected-released"))
@@ -122,7 +124,7 @@ def render_result(brief: DecisionBrief, data: Data, words: Words) -> Message:
         lines = [words.say("correct-was-not-put")]
     else:
         now = words.say("full-stop", sentence=name_status(brief.status, words))
-        is_announced = brief.ratification is not None and not brief.is_ratification_unannounced
+        is_announced = brief.ratification is not None and not brief.ratifying.is_unannounced
         ratified = words.say("corrected-ratified") if is_announced and outcome.result == "carried" else ""
         steps = NextSteps(brief, outcome, words).list_lines(for_signatory=True)
         lines = [strong(now), ratified, name_replaced(brief, words), *steps]
@@ -134,6 +136,6 @@ def render_result(brief: DecisionBrief, data: Data, words: Words) -> Message:
         lines.append(strong(stop))
     if was_pence != brief.amount_pence:
         lines.append(cost_was)
-    if data.get("is_reworded") and brief.confidential is None:
-        lines.append(words.say("correct-wording-is", text=own_lines(brief.text, MAX_QUOTED)))
+    if data.get("is_reworded") and brief.decision.confidential is None:
+        lines.append(words.say("correct-wording-is", text=own_lines(brief.decision.text, MAX_QUOTED)))
     return compose_about(brief, words, lead, *filter(None, lines), details, facts=[get_cost(brief, words)])

@@ -43,7 +43,11 @@ def _map_actors(finding: Finding, brief: DecisionBrief) -> dict[str, str]:
         given = (step.person for step in brief.steps if step.kind is StepKind.CASTING)
         return {seat: next(given, brief.room.there.get(seat, "") if brief.room else "")}
     if finding.code in {"ruling-missing", "ruling-needed"}:
-        unruled = {(entry.seat, entry.declared_by) for entry in brief.conflicts if entry.ruling is None}
+        unruled = {
+            (entry.declaration.seat, entry.declaration.declared_by)
+            for entry in brief.conflicts
+            if entry.declaration.ruling is None
+        }
         seats = [seat for seat, _ in unruled]
         return {seat: who for seat, who in unruled if seats.count(seat) == 1}
     if finding.code == "lacks-authority":  # A deputy who was sent only to attend makes no statement.

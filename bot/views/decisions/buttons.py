@@ -26,7 +26,7 @@ def voting(brief: DecisionBrief, words: Words, *others: Block) -> Block:
         return actions("vote", _call_vote(brief, words), *others)
     if brief.periods.discussed_until:
         return actions("vote", *(others or [needed(brief, words)]))
-    return actions("vote", *choosing(brief.id, name_for_screen_reader(brief, words), words), *others)
+    return actions("vote", *choosing(brief.decision.id, name_for_screen_reader(brief, words), words), *others)
 
 
 def _call_vote(brief: DecisionBrief, words: Words) -> Block:
@@ -54,7 +54,7 @@ def declare(brief: DecisionBrief, words: Words) -> Block:
 
 def away(brief: DecisionBrief, words: Words) -> Block:
     """Return the button that opens the "away" form for this vote."""
-    return {**about(brief, "away.open", words.say("button-away"), words), "value": f"vote:{brief.id}"}
+    return {**about(brief, "away.open", words.say("button-away"), words), "value": f"vote:{brief.decision.id}"}
 
 
 def offer_cover(brief: DecisionBrief, words: Words) -> Block | None:
@@ -68,7 +68,10 @@ def offer_cover(brief: DecisionBrief, words: Words) -> Block | None:
         key = "away-submit-proxy"
     else:
         return None
-    return {**about(brief, "away.open", words.say(key, **body_words(terms)), words), "value": f"vote:{brief.id}"}
+    return {
+        **about(brief, "away.open", words.say(key, **body_words(terms)), words),
+        "value": f"vote:{brief.decision.id}",
+    }
 
 
 def change(brief: DecisionBrief, words: Words) -> Block:
@@ -89,7 +92,7 @@ def offer_papers(brief: DecisionBrief, words: Words) -> list[Block]:
     if not brief.upload_count:
         return []
     label = words.say("button-vote-papers", count=brief.upload_count)
-    return [actions(f"papers.{brief.id}", about(brief, "decision.papers", label, words))]
+    return [actions(f"papers.{brief.decision.id}", about(brief, "decision.papers", label, words))]
 
 
 def offer_restart(brief: DecisionBrief, words: Words) -> list[Block]:
@@ -115,12 +118,12 @@ def how_decided(brief: DecisionBrief, words: Words) -> Block:
 def about(brief: DecisionBrief, action_id: str, label: str, words: Words) -> Block:
     """Return a button whose value is the decision's ID. A screen reader also hears the title."""
     return button(
-        action_id, label, brief.id, words.say("colon", label=label, said=name_for_screen_reader(brief, words))
+        action_id, label, brief.decision.id, words.say("colon", label=label, said=name_for_screen_reader(brief, words))
     )
 
 
 def name_for_screen_reader(brief: DecisionBrief, words: Words) -> str:
-    return words.called(own(brief.title, LABEL)) if brief.confidential is None else brief.ref
+    return words.called(own(brief.decision.title, LABEL)) if brief.decision.confidential is None else brief.decision.ref
 
 
 def each_about(made: Sequence[Block], what: str, words: Words) -> list[Block]:

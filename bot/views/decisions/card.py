@@ -50,12 +50,13 @@ CARD_BLOCK = "card"
 
 def card(brief: DecisionBrief, words: Words) -> Message:
     """Render the card as it stands now: open, closed or withdrawn."""
-    if brief.state == "withdrawn":
+    if brief.decision.current_state == "withdrawn":
         return _render_ended(brief, words, withdrawn(brief, words), "")
     if brief.outcome is None:
         return _render_open(brief, words)
     closed = words.say(
-        "event-closed", date=words.past(brief.dated_at or brief.closed_at or brief.opened_at, brief.zone)
+        "event-closed",
+        date=words.past(brief.dated_at or brief.decision.closed_at or brief.decision.opened_at, brief.decision.zone),
     )
     return _render_ended(brief, words, closed, get_headline(brief, brief.outcome, words).text)
 
@@ -74,9 +75,9 @@ def _render_open(brief: DecisionBrief, words: Words) -> Message:
         section(*shown),
         *to_answer(brief, words),
     ]
-    facts = lines if brief.confidential is None else lines[:1]
+    facts = lines if brief.decision.confidential is None else lines[:1]
     text = summarise(brief, words, status, *summarise_proposal(brief, words), *facts)
-    footer = join_facts(*_list_small_print(brief, words), *list_voting_rules(brief, words), brief.ref)
+    footer = join_facts(*_list_small_print(brief, words), *list_voting_rules(brief, words), brief.decision.ref)
     return message([text], blocks, footer=footer)
 
 
@@ -87,7 +88,7 @@ def _render_ended(brief: DecisionBrief, words: Words, status: str, result: str) 
         *([buttons.explain(brief, words)] if result else buttons.offer_restart(brief, words)),
     ]
     text = summarise(brief, words, result or status, status if result else "", kept(brief, words))
-    return message([text], blocks, footer=join_facts(*_list_small_print(brief, words), brief.ref))
+    return message([text], blocks, footer=join_facts(*_list_small_print(brief, words), brief.decision.ref))
 
 
 def _list_small_print(brief: DecisionBrief, words: Words) -> list[str]:
@@ -96,7 +97,7 @@ def _list_small_print(brief: DecisionBrief, words: Words) -> list[str]:
 
 def _render_heading(brief: DecisionBrief, words: Words, *status: str) -> list[Block]:
     """Render the card's header and status. A confidential title stays out of the header, which previews show."""
-    title, is_open_to_all = format_title(brief, words), brief.confidential is None
+    title, is_open_to_all = format_title(brief, words), brief.decision.confidential is None
     heading = header(title if is_open_to_all else words.say("card-confidential-title"))
     below = "" if is_open_to_all or brief.withheld else strong(title)
     return [{**heading, "block_id": CARD_BLOCK}, section(below, *status, kept(brief, words))]
@@ -114,7 +115,7 @@ def standing(brief: DecisionBrief, words: Words) -> list[str]:
         needs = _describe_consensus(brief, words)
     elif brief.periods.is_closing:
         needs = [describe_last_wait(brief, words)]
-    elif has_everyone_voted(brief) and brief.closes_at is not None:
+    elif has_everyone_voted(brief) and brief.decision.closes_at is not None:
         needs = [words.say("card-can-change" if brief.terms.ballots.may_change else "card-result-at-close")]
     else:
         needs = [describe_need(brief, words)]
@@ -143,16 +144,16 @@ def _list_warnings(brief: DecisionBrief, words: Words) -> list[str]:
 def _list_interests(brief: DecisionBrief, words: Words) -> list[str]:
     """Say who has declared an interest, but never what it is."""
     barred = [seat for seat in brief.seats if seat.recused]
-    asked_to_abstain = {conflict.seat for conflict in brief.conflicts if conflict.raised_by}
+    asked_to_abstain = {conflict.declaration.seat for conflict in brief.conflicts if conflict.declaration.raised_by}
     declared = {
-        conflict.seat
+        conflict.declaration.seat
         for conflict in brief.conflicts
-        if not conflict.raised_by and conflict.in_error is not InError.AGREED
+        if not conflict.declaration.raised_by and conflict.declaration.in_error is not InError.AGREED
     }
     waiting = {
-        conflict.declared_by
+        conflict.declaration.declared_by
         for conflict in brief.conflicts
-        if conflict.ruling is None and all(seat.seat != conflict.seat for seat in barred)
+        if conflict.declaration.ruling is None and all(seat.seat != conflict.declaration.seat for seat in barred)
     }
     groups = {
         "card-conflict": [by_names(brief, [person], words) for person in waiting],
@@ -202,12 +203,12 @@ def history(brief: DecisionBrief, words: Words) -> list[str]:
     lines: list[str] = steps_taken(brief, words)
     if brief.signature is not None:
         key = "card-signed" if brief.signature.signed else "card-vetoed" if is_veto(brief) else "card-not-signed"
-        when = words.date(brief.signature.at, brief.zone)
+        when = words.date(brief.signature.at, brief.decision.zone)
         lines.append(words.say(key, who=by_names(brief, [brief.signature.person], words), date=when))
     if brief.periods.unopposed:
         lines.append(words.say("card-unopposed"))
-    if brief.ratification is not None and not brief.is_ratification_unannounced:
+    if brief.ratification is not None and not brief.ratifying.is_unannounced:
         key = "card-ratified" if brief.ratification.ratified else "card-not-ratified"
-        when = words.say(key, date=words.date(brief.ratified_at or brief.ratification.at, brief.zone))
+        when = words.say(key, date=words.date(brief.ratifying.at or brief.ratification.at, brief.decision.zone))
         lines.append(f"{when} {ratified_how(brief.ratification, brief.terms, words)}".strip())
     return lines

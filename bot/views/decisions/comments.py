@@ -32,23 +32,27 @@ def offer_comment(brief: DecisionBrief, words: Words) -> list[Block]:
     if reader is None or brief.withheld or not running(brief) or not (reader.seats or reader.acting_for):
         return []
     is_excluded = reader.recused and any(
-        (conflict.declared_by == reader.person.id and conflict.ruling in AWAY)
-        or (conflict.seat in reader.acting_for and conflict.of_member and conflict.ruling == "withdraw")
+        (conflict.declaration.declared_by == reader.person.id and conflict.declaration.ruling in AWAY)
+        or (
+            conflict.declaration.seat in reader.acting_for
+            and conflict.declaration.bars_seat
+            and conflict.declaration.ruling == "withdraw"
+        )
         for conflict in brief.conflicts
     )
     return [] if is_excluded else [buttons.about(brief, "comment.add", words.say("title-comment"), words)]
 
 
 def render_form(brief: DecisionBrief, words: Words) -> Block:
-    is_public = brief.confidential is None
+    is_public = brief.decision.confidential is None
     field = question(FIELD if is_public else CONFIDENTIAL_FIELD, "comment-words", words)
     readers = words.say("comment-readers" if is_public else "comment-readers-confidential")
     blocks = [
         section(strong(format_title(brief, words)), readers),
         form.typed(field, lines=True, most=WORDS_LIMIT),
-        context(brief.ref),
+        context(brief.decision.ref),
     ]
-    return form.sheet("comment.add", "comment", blocks, words, about=brief.id)
+    return form.sheet("comment.add", "comment", blocks, words, about=brief.decision.id)
 
 
 @renders("comment")
@@ -60,16 +64,16 @@ def render_comment(brief: DecisionBrief, data: Data, words: Words) -> Message | 
     lead = words.say("comment-made", who=_name_author(comment, words))
     if comment.is_confidential:
         shown = compose_about(brief, words, lead, Quote(comment.words), words.say("comment-confidential"))
-        return Message(words.say("colon", label=words.say("comment-new"), said=brief.ref), shown.blocks)
+        return Message(words.say("colon", label=words.say("comment-new"), said=brief.decision.ref), shown.blocks)
     blocks = [section(strong(lead)), rich(quote(own_lines(comment.words, WORDS_LIMIT)))]
-    preview = own(comment.words, WORDS_LIMIT) if brief.confidential is None else ""
-    return message([summarise(brief, words, lead, preview)], blocks, footer=brief.ref)
+    preview = own(comment.words, WORDS_LIMIT) if brief.decision.confidential is None else ""
+    return message([summarise(brief, words, lead, preview)], blocks, footer=brief.decision.ref)
 
 
 @renders_expired("comment")
 def render_hidden(brief: DecisionBrief, _data: Data, words: Words) -> Message:
     """Replace a comment that its reader may no longer read."""
-    return note([words.say("comment-hidden")], context(brief.ref))
+    return note([words.say("comment-hidden")], context(brief.decision.ref))
 
 
 def render_comments(brief: DecisionBrief, words: Words) -> list[Block]:
@@ -81,7 +85,7 @@ def render_comments(brief: DecisionBrief, words: Words) -> list[Block]:
     blocks = [section(strong(words.say("comments-label")), shortened)]
     for comment in latest:
         mark = words.say("comment-confidential").rstrip(".") if comment.is_confidential else ""
-        byline = join_facts(_name_author(comment, words), words.past(comment.at, brief.zone), mark)
+        byline = join_facts(_name_author(comment, words), words.past(comment.at, brief.decision.zone), mark)
         blocks.append(rich(paragraph(byline), quote(own_lines(comment.words, WORDS_LIMIT))))
     return blocks
 

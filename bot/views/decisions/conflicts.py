@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
     from bot.rules.terms.parts import Terms
     from bot.services.interests.register import DeclaredOn
-    from bot.services.read_models.decision import ConflictBrief, DecisionBrief
+    from bot.services.read_models.decision import DecisionBrief
     from storage.facts import Conflict, ItemConflict, Nomination
 
 NAME = 100
@@ -25,21 +25,22 @@ MAX_DECLARATIONS = 10
 
 def declared(brief: DecisionBrief, words: Words) -> list[str]:
     """List who declared an interest in a decision, each with the ruling."""
+    declared = [conflict.declaration for conflict in brief.conflicts]
     non_members = {
         conflict.declared_by: _format_name(conflict.declared_by, brief.names)
-        for conflict in brief.conflicts
-        if not conflict.of_member
+        for conflict in declared
+        if not conflict.bars_seat
     }
-    return interests(brief.conflicts, brief.nominations, brief.terms, words, brief.closed_at, others=non_members)
+    return interests(declared, brief.nominations, brief.terms, words, brief.decision.closed_at, others=non_members)
 
 
 def list_interest_rulings(brief: DecisionBrief, words: Words) -> list[str]:
     """List each interest with its type and ruling, for Details: "Huw Bevan: financial, can speak only"."""
     lines = []
     for conflict in brief.conflicts:
-        ruling = words.say(_get_ruling_key(conflict, brief.closed_at), **body_words(brief.terms))
-        kind = "" if conflict.raised_by else words.say(f"conflict-kind-{conflict.kind}").lower()
-        name = _format_name(conflict.declared_by, brief.names)
+        ruling = words.say(_get_ruling_key(conflict.declaration, brief.decision.closed_at), **body_words(brief.terms))
+        kind = "" if conflict.declaration.raised_by else words.say(f"conflict-kind-{conflict.declaration.kind}").lower()
+        name = _format_name(conflict.declaration.declared_by, brief.names)
         lines.append(words.say("colon", label=name, said=f"{kind}, {ruling}" if kind else ruling))
     return list(dict.fromkeys(lines))
 
@@ -49,7 +50,7 @@ def _format_name(who: str, names: Mapping[str, str]) -> str:
 
 
 def interests(
-    conflicts: Iterable[ConflictBrief | Conflict | ItemConflict],
+    conflicts: Iterable[Conflict | ItemConflict],
     nominations: Iterable[Nomination],
     terms: Terms,
     words: Words,
@@ -73,7 +74,7 @@ def interests(
     return list(dict.fromkeys(lines))
 
 
-def _get_ruling_key(conflict: ConflictBrief | Conflict | ItemConflict, closed: datetime | None) -> str:
+def _get_ruling_key(conflict: Conflict | ItemConflict, closed: datetime | None) -> str:
     """Return the message key for a conflict's ruling, or for the chair's request that a member abstain."""
     if conflict.in_error is InError.AGREED:
         return "declared-in-error"
@@ -82,7 +83,7 @@ def _get_ruling_key(conflict: ConflictBrief | Conflict | ItemConflict, closed: d
     return after_close(conflict, closed) or f"declared-{conflict.ruling or 'unruled'}"
 
 
-def after_close(one: ConflictBrief | Conflict | ItemConflict, closed: datetime | None) -> str:
+def after_close(one: Conflict | ItemConflict, closed: datetime | None) -> str:
     """Return the message key for a ruling given after the vote closed, or "" if there was no late ruling.
 
     A late ruling only settles whether the member is counted.
@@ -132,7 +133,9 @@ def declared_line(brief: DecisionBrief, words: Words) -> str:
 def member_barred(brief: DecisionBrief, seat: str) -> bool:
     """Return whether the seat's member was ruled unable to vote but may send an alternate instead."""
     return any(
-        conflict.seat == seat and conflict.of_member and conflict.ruling is Ruling.SEND_ALTERNATE
+        conflict.declaration.seat == seat
+        and conflict.declaration.bars_seat
+        and conflict.declaration.ruling is Ruling.SEND_ALTERNATE
         for conflict in brief.conflicts
     )
 

@@ -33,7 +33,7 @@ Row = tuple[str, str]
 def answering(brief: DecisionBrief, words: Words, *others: Block) -> Block:
     """Render the row with Agree, Raise a concern and, where the rules allow it, Block."""
     title = buttons.name_for_screen_reader(brief, words)
-    return actions("consensus", *consenting(brief.id, title, words, block=knows_block(brief)), *others)
+    return actions("consensus", *consenting(brief.decision.id, title, words, block=knows_block(brief)), *others)
 
 
 def to_answer(brief: DecisionBrief, words: Words) -> list[Block]:
@@ -90,7 +90,7 @@ def move_on(brief: DecisionBrief, words: Words) -> Block:
 
 
 def render_move_on_prompt(brief: DecisionBrief, words: Words) -> Message:
-    return note([words.say("move-on-title"), brief.ref], actions("move-on", move_on(brief, words)))
+    return note([words.say("move-on-title"), brief.decision.ref], actions("move-on", move_on(brief, words)))
 
 
 def answers_so_far(brief: DecisionBrief, words: Words) -> str:
@@ -119,8 +119,8 @@ def rows(brief: DecisionBrief, words: Words) -> list[Row]:
     views = "\n".join(said(statement, brief, words) for statement in statements[Said.VIEW])
     recorded = "\n".join(
         f"{words.called(holder_of(brief.terms, vote.seat, words))} ({words.say(f'received-{vote.received}')})"
-        for vote in brief.recorded
-        if vote.ballot in brief.taken_down and not vote.by_show_of_hands
+        for vote in brief.recording.votes
+        if vote.ballot in brief.recording.taken_down and not vote.by_show_of_hands
     )
     labelled += [(words.say("card-views-label"), views), (words.say("card-recorded-label"), recorded)]
     labelled.append((words.say("hands-heading"), describe_show_of_hands(brief, words)))
@@ -169,12 +169,15 @@ def steps_taken(brief: DecisionBrief, words: Words) -> list[str]:
 
 def awaits_confirmation(brief: DecisionBrief) -> bool:
     """Return whether the terms require the chair to confirm that this vote was properly taken."""
-    was_voted = brief.announced is not None and brief.announced.present is not None
-    return brief.terms.confirmation is not None and was_voted and brief.entry is None
+    was_voted = brief.decision.outcome is not None and brief.decision.outcome.present is not None
+    return brief.terms.confirmation is not None and was_voted and brief.confirming.entry is None
 
 
 def _describe_step(step: Step, brief: DecisionBrief, words: Words) -> str:
-    facts: dict[str, object] = {"who": by_names(brief, [step.person], words), "date": words.date(step.at, brief.zone)}
+    facts: dict[str, object] = {
+        "who": by_names(brief, [step.person], words),
+        "date": words.date(step.at, brief.decision.zone),
+    }
     if step.kind == "casting":
         return words.say("card-casting", choice=words.say(f"choice-{step.choice}"), **facts)
     if step.kind == "casting-declined":
@@ -214,8 +217,8 @@ def can_start_again(brief: DecisionBrief) -> bool:
     reader = brief.reader
     if reader is None or not brief.terms.channels[Channel.REMOTE].allowed:
         return False
-    is_opener = reader.person.id == brief.opened_by and not reader.is_former_opener
-    return reader.is_chair or (is_opener and brief.channel == "remote")
+    is_opener = reader.person.id == brief.decision.opened_by and not reader.is_former_opener
+    return reader.is_chair or (is_opener and brief.decision.channel == "remote")
 
 
 def to_open_again(brief: DecisionBrief, words: Words) -> list[Block]:
@@ -243,7 +246,7 @@ def to_next_agenda(brief: DecisionBrief, words: Words) -> list[Block]:
     Everyone sees it in the channel. A private message has it only if the reader may add an agenda item.
     """
     outcome, reader = brief.outcome, brief.reader
-    results = (Result.LOST, Result.TIED, *((Result.INQUORATE,) if brief.channel == "remote" else ()))
+    results = (Result.LOST, Result.TIED, *((Result.INQUORATE,) if brief.decision.channel == "remote" else ()))
     is_over = outcome is not None and outcome.result in results and not outcome.waiting_for
     if not is_over or brief.periods.sent_above or brief.approvals or in_dispute(brief):
         return []

@@ -39,10 +39,10 @@ def asked(terms: Terms, words: Words, entered: str = "", way: Channel = Channel.
 def consulted(brief: DecisionBrief, words: Words) -> str:
     """Say who was consulted and under which principles. Return "" if no one was named."""
     guidance = _find_guidance(brief.terms)
-    if not brief.consulted or guidance is None:
-        return who_was(brief.consulted, words)
+    if not brief.decision.consulted or guidance is None:
+        return who_was(brief.decision.consulted, words)
     facts = {"title": own(guidance.title, TITLE), "cited": words.cited(guidance.clause)}
-    return words.say("card-consulted", who=own(brief.consulted, SAID), **facts)
+    return words.say("card-consulted", who=own(brief.decision.consulted, SAID), **facts)
 
 
 def who_was(said: str | None, words: Words) -> str:

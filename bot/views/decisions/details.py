@@ -23,47 +23,55 @@ def list_background(brief: DecisionBrief, words: Words) -> list[str]:
     words = words.in_currency(brief.terms.currency)
     lines = [
         kept(brief, words),
-        *(words.say("details-earlier-title", title=own(title, 150)) for title in brief.earlier_titles),
+        *(words.say("details-earlier-title", title=own(title, 150)) for title in brief.decision.titles[:-1]),
         in_place_of(brief, words),
-        falls_under(brief, words) if brief.plan_line else "",
+        falls_under(brief, words) if brief.decision.plan_line else "",
         consulted(brief, words),
         to_read(brief, words),
         *paid_from(brief.funding, brief.amount_pence, words),
-        words.say("card-reason", reason=own(brief.reason, 500)) if brief.reason else "",
+        words.say("card-reason", reason=own(brief.decision.reason, 500)) if brief.decision.reason else "",
     ]
     return [line for line in lines if line]
 
 
 def to_read(brief: DecisionBrief, words: Words) -> str:
     """List the decision's supporting papers, one per line and with clickable links. Return "" if it has none."""
-    return words.say("item-papers", papers=linked(own_lines(brief.papers, PAPERS_LIMIT))) if brief.papers else ""
+    return (
+        words.say("item-papers", papers=linked(own_lines(brief.decision.papers, PAPERS_LIMIT)))
+        if brief.decision.papers
+        else ""
+    )
 
 
 def kept(brief: DecisionBrief, words: Words) -> str:
     """Return the notice that a decision is confidential, with the reason, or "" if it is not."""
-    if brief.confidential is None:
+    if brief.decision.confidential is None:
         return ""
     key = "card-withheld" if brief.withheld else "card-confidential"
-    return words.say(key, reason=reason_kept(brief.confidential))
+    return words.say(key, reason=reason_kept(brief.decision.confidential))
 
 
 def render_withheld(brief: DecisionBrief, status: str, words: Words) -> list[Block]:
     """Render all that an outsider may know of a confidential decision: its status, the reason and the reference."""
-    return [section(strong(own(brief.title))), section(status, kept(brief, words)), context(brief.ref)]
+    return [
+        section(strong(own(brief.decision.title))),
+        section(status, kept(brief, words)),
+        context(brief.decision.ref),
+    ]
 
 
 def falls_under(brief: DecisionBrief, words: Words) -> str:
     """Name the plan line or instruction that covers the decision's spending."""
-    planned = brief.terms.classes[brief.opened_as or brief.decision_class].needs_plan_line
-    return words.say("card-plan" if planned else "card-falls-under", plan=own(brief.plan_line, 500))
+    planned = brief.terms.classes[brief.decision.decision_class].needs_plan_line
+    return words.say("card-plan" if planned else "card-falls-under", plan=own(brief.decision.plan_line, 500))
 
 
 def in_place_of(brief: DecisionBrief, words: Words) -> str:
     """Say which earlier decision this one reopens and how that one is affected, or return "" if none."""
     earlier = brief.in_place_of
-    if earlier is None or brief.state == "withdrawn":
+    if earlier is None or brief.decision.current_state == "withdrawn":
         return ""
-    if brief.rescinds:
+    if brief.decision.rescinds:
         outcome = brief.outcome
         key = "card-rescinds" if earlier.halted else "card-did-not-rescind"
         if outcome is None or (outcome.waiting_for and earlier.in_force):
@@ -87,7 +95,7 @@ def in_place_of(brief: DecisionBrief, words: Words) -> str:
 def name_replaced(brief: DecisionBrief, words: Words) -> str:
     """Say which decisions a carried one has replaced, so that its cost does not read as extra money."""
     earlier, is_carried = brief.in_place_of, brief.outcome is not None and brief.outcome.result is Result.CARRIED
-    if earlier is None or not earlier.halted or not is_carried or brief.rescinds or brief.withheld:
+    if earlier is None or not earlier.halted or not is_carried or brief.decision.rescinds or brief.withheld:
         return ""
     key = "signature-replaces" if brief.amount_pence else "result-replaces"
     return words.say(key, ref=words.listing([earlier.ref, *earlier.others]))
@@ -109,7 +117,7 @@ def by_when(brief: DecisionBrief, words: Words, *, live: bool = False) -> str:
         return discussed(brief, words)
     if brief.is_being_recorded:
         return words.say("card-being-recorded")
-    if brief.closes_at is None:
+    if brief.decision.closes_at is None:
         return words.say("card-respond-now" if brief.consenting else "task-vote-now")
     if brief.periods.is_urgent:
         return words.say("card-urgent-consent" if brief.consenting else "card-urgent-vote", moment=moment)
@@ -118,7 +126,7 @@ def by_when(brief: DecisionBrief, words: Words, *, live: bool = False) -> str:
 
 def get_wait_minutes(brief: DecisionBrief) -> int:
     """Return how long the vote stays open after everyone has voted, if it closes early."""
-    rule = brief.terms.channels[brief.channel].early_close
+    rule = brief.terms.channels[brief.decision.channel].early_close
     return rule.wait_minutes if rule else 0
 
 
@@ -141,6 +149,6 @@ def list_extensions(brief: DecisionBrief, words: Words) -> list[str]:
 
 
 def closing_time(brief: DecisionBrief, words: Words, *, live: bool = False) -> str:
-    if brief.closes_at is None:
+    if brief.decision.closes_at is None:
         return until(brief, words)
-    return (words.live_deadline if live else words.deadline)(brief.closes_at, brief.zone)
+    return (words.live_deadline if live else words.deadline)(brief.decision.closes_at, brief.decision.zone)

@@ -34,18 +34,20 @@ MAX_TEXT = 1900
 
 def render_entry_request(brief: DecisionBrief, words: Words) -> Message:
     """Show each waiting result as it was recorded. The button confirms exactly those that are shown."""
-    entries = brief.to_confirm
-    day = words.past(brief.dated_at or brief.opened_at, brief.zone)
-    intro = words.say("entry-intro", who=by_names(brief, brief.entered_by, words), date=day, count=len(entries))
+    entries = brief.confirming.to_confirm
+    day = words.past(brief.dated_at or brief.decision.opened_at, brief.decision.zone)
+    intro = words.say(
+        "entry-intro", who=by_names(brief, brief.confirming.entered_by, words), date=day, count=len(entries)
+    )
     if is_about_cost(brief):
         return _render_action_request(brief, entries[0], words)
     if brief.room is None:
-        key = "entry-intro-departure" if brief.has_late_departure else "entry-intro-vote"
-        intro = words.say(key, who=by_names(brief, brief.entered_by, words))
+        key = "entry-intro-departure" if brief.confirming.has_late_departure else "entry-intro-vote"
+        intro = words.say(key, who=by_names(brief, brief.confirming.entered_by, words))
     value = " ".join(entry.decision.id for entry in entries)
     confirm = primary(button("entry.confirm", words.say("button-entry-confirm", count=len(entries)), value))
     lead = Heading(words.say("entry-asked", count=len(entries)))
-    notice = describe_outside_notice(entries[0].notice_at, brief.zone, words)
+    notice = describe_outside_notice(entries[0].notice_at, brief.decision.zone, words)
     if len(entries) == 1:
         warning = "entry-refuse-sure" if brief.room else "entry-refuse-vote-sure"
         row = actions("entry", confirm, render_refusal(entries[0].decision.id, "refuse", words, warning))
@@ -57,7 +59,7 @@ def render_entry_request(brief: DecisionBrief, words: Words) -> Message:
             _quote(entries[0], words),
             facts,
             *_list_cautions(entries[0], words),
-            render_interest_notes(brief.interest_notes, brief.id, words),
+            render_interest_notes(brief.interest_notes, brief.decision.id, words),
             *describe_own_proxy(entries[0].own_proxy, words),
             intro,
             notice,
@@ -70,27 +72,27 @@ def render_entry_request(brief: DecisionBrief, words: Words) -> Message:
 
 def is_about_cost(brief: DecisionBrief) -> bool:
     """Return whether only a cost is to be confirmed, because one person took the decision."""
-    return brief.terms.channels[brief.channel].alone
+    return brief.terms.channels[brief.decision.channel].alone
 
 
 def choose_refusal_key(brief: DecisionBrief) -> str:
     """Return the key of the message that says what follows from a refused entry."""
     if brief.room is not None:
         return "next-not-confirmed"
-    if brief.has_late_departure:
+    if brief.confirming.has_late_departure:
         return "next-departure-not-confirmed"
     return "next-cost-refused" if is_about_cost(brief) else "next-vote-not-confirmed"
 
 
 def _render_action_request(brief: DecisionBrief, entry: WaitingEntry, words: Words) -> Message:
-    confirm = primary(button("entry.confirm", words.say("button-cost-confirm"), brief.id))
-    row = actions("entry", confirm, render_refusal(brief.id, "refuse", words, "cost-refuse-sure"))
-    intro = words.say("cost-entry-intro", who=by_names(brief, brief.entered_by, words))
-    lead, reason = Heading(words.say("cost-entry-asked")), own(brief.reason, MAX_TEXT)
+    confirm = primary(button("entry.confirm", words.say("button-cost-confirm"), brief.decision.id))
+    row = actions("entry", confirm, render_refusal(brief.decision.id, "refuse", words, "cost-refuse-sure"))
+    intro = words.say("cost-entry-intro", who=by_names(brief, brief.confirming.entered_by, words))
+    lead, reason = Heading(words.say("cost-entry-asked")), own(brief.decision.reason, MAX_TEXT)
     why = words.say("cost-entry-reason", reason=reason) if reason else ""
     cost = describe_cost(entry.decision, words)
     notes: tuple[Part, ...] = (
-        render_interest_notes(brief.interest_notes, brief.id, words),
+        render_interest_notes(brief.interest_notes, brief.decision.id, words),
         *describe_denied_links(brief, words),
     )
     return compose_about(brief, words, lead, _quote(entry, words), why, cost, *notes, intro, row)
@@ -210,17 +212,19 @@ def render_refusal(entry: str, verb: str, words: Words, warning: str = "entry-re
 
 def list_entry_buttons(brief: DecisionBrief, words: Words) -> list[Block]:
     """Return the button with which the reader can withdraw a result that they recorded, until it is confirmed."""
-    reader, answer = brief.reader, brief.waiting_answer
+    reader, answer = brief.reader, brief.confirming.waiting_answer
     if reader is not None and not reader.has_no_role and answer is not None and answer.recorded_by == reader.person.id:
         return [render_refusal(answer.id, "withdraw", words, "write-up-refuse-sure")]
-    if reader is None or reader.has_no_role or not brief.can_withdraw_entry:
+    if reader is None or reader.has_no_role or not brief.confirming.can_withdraw_entry:
         return []
-    return [render_refusal(brief.id, "withdraw", words)]
+    return [render_refusal(brief.decision.id, "withdraw", words)]
 
 
 @renders("entry-refused")
 def render_entry_refused(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the person who recorded a result that it was not confirmed."""
     lead = words.say("cost-refused" if is_about_cost(brief) else "entry-refused", who=person(text_of(data, "by")))
-    effect = words.say("entry-refused-casting" if brief.room and brief.entry is None else choose_refusal_key(brief))
+    effect = words.say(
+        "entry-refused-casting" if brief.room and brief.confirming.entry is None else choose_refusal_key(brief)
+    )
     return compose_about(brief, words, lead, effect, actions("explain", buttons.how_decided(brief, words)))

@@ -121,11 +121,11 @@ def disputed(brief: DecisionBrief, words: Words) -> str:
 
 def nobody_signs(brief: DecisionBrief, words: Words) -> str:
     """Say that no eligible signatory is in post and who can appoint one. Return "" if that does not apply."""
-    if brief.unsigned is None or in_dispute(brief):
+    if brief.signing.unsigned is None or in_dispute(brief):
         return ""
-    people = brief.unsigned.people
+    people = brief.signing.unsigned.people
     who = by_names(brief, people, words, of_choices=True)
-    return words.say("nobody-signs", body=own(brief.unsigned.body, 100), who=who, count=len(people))
+    return words.say("nobody-signs", body=own(brief.signing.unsigned.body, 100), who=who, count=len(people))
 
 
 def describe_settling(status: DecisionStatus, dispute: Dispute | None, words: Words) -> list[str]:

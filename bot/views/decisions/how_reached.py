@@ -32,18 +32,19 @@ def list_for_signatory(brief: DecisionBrief, words: Words) -> list[str]:
 
     barred = [name_member(seat) for seat in reached.barred]
     unruled = {
-        conflict.declared_by
+        conflict.declaration.declared_by
         for conflict in brief.conflicts
-        if conflict.ruled_by in (None, conflict.declared_by) and conflict.in_error is not InError.AGREED
+        if conflict.declaration.ruled_by in (None, conflict.declaration.declared_by)
+        and conflict.declaration.in_error is not InError.AGREED
     }
     interests = {"reached-barred": barred, "reached-allowed.ruled": [], "reached-allowed": []}
-    is_chairs_action = brief.terms.channels[brief.channel].alone
+    is_chairs_action = brief.terms.channels[brief.decision.channel].alone
     for person in reached.allowed:
         key = "reached-allowed" if person in unruled or is_chairs_action else "reached-allowed.ruled"
         interests[key].append(by_names(brief, [person], words))
     count = _describe_count(brief, outcome, words) if outcome else ""
     return [
-        describe_no_vote(reached, brief.plan_line, words) or count,
+        describe_no_vote(reached, brief.decision.plan_line, words) or count,
         *describe_set_aside(reached, name_member, words),
         *(words.say(key, who=some(names, words), count=len(names)) for key, names in interests.items() if names),
         *describe_recorders(brief, words),
@@ -97,7 +98,7 @@ def describe_recorders(brief: DecisionBrief, words: Words) -> list[str]:
     if brief.reached.was_agreed:
         return [describe_show_of_hands(brief, words)]
     return _list_officers(
-        "reached-counted" if brief.counted_by else "reached-recorded", brief.reached.recorded, brief, words
+        "reached-counted" if brief.recording.counted_by else "reached-recorded", brief.reached.recorded, brief, words
     )
 
 

@@ -79,14 +79,14 @@ def compose_about(
 ) -> Message:
     """Build a message about a decision. If it is confidential, the notification has only the lead and reference."""
     title = get_title(brief, words)
-    composed = compose(lead, title, *parts, facts=facts, footer=(*footer, brief.ref))
-    if brief.confidential is None:
+    composed = compose(lead, title, *parts, facts=facts, footer=(*footer, brief.decision.ref))
+    if brief.decision.confidential is None:
         return composed
-    return Message(compose(lead, brief.ref).text, composed.blocks)
+    return Message(compose(lead, brief.decision.ref).text, composed.blocks)
 
 
 def get_title(brief: DecisionBrief, words: Words) -> str:
-    return words.called(own(brief.title, MAX_TITLE))
+    return words.called(own(brief.decision.title, MAX_TITLE))
 
 
 def get_cost(brief: DecisionBrief, words: Words) -> str:

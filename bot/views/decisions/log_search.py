@@ -110,6 +110,7 @@ def _list_page_buttons(log: DecisionLog, words: Words) -> list[Block]:
         newest = encode_search(replace(log.search, after=""))
         buttons.append(button("decisions.newest", words.say("button-log-newest"), newest))
     if log.has_more:
-        older = encode_search(replace(log.search, after=(log.earlier or log.lines)[-1].id))
+        last = log.earlier[-1] if log.earlier else log.lines[-1].decision
+        older = encode_search(replace(log.search, after=last.id))
         buttons.append(button("decisions.older", words.say("button-log-older"), older))
     return buttons

@@ -43,7 +43,7 @@ def money_said(brief: DecisionBrief, words: Words) -> str:
     """
     step = said_by(brief)
     if step is None:
-        return all_said(_list_claims(brief), brief.terms, brief.opened_as or brief.decision_class, words)
+        return all_said(_list_claims(brief), brief.terms, brief.decision.decision_class, words)
     who = who_with_seat(brief, person(step.person), step.seat, words)
     claim = words.say("money-said", who=who, reason=own(step.words, MAX_REASON_LENGTH), **classes(brief, words))
     return f"{claim} {how_much(brief, words)}"
@@ -124,15 +124,17 @@ def passed(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> tu
 
 def classes(brief: DecisionBrief, words: Words) -> dict[str, str]:
     """Return message arguments for the decision's current class, its original class and the clause."""
-    clause = brief.terms.classes[brief.decision_class].clause
-    before = title_of(brief.terms, brief.opened_as)
+    clause = brief.terms.classes[brief.decision.judged_as].clause
+    before = title_of(brief.terms, brief.decision.decision_class)
     return {"class": own(brief.class_title, 80), "before": own(before, 80), "cited": words.cited(clause)}
 
 
 def by_money(brief: DecisionBrief) -> DecisionClass | Finding:
     """Return the class that would apply after a spending claim, or a finding for why it cannot change."""
-    opened_as = brief.opened_as or brief.decision_class
-    return reclassify_as_money(brief.terms, opened_as=opened_as, judged_as=brief.decision_class, channel=brief.channel)
+    opened_as = brief.decision.decision_class
+    return reclassify_as_money(
+        brief.terms, opened_as=opened_as, judged_as=brief.decision.judged_as, channel=brief.decision.channel
+    )
 
 
 def keyed(brief: DecisionBrief, key: str) -> str:
@@ -141,7 +143,7 @@ def keyed(brief: DecisionBrief, key: str) -> str:
     For such a decision, the member's claim is that the spending is not in the plan. For other spending, it is that the
     cost is higher, and the variant is `-cost`.
     """
-    return _add_claim_suffix(key, brief.terms, brief.opened_as or brief.decision_class)
+    return _add_claim_suffix(key, brief.terms, brief.decision.decision_class)
 
 
 def _add_claim_suffix(key: str, terms: Terms, opened_as: str) -> str:
@@ -160,7 +162,7 @@ def may_say(brief: DecisionBrief, reader: ReaderBrief) -> bool:
     They must be able to vote on it, and the terms must have a financial class that does not already apply.
     """
     votes = not brief.terms.voters.isdisjoint({*reader.seats, *reader.acting_for})
-    return votes and not (reader.recused or brief.rescinds) and not isinstance(by_money(brief), Finding)
+    return votes and not (reader.recused or brief.decision.rescinds) and not isinstance(by_money(brief), Finding)
 
 
 def commits(finding: Finding, words: Words, entered: str = "") -> Block:

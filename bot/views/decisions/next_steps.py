@@ -41,7 +41,7 @@ class NextSteps:
 
     @property
     def status(self) -> DecisionStatus:
-        return derive_status(self.brief.state, self.outcome, self.brief.dispute, self.brief.conditions)
+        return derive_status(self.brief.decision.current_state, self.outcome, self.brief.dispute, self.brief.conditions)
 
     def list_lines(self, *, for_signatory: bool = False) -> list[str]:
         """Return the lines for a screen: the instruction in bold, then the remarks and the numbered steps."""
@@ -58,7 +58,7 @@ class NextSteps:
     def get_instruction(self) -> str:
         """Say whether money can be spent or action taken. Empty if the headline leaves no doubt."""
         status = self.status
-        if self.brief.rescinds:
+        if self.brief.decision.rescinds:
             return self._describe_rescission(status)
         if status.state is State.NOT_RATIFIED:
             return self.words.say("not-ratified-what")
@@ -69,7 +69,7 @@ class NextSteps:
     def get_payment_instruction(self) -> str:
         """Like `get_instruction`, but never empty for spending, because a signatory must not have to infer it."""
         instruction = self.get_instruction()
-        if instruction or self.brief.rescinds or not involves_spending(self.brief):
+        if instruction or self.brief.decision.rescinds or not involves_spending(self.brief):
             return instruction
         return self.words.say("spending-can-start" if self.status.allows_action else "hold-stop", money="yes")
 
@@ -77,7 +77,7 @@ class NextSteps:
         """Say what may be done about a carried decision that waits at most for ratification."""
         if list_left_to_people(self.brief.terms):
             return self.words.say("left-before-acting", money=money)
-        if self.brief.is_ratification_unannounced:
+        if self.brief.ratifying.is_unannounced:
             return self.words.say("provisional-until-announced", money=money)
         if not self.outcome.waiting_for:
             return ""
@@ -95,7 +95,7 @@ class NextSteps:
             return ""
         if not status.allows_action:
             return words.say("rescission-in-doubt", ref=earlier.ref)
-        if self.brief.is_ratification_unannounced:
+        if self.brief.ratifying.is_unannounced:
             return words.say("rescission-provisional", ref=earlier.ref)
         if not self.outcome.waiting_for:
             return words.say("rescission-final", ref=earlier.ref)
@@ -108,7 +108,7 @@ class NextSteps:
         remarks = [objections(brief, words)]
         if brief.dispute is None or brief.dispute.stands:
             remarks += describe_answers(
-                brief.rule_answers, brief.terms, lambda who: by_names(brief, [who], words), words
+                brief.unchecked.answers, brief.terms, lambda who: by_names(brief, [who], words), words
             )
             if self.outcome.result is Result.CARRIED and (left := list_left_to_people(brief.terms)):
                 remarks.append(words.say("left-not-checked", count=len(left)))
@@ -125,7 +125,7 @@ class NextSteps:
         if brief.dispute is not None and not brief.dispute.stands:
             return []
         steps = self._list_member_steps() if Waiting.MEMBER in waits else []
-        if Waiting.RULING in waits or (brief.is_casting_on_hold and brief.casting_held_by):
+        if Waiting.RULING in waits or (brief.casting.is_on_hold and brief.casting.held_by):
             steps += self._list_ruling_steps()
         if self.outcome.unchecked_rules:
             steps += self._list_rule_steps()
@@ -133,10 +133,10 @@ class NextSteps:
             steps.append(self._describe_confirmation())
         if self.outcome.result is Result.CARRIED and brief.conditions.awaits_chair:
             steps.append(self.words.say("step-confirm", who=presiding(brief, self.words)))
-        if Waiting.SIGNATURE in waits and brief.unsigned is None:
+        if Waiting.SIGNATURE in waits and brief.signing.unsigned is None:
             steps.append(self._describe_signature())
         steps.append(self.describe_approvals())
-        if brief.is_ratification_unannounced:
+        if brief.ratifying.is_unannounced:
             steps.append(self.words.say("step-announce-ratification"))
         elif RECEIPTS in self.status.steps:
             steps.append(self.words.say("step-receipts"))
@@ -155,17 +155,17 @@ class NextSteps:
 
     def _describe_ending(self) -> str:
         brief, words, state = self.brief, self.words, self.status.state
-        if state is State.TIED or (brief.casting_by and Waiting.MEMBER in self.status.steps):
-            who = by_names(brief, [brief.casting_by], words) if brief.casting_by else presiding(brief, words)
+        if state is State.TIED or (brief.casting.by and Waiting.MEMBER in self.status.steps):
+            who = by_names(brief, [brief.casting.by], words) if brief.casting.by else presiding(brief, words)
             deadline = describe_casting_deadline(brief, words, in_document=self.in_document)
-            holder = words.say("next-casting-on-hold" if brief.is_casting_on_hold else "next-casting-vote", who=who)
+            holder = words.say("next-casting-on-hold" if brief.casting.is_on_hold else "next-casting-vote", who=who)
             return f"{holder} {deadline}".strip()
         if state is State.TIE_FALLS:
             why = self._find_tie_end()
             key = choose_casting_key("next-tie-falls", brief) if why == "unused" else "next-tie-falls"
             return words.say(key, why=why, **body_words(brief.terms))
         if state is State.DECLINED and brief.signature is not None:
-            day = (words.date if self.in_document else words.past)(brief.signature.at, brief.zone)
+            day = (words.date if self.in_document else words.past)(brief.signature.at, brief.decision.zone)
             return words.say("next-signature-declined", who=by_names(brief, [brief.signature.person], words), date=day)
         if state is State.UNAUTHORISED:
             return words.say("next-cost-not-stated" if self.outcome.lacks_cost else "next-unauthorised")
@@ -176,7 +176,7 @@ class NextSteps:
             return (
                 words.say("next-count-unusable", why=words.finding(brief.reached.explain(problem), brief.terms))
                 if problem
-                else words.say("corrected-refused-why" if brief.hold else choose_refusal_key(brief))
+                else words.say("corrected-refused-why" if brief.decision.hold else choose_refusal_key(brief))
             )
         if state is State.INVALID:
             unmet = next((finding for finding in self.outcome.findings if finding.met is False), None)
@@ -195,7 +195,7 @@ class NextSteps:
     def _find_tie_end(self) -> str:
         ends = (str(finding.facts["why"]) for finding in self.outcome.findings if finding.code == "casting-not-given")
         why = next(ends, "over" if self.brief.terms.tie.casting_vote else "none")
-        if why == "lapsed" and self.brief.casting_held_by:
+        if why == "lapsed" and self.brief.casting.held_by:
             return "unruled"
         return "unused" if why in {"declined", "lapsed"} else why
 
@@ -216,9 +216,9 @@ class NextSteps:
         brief, words = self.brief, self.words
         steps = [
             words.say(
-                "directors-will.step" if brief.terms.is_left_to_directors(conflict.seat) else "step-ruling",
+                "directors-will.step" if brief.terms.is_left_to_directors(conflict.declaration.seat) else "step-ruling",
                 who=by_names(brief, [conflict.asked], words),
-                member=by_names(brief, [conflict.declared_by], words),
+                member=by_names(brief, [conflict.declaration.declared_by], words),
             )
             for conflict in brief.conflicts
             if conflict.asked
@@ -229,7 +229,7 @@ class NextSteps:
         brief, words, steps = self.brief, self.words, []
         for rule in brief.terms.unchecked:
             if rule.id in self.outcome.unchecked_rules:
-                people = brief.rule_confirmers.get(rule.id, ())
+                people = brief.unchecked.confirmers.get(rule.id, ())
                 who = by_names(brief, people, words, of_choices=True) if people else ""
                 key = "step-confirm-rule" if people else "step-confirm-rule-none"
                 steps.append(words.say(key, who=who, rule=quote_rule(rule, words)))
@@ -237,31 +237,31 @@ class NextSteps:
 
     def _describe_confirmation(self) -> str:
         brief, words = self.brief, self.words
-        if brief.hold is not None and not brief.confirmers:
-            return words.say(f"step-confirm-{brief.hold}")
-        if not brief.confirmers:
+        if brief.decision.hold is not None and not brief.confirming.confirmers:
+            return words.say(f"step-confirm-{brief.decision.hold}")
+        if not brief.confirming.confirmers:
             return words.say("step-confirm-entry-none")
-        who = by_names(brief, brief.confirmers, words, of_choices=True)
+        who = by_names(brief, brief.confirming.confirmers, words, of_choices=True)
         step = "step-confirm-cost" if is_about_cost(brief) else "step-confirm-votes"
-        step = "step-confirm-departure" if brief.has_late_departure else step
+        step = "step-confirm-departure" if brief.confirming.has_late_departure else step
         step = "step-confirm-entry" if brief.room else step
-        key = f"{step}-any" if len(brief.confirmers) > MAX_CONFIRMERS else step
-        return words.say(key, who=who, author=by_names(brief, brief.entered_by, words))
+        key = f"{step}-any" if len(brief.confirming.confirmers) > MAX_CONFIRMERS else step
+        return words.say(key, who=who, author=by_names(brief, brief.confirming.entered_by, words))
 
     def _describe_signature(self) -> str:
         brief, words = self.brief, self.words
         if self.status.state is State.DECLINED:
             return ""
-        signatories = by_names(brief, brief.signatories, words, of_choices=True)
-        who = signatories if brief.signatories else words.say("step-signatory")
+        signatories = by_names(brief, brief.signing.signatories, words, of_choices=True)
+        who = signatories if brief.signing.signatories else words.say("step-signatory")
         if (until := brief.periods.veto_until) is not None:
-            moment = (words.moment if self.in_document else words.deadline)(until, brief.zone)
+            moment = (words.moment if self.in_document else words.deadline)(until, brief.decision.zone)
             return words.say("step-veto", who=who, moment=moment)
         return words.say("step-sign", who=who, date=self._format_day(compute_signature_due(brief)))
 
     def _list_ratification_steps(self) -> list[str]:
         brief, words = self.brief, self.words
-        if (answer := brief.waiting_answer) is not None:
+        if (answer := brief.confirming.waiting_answer) is not None:
             if answer.nominee:
                 nominee = holder_of(brief.terms, answer.nominee, words)
                 return [words.say("nomination-step", what=answer.kind.value, seats=nominee, **body_words(brief.terms))]
@@ -269,38 +269,40 @@ class NextSteps:
                 members = words.listing(holder_of(brief.terms, seat, words) for seat in answer.awaited_deputies)
                 return [words.say("deputy-step", what=answer.kind.value, seats=members, **body_words(brief.terms))]
             return [words.say("step-confirm-answer", what=answer.kind.value)]
-        if brief.answered is not None and brief.answered.waits:
+        if brief.ratifying.answered is not None and brief.ratifying.answered.waits:
             if any(conflict.asked for conflict in brief.conflicts):
                 return [words.say("step-ratification-ruling", ruling=step) for step in self._list_ruling_steps()]
-            return [words.say("step-ratify-again", seats=on_whom(brief, brief.answered, words))]
+            return [words.say("step-ratify-again", seats=on_whom(brief, brief.ratifying.answered, words))]
         if self.status.may_act is MayAct.PROVISIONALLY:
             return []  # The instruction gives the date.
         day = self._get_ratification_day()
         return [words.say("step-ratify-on" if day else "step-ratify", body=get_committee_word(brief, words), date=day)]
 
     def _get_ratification_day(self) -> str:
-        meeting = self.brief.asked_meeting or self.brief.next_meeting
+        meeting = self.brief.ratifying.asked_meeting or self.brief.next_meeting
         return "" if meeting is None else self._format_day(meeting.held_at)
 
     def _format_day(self, moment: datetime) -> str:
-        return (self.words.date if self.in_document else self.words.due)(moment, self.brief.zone)
+        return (self.words.date if self.in_document else self.words.due)(moment, self.brief.decision.zone)
 
 
 def compute_signature_due(brief: DecisionBrief, asked_at: datetime | None = None) -> datetime:
     """Return when the signature is due. For a chair's action or an urgent vote, that is the day of the request."""
-    since = asked_at or brief.signature_asked_at or brief.closed_at or brief.opened_at
-    is_urgent = brief.terms.channels[brief.channel].alone or brief.was_urgent
+    since = asked_at or brief.signing.asked_at or brief.decision.closed_at or brief.decision.opened_at
+    is_urgent = brief.terms.channels[brief.decision.channel].alone or brief.was_urgent
     return since if is_urgent else since + timedelta(days=brief.terms.ladder.within)
 
 
 def describe_casting_deadline(brief: DecisionBrief, words: Words, *, in_document: bool = False) -> str:
     """Say when the casting vote lapses. A tie from before casting votes lapsed has no deadline."""
-    if brief.casting_until is None:
+    if brief.casting.until is None:
         return ""
     if brief.room is not None:
         return words.say("casting-lapses-meeting")
-    last_moment = brief.casting_until - timedelta.resolution
-    return words.say("casting-lapses-on", date=(words.date if in_document else words.due)(last_moment, brief.zone))
+    last_moment = brief.casting.until - timedelta.resolution
+    return words.say(
+        "casting-lapses-on", date=(words.date if in_document else words.due)(last_moment, brief.decision.zone)
+    )
 
 
 def on_whom(brief: DecisionBrief, answered: Answered, words: Words) -> str:

@@ -57,7 +57,7 @@ def explain_need(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
 
 def _get_share(kind: DecisionClass, brief: DecisionBrief) -> Count | None:
     """Return a type's rule if it is only a share, with everyone counted once."""
-    count = kind.vote_in(brief.channel).condition
+    count = kind.vote_in(brief.decision.channel).condition
     if not isinstance(count, Count) or count.what != "for" or not count.is_floor or count.share is None:
         return None
     is_adjusted = count.plus or count.down or count.root or count.table or count.measure or count.base_measure
@@ -66,7 +66,7 @@ def _get_share(kind: DecisionClass, brief: DecisionBrief) -> Count | None:
 
 
 def _find_deciding_share(brief: DecisionBrief, numbers: Outlook | Outcome) -> Count | None:
-    kind = class_of(brief.terms, brief.decision_class)
+    kind = class_of(brief.terms, brief.decision.judged_as)
     count = None if kind is None else _get_share(kind, brief)
     if count is None or not numbers.base or any(finding.code == "quorum-fallback" for finding in numbers.findings):
         return None
@@ -77,7 +77,7 @@ def _find_deciding_share(brief: DecisionBrief, numbers: Outlook | Outcome) -> Co
 
 def _is_for_spending(brief: DecisionBrief, count: Count) -> bool:
     """Return whether all spending needs this share, and some other business needs less."""
-    kind = brief.terms.classes[brief.decision_class]
+    kind = brief.terms.classes[brief.decision.judged_as]
     if not kind.financial or kind.special or brief.terms.bands:
         return False
     kinds = [other for other in brief.terms.classes.values() if not other.special]

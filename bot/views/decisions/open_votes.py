@@ -32,7 +32,7 @@ def render_question(votes: Sequence[OpenVote], words: Words) -> list[Block]:
     """Ask which of the open votes an interest concerns. Nothing is preselected, so that it cannot be skipped."""
     if not votes:
         return []
-    choices = [(vote.id, _name_vote(vote, words)) for vote in votes]
+    choices = [(vote.decision.id, _name_vote(vote, words)) for vote in votes]
     no_vote = (NO_VOTE, words.say("open-votes-none", count=len(votes)))
     field = form.Field(name=FIELD, label=words.say("open-votes", count=len(votes)), hint=words.say("open-votes.hint"))
     if len(votes) == 1:
@@ -56,8 +56,14 @@ def render_confirmation(
     label = words.say("interest-not-covered.button")
     offers = [
         section(
-            strong(vote.ref if vote.confidential else own(words.called(vote.title), MAX_TITLE_LENGTH)),
-            accessory=button("conflict.declare", label, vote.id, words.say("colon", label=label, said=vote.ref)),
+            strong(
+                vote.decision.ref
+                if vote.decision.confidential is not None
+                else own(words.called(vote.decision.title), MAX_TITLE_LENGTH)
+            ),
+            accessory=button(
+                "conflict.declare", label, vote.decision.id, words.say("colon", label=label, said=vote.decision.ref)
+            ),
         )
         for vote in uncovered[:MAX_OFFERS]
     ]
@@ -80,4 +86,4 @@ def render_problems(lines: list[str], words: Words) -> Block:
 
 def _name_vote(vote: OpenVote, words: Words) -> str:
     """Put the reference first: it names the committee, and survives when a long option is cut."""
-    return words.say("colon", label=vote.ref, said=own(vote.title, MAX_TITLE_LENGTH))
+    return words.say("colon", label=vote.decision.ref, said=own(vote.decision.title, MAX_TITLE_LENGTH))

@@ -15,7 +15,9 @@ if TYPE_CHECKING:
 def discussed(brief: DecisionBrief, words: Words) -> str:
     """Say when voting opens. Empty once it has."""
     opens_at = brief.periods.discussed_until
-    return "" if opens_at is None else words.say("discussion-until", moment=words.deadline(opens_at, brief.zone))
+    return (
+        "" if opens_at is None else words.say("discussion-until", moment=words.deadline(opens_at, brief.decision.zone))
+    )
 
 
 def is_veto(brief: DecisionBrief) -> bool:

@@ -27,15 +27,17 @@ def explanation_lines(explanation: Explanation, words: Words) -> list[str]:
     """Return plain lines giving the proposal, its result and reasons, and whether a replay agrees."""
     words = words.in_currency(explanation.brief.terms.currency)
     brief = explanation.brief
-    lines = [headings(brief, words), f"{kind(brief, words)}.", "", *_indent(brief.text), ""]
+    lines = [headings(brief, words), f"{kind(brief, words)}.", "", *_indent(brief.decision.text), ""]
     lines += _describe_open(brief, words) if explanation.outcome is None else _describe_closed(explanation, words)
     return [plainly(line, names=brief.names) for line in lines]
 
 
 def _describe_open(brief: DecisionBrief, words: Words) -> list[str]:
-    if brief.state == "withdrawn":
+    if brief.decision.current_state == "withdrawn":
         return [withdrawn(brief, words)]
-    deadline = words.moment(brief.closes_at, brief.zone) if brief.closes_at else until(brief, words)
+    deadline = (
+        words.moment(brief.decision.closes_at, brief.decision.zone) if brief.decision.closes_at else until(brief, words)
+    )
     return [
         f"{words.say('card-carries-label')} {carries(brief, words)}",
         quorum_so_far(brief, words),

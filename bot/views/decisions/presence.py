@@ -125,17 +125,19 @@ def on_word(brief: DecisionBrief, words: Words, *, can_object: bool = True) -> s
     not vote. With `can_object`, tell a member how to object.
     """
     room = brief.room
-    if room is None or brief.state != "closed":
+    if room is None or brief.decision.current_state != "closed":
         return ""
     seats = [seat.seat for seat in brief.seats if seat.seat in room.there]
     noted = sum(seat in room.vouched for seat in seats)
     if room.agreed:
-        said = words.say("agreed-on-word", who=by_names(brief, [brief.opened_by], words), noted=noted, there=len(seats))
+        said = words.say(
+            "agreed-on-word", who=by_names(brief, [brief.decision.opened_by], words), noted=noted, there=len(seats)
+        )
     else:
         voting = (seat for seat in brief.seats if seat.seat in brief.terms.voters)
         count = sum(seat.seat in room.vouched and not seat.has_voted for seat in voting)
         said = words.say("there-on-word", count=count, there=len(seats)) if count else ""
     if not (said and can_object):
         return said
-    how = words.say("agreed-how-to-object" if room.agreed else "there-how-to-object", ref=brief.ref)
+    how = words.say("agreed-how-to-object" if room.agreed else "there-how-to-object", ref=brief.decision.ref)
     return words.say("pair", first=said, second=how)

@@ -98,7 +98,7 @@ def no_way(brief: DecisionBrief, words: Words) -> str:
 
 def needs_in_person(brief: DecisionBrief, seats: Collection[str] | None = None) -> bool:
     """Return whether the quorum counts any of these seats (by default, any at all) only if they act in person."""
-    quorums = brief.terms.quorum_of(brief.terms.classes[brief.decision_class], brief.channel)
+    quorums = brief.terms.quorum_of(brief.terms.classes[brief.decision.judged_as], brief.decision.channel)
     groups = [
         count.among or frozenset() for rule in quorums.rules for count in counts(rule.condition) if count.in_person
     ]

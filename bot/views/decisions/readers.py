@@ -174,7 +174,7 @@ def can_change_vote(brief: DecisionBrief) -> bool:
         return has_seat and not reader.has_cover_ended and bool(find_own_response(brief))
     if reader.my_ballot is None or reader.has_left_seat:
         return False
-    return is_vote_changeable(brief) or reader.my_ballot[1] in brief.taken_down
+    return is_vote_changeable(brief) or reader.my_ballot[1] in brief.recording.taken_down
 
 
 def _can_send_deputy(brief: DecisionBrief, reader: ReaderBrief) -> bool:
@@ -208,7 +208,9 @@ def since_cast(brief: DecisionBrief, ballot: str, words: Words) -> str:
     if brief.reader is None or not ballot:
         return ""
     now = brief.reader.my_ballot
-    if now is None or (now[1] != ballot and now[1] in brief.taken_down):  # Someone else recorded the newer one.
+    if now is None or (
+        now[1] != ballot and now[1] in brief.recording.taken_down
+    ):  # Someone else recorded the newer one.
         return words.say("receipt-ended")
     return "" if now[1] == ballot else words.say("receipt-changed")
 
@@ -216,13 +218,16 @@ def since_cast(brief: DecisionBrief, ballot: str, words: Words) -> str:
 def may_fall(brief: DecisionBrief, seat: str, words: Words) -> str:
     """Warn that a pending ruling on a conflict may cancel the reader's vote, which was cast for `seat`."""
     me = brief.reader.person.id if brief.reader else ""
-    waiting = [conflict for conflict in brief.conflicts if conflict.ruling is None]
+    waiting = [conflict for conflict in brief.conflicts if conflict.declaration.ruling is None]
     if not running(brief) or not any(
-        conflict.declared_by == me or (conflict.seat == seat and conflict.of_member) for conflict in waiting
+        conflict.declaration.declared_by == me or (conflict.declaration.seat == seat and conflict.declaration.bars_seat)
+        for conflict in waiting
     ):
         return ""
     return words.say(
-        "receipt-unruled" if any(conflict.declared_by == me for conflict in waiting) else "receipt-unruled-seat"
+        "receipt-unruled"
+        if any(conflict.declaration.declared_by == me for conflict in waiting)
+        else "receipt-unruled-seat"
     )
 
 

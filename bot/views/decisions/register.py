@@ -79,9 +79,11 @@ def register(
 
 def _summarise(line: RegisterLine, words: Words) -> str:
     """Write a decision's line in the notification, which has only the reference and state of a confidential one."""
-    if not line.is_confidential:
+    if line.decision.confidential is None:
         return entry(line, words)
-    return words.say("colon", label=line.ref, said=state(replace(line, conditions=redact(line.conditions)), words))
+    return words.say(
+        "colon", label=line.decision.ref, said=state(replace(line, conditions=redact(line.conditions)), words)
+    )
 
 
 def _render_closing(
@@ -110,11 +112,13 @@ def _render_closing(
 
 def _render_row(line: RegisterLine, words: Words) -> Block:
     words = words.in_currency(line.currency)
-    item = own(line.title.stored, 80) if isinstance(line.title, MotionTitle) else ""
-    facts = join_facts(item, words.money(line.amount_pence) if line.amount_pence else "", line.ref)
+    item = own(line.decision.title.stored, 80) if isinstance(line.decision.title, MotionTitle) else ""
+    facts = join_facts(item, words.money(line.amount_pence) if line.amount_pence else "", line.decision.ref)
     (details,) = explain(line, words, "explain")["elements"]
-    wording = summarise_wording(own(words.called(line.text)), line.title)
-    return section(strong(words.called(own(line.title, 150))), wording, state(line, words), facts, accessory=details)
+    wording = summarise_wording(own(words.called(line.decision.text)), line.decision.title)
+    return section(
+        strong(words.called(own(line.decision.title, 150))), wording, state(line, words), facts, accessory=details
+    )
 
 
 def _list_earlier(earlier: Sequence[EarlierDecision], currencies: Mapping[str, str], words: Words) -> list[str]:
@@ -134,8 +138,8 @@ def entry(line: RegisterLine, words: Words) -> str:
     """Describe a decision in one line, with its reference, title, type, cost and state."""
     words = words.in_currency(line.currency)
     facts = {
-        "ref": stress(line.ref),
-        "title": own(line.title, 150),
+        "ref": stress(line.decision.ref),
+        "title": own(line.decision.title, 150),
         "class": own(line.class_title, 60),
         "state": state(line, words),
     }
@@ -151,19 +155,18 @@ def state(line: RegisterLine, words: Words) -> str:
         return (
             ended
             if line.closed_at is None
-            else f"{ended} {_say_with_date('register-closed', line.closed_at, line.zone, words)}"
+            else f"{ended} {_say_with_date('register-closed', line.closed_at, line.decision.zone, words)}"
         )
     if line.withdrawal is not None:
-        return describe_withdrawn_action(line.withdrawal, line.corrected_as, line.zone, words)
-    if line.corrected_as:
-        return words.say("card-corrected", ref=line.corrected_as)
-    if line.state == "withdrawn":
-        return (
-            f"{words.say('register-withdrawn')} {_say_with_date('register-opened', line.opened_at, line.zone, words)}"
-        )
-    if line.closes_at is None:
+        return describe_withdrawn_action(line.withdrawal, line.decision.corrected_as, line.decision.zone, words)
+    if line.decision.corrected_as:
+        return words.say("card-corrected", ref=line.decision.corrected_as)
+    if line.decision.current_state == "withdrawn":
+        opened = _say_with_date("register-opened", line.opened_at, line.decision.zone, words)
+        return f"{words.say('register-withdrawn')} {opened}"
+    if line.decision.closes_at is None:
         return words.say("register-open-undated")
-    return words.say("register-open", moment=words.deadline(line.closes_at, line.zone))
+    return words.say("register-open", moment=words.deadline(line.decision.closes_at, line.decision.zone))
 
 
 def _say_with_date(key: str, moment: datetime, zone: str, words: Words) -> str:
@@ -172,8 +175,8 @@ def _say_with_date(key: str, moment: datetime, zone: str, words: Words) -> str:
 
 def explain(line: RegisterLine, words: Words, block_id: str) -> Block:
     """Render a row with the Details button for an open decision, or "How this was decided" for any other."""
-    open_still = line.state == "open" and line.outcome is None
+    open_still = line.decision.current_state == "open" and line.outcome is None
     action = "decision.needed" if open_still else "decision.explain"
     label = words.say("button-details" if open_still else "button-how-decided")
-    about = words.say("button-about", label=label, ref=line.ref)
-    return actions(block_id, button(action, label, line.id, about))
+    about = words.say("button-about", label=label, ref=line.decision.ref)
+    return actions(block_id, button(action, label, line.decision.id, about))

@@ -29,7 +29,7 @@ MAX_TITLE, MAX_OPTION_TITLE = 120, 50
 def offer_rescinding(brief: DecisionBrief, words: Words) -> list[Block]:
     """Return the Move to rescind button, if the decision is in force and the reader is a member or an officer."""
     reader, outcome = brief.reader, brief.outcome
-    if reader is None or outcome is None or brief.rescinds or brief.withheld or reader.has_no_role:
+    if reader is None or outcome is None or brief.decision.rescinds or brief.withheld or reader.has_no_role:
         return []
     is_carried = outcome.result is Result.CARRIED or Waiting.SIGNATURE in outcome.waiting_for
     has_ended = brief.dispute is not None and brief.dispute.overtaken
@@ -40,18 +40,21 @@ def offer_rescinding(brief: DecisionBrief, words: Words) -> list[Block]:
 
 def to_rescind(original: DecisionBrief, words: Words) -> dict[str, str]:
     """Return the form values for rescinding a decision. A confidential one stays so unless the field is cleared."""
-    title = own(words.called(original.title), MAX_TITLE)
+    title = own(words.called(original.decision.title), MAX_TITLE)
     return {
         RELATION: RESCINDS,
         "title": plainly(words.say("rescind-title", title=title)),
-        "text": plainly(words.say("rescind-text", ref=original.ref, title=title)),
+        "text": plainly(words.say("rescind-text", ref=original.decision.ref, title=title)),
         **preset_reason(original),
     }
 
 
 def preset_reason(earlier: DecisionBrief) -> dict[str, str]:
     """Return the form values that keep a confidential decision's reason, and record that the form was given it."""
-    return {"confidential": earlier.confidential or "", PRESET: PRESET if earlier.confidential else ""}
+    return {
+        "confidential": earlier.decision.confidential or "",
+        PRESET: PRESET if earlier.decision.confidential else "",
+    }
 
 
 def ask_relation(followed: FollowedBrief | None, entered: str, words: Words) -> list[Block]:

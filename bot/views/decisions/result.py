@@ -77,7 +77,7 @@ def result(brief: DecisionBrief, words: Words) -> Message:
         brief,
         words,
         headline,
-        Quote(own_lines(brief.text, TEXT, words.say("cut-here-closed")) if has_no_card else ""),
+        Quote(own_lines(brief.decision.text, TEXT, words.say("cut-here-closed")) if has_no_card else ""),
         name_replaced(brief, words),
         *list_notes(brief, outcome, words),
         why if is_lost else "",
@@ -133,7 +133,9 @@ def list_reasons(brief: DecisionBrief, outcome: Outcome) -> list[Finding]:
     )
     if brief.compromise:
         findings = [finding for finding in findings if finding.code not in {"failed-again", "may-escalate"}]
-    if brief.hold is not None:  # The rules treat a correction like an unconfirmed entry. The status says which it is.
+    if (
+        brief.decision.hold is not None
+    ):  # The rules treat a correction like an unconfirmed entry. The status says which it is.
         findings = [finding for finding in findings if finding.code != "entry-unconfirmed"]
     if outcome.result is not Result.CARRIED:
         findings.sort(key=lambda finding: not is_unmet_reason(finding))
@@ -164,7 +166,7 @@ def _split_by_reason(finding: Finding, brief: DecisionBrief) -> list[Finding]:
 
     A ruling that a casting vote waits for is left out of those that would not change the result.
     """
-    if finding.code == "ruling-missing" and (held := brief.casting_held_by):
+    if finding.code == "ruling-missing" and (held := brief.casting.held_by):
         others = tuple(seat for seat in _get_seats(finding) if seat not in held)
         return [replace(finding, facts={**finding.facts, "seats": others})] if others else []
     strangers = tuple(

@@ -31,11 +31,11 @@ def carries(brief: DecisionBrief, words: Words) -> str:
 
 
 def _describe_rule(brief: DecisionBrief, words: Words) -> str:
-    kind = class_of(brief.terms, brief.decision_class)
+    kind = class_of(brief.terms, brief.decision.judged_as)
     if kind is None:
         return words.say("carries-otherwise")
     kind = replace(kind, needs_signature=brief.needs_signature)
-    rule = kind.vote_in(brief.channel)
+    rule = kind.vote_in(brief.decision.channel)
     outlook = brief.outlook
     fewer = outlook is not None and outlook.base is not None and outlook.base < len(brief.terms.units)
     text = _list_shares(kind, brief, words, fewer=fewer)
@@ -44,7 +44,7 @@ def _describe_rule(brief: DecisionBrief, words: Words) -> str:
     planned = kind.ratification_only and (brief.needs_no_vote or _was_not_voted_on(brief))
     if planned:
         text = words.say("carries-in-the-plan", rule=text)
-    then = after(brief.terms, kind, brief.channel, words)
+    then = after(brief.terms, kind, brief.decision.channel, words)
     facts = {"rule": text, "cited": words.cited(kind.clause if planned else rule.clause)}
     return words.say("carries-then", then=words.listing(then), **facts) if then else words.say("carries-alone", **facts)
 
@@ -58,7 +58,7 @@ def must(brief: DecisionBrief, words: Words) -> str:
     needs, why, outlook = _describe_needs(brief, words), explain_band(brief, words), brief.outlook
     if not needs or not why or brief.needs_no_vote:
         return needs
-    is_plain = _is_plain_count(brief.terms.classes[brief.decision_class], brief) and not _is_weighted(brief.terms)
+    is_plain = _is_plain_count(brief.terms.classes[brief.decision.judged_as], brief) and not _is_weighted(brief.terms)
     if is_plain and outlook is not None and outlook.needed is not None and outlook.base:
         return words.say("must-band", needed=outlook.needed, base=outlook.base, why=why)
     return words.say("must-band.other", needs=needs, why=why)
@@ -92,8 +92,8 @@ def _is_fixed_number(count: Count) -> bool:
 
 def explain_band(brief: DecisionBrief, words: Words) -> str:
     """Say which cost chose the majority, or return "" if no band applies."""
-    kind = class_of(brief.terms, brief.decision_class)
-    cost = None if kind is None else _find_threshold(brief.terms, kind, brief.channel)
+    kind = class_of(brief.terms, brief.decision.judged_as)
+    cost = None if kind is None else _find_threshold(brief.terms, kind, brief.decision.channel)
     if cost is None or brief.withheld:
         return ""
     report = brief.money.word if brief.money is not None and brief.money.word.commits else None
@@ -111,7 +111,7 @@ def describe_band(cost: CostForm, words: Words) -> str:
 
 
 def _describe_needs(brief: DecisionBrief, words: Words) -> str:
-    kind, outlook = class_of(brief.terms, brief.decision_class), brief.outlook
+    kind, outlook = class_of(brief.terms, brief.decision.judged_as), brief.outlook
     if kind is None or brief.consenting:
         return ""
     if brief.needs_no_vote:
@@ -120,22 +120,22 @@ def _describe_needs(brief: DecisionBrief, words: Words) -> str:
         is_unanimous = 1 < outlook.needed == outlook.base
         key = "must-weight" if _is_weighted(brief.terms) else "must-all" if is_unanimous else "must-number"
         return words.say(key, needed=outlook.needed, base=outlook.base, unit=brief.terms.ballots.unit)
-    condition = kind.vote_in(brief.channel).condition
+    condition = kind.vote_in(brief.decision.channel).condition
     key = "must-share" if _is_plain_count(kind, brief) else "it-takes"
     return "" if _find_votes_for(condition) is None else words.say(key, share=_list_shares(kind, brief, words))
 
 
 def _list_shares(kind: DecisionClass, brief: DecisionBrief, words: Words, *, fewer: bool = False) -> str:
     """Special business can need two majorities, either of which may be the harder, so both are given."""
-    condition = kind.vote_in(brief.channel).condition
+    condition = kind.vote_in(brief.decision.channel).condition
     parts = condition.parts if kind.special and isinstance(condition, AllOf) else (condition,)
     return words.listing(dict.fromkeys(share_of(part, brief.terms, words, fewer=fewer) for part in parts))
 
 
 def describe_majority(brief: DecisionBrief, words: Words) -> str:
     """Say what the proposal needs and why, for Details: "Needs 9 of 11 in favour: 75% for spending (clause 3.2.4)"."""
-    kind, outlook = brief.terms.classes[brief.decision_class], brief.outlook
-    rule = kind.vote_in(brief.channel)
+    kind, outlook = brief.terms.classes[brief.decision.judged_as], brief.outlook
+    rule = kind.vote_in(brief.decision.channel)
     facts = {"share": _list_shares(kind, brief, words), "cited": words.cited(rule.clause)}
     count = _find_votes_for(rule.condition)
     if (
@@ -164,7 +164,7 @@ def _is_weighted(terms: Terms) -> bool:
 
 def _is_plain_count(kind: DecisionClass, brief: DecisionBrief) -> bool:
     """Return whether "N of M" describes the rule: it is neither per organisation nor relative to votes against."""
-    wanted = (count for count in counts(kind.vote_in(brief.channel).condition) if count.what == "for")
+    wanted = (count for count in counts(kind.vote_in(brief.decision.channel).condition) if count.what == "for")
     return all(count.groups is None and count.base != "against" for count in wanted)
 
 

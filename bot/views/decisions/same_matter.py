@@ -115,7 +115,9 @@ def describe_denied_links(brief: DecisionBrief, words: Words) -> list[str]:
     lines = []
     for link in brief.denied_links:
         key = "same-matter-denied" if link.denied else "same-matter-conflict"
-        line = words.say(key, who=by_names(brief, [brief.opened_by], words), earlier=name_occasion(link.earlier, words))
+        line = words.say(
+            key, who=by_names(brief, [brief.decision.opened_by], words), earlier=name_occasion(link.earlier, words)
+        )
         if link.reviewed_by:
             key = "same-matter-reviewed-same" if link.same else "same-matter-reviewed-different"
             line = f"{line} {words.say(key, who=by_names(brief, [link.reviewed_by], words))}"

@@ -41,7 +41,7 @@ _KEYS = {
 
 def get_headline(brief: DecisionBrief, outcome: Outcome, words: Words) -> Heading:
     """Return the heading of a result. Only here does a casting vote say that it was the Chair's."""
-    status = derive_status(brief.state, outcome, brief.dispute, brief.conditions)
+    status = derive_status(brief.decision.current_state, outcome, brief.dispute, brief.conditions)
     text = _name_state(status, words)
     if status.state is State.CASTING_VOTE:
         text = words.say(choose_casting_key("outcome-is-casting-vote", brief), **body_words(brief.terms))
@@ -112,7 +112,7 @@ def describe_hold(status: DecisionStatus, words: Words) -> str:
 
 def choose_casting_key(key: str, brief: DecisionBrief) -> str:
     """Return the key of a sentence about the Chair's casting vote, or of its variant if someone else had that vote."""
-    return f"{key}.other" if brief.has_casting_passed else key
+    return f"{key}.other" if brief.casting.has_passed else key
 
 
 def involves_spending(brief: DecisionBrief) -> bool:

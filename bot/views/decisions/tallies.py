@@ -71,15 +71,17 @@ def describe_agreement(outcome: Outcome, words: Words) -> str:
 
 def describe_show_of_hands(brief: DecisionBrief, words: Words, *, named: bool = True) -> str:
     """Say that all or some of the votes were by show of hands and, if `named`, who recorded it. Empty if none were."""
-    votes = [vote for vote in brief.recorded if vote.by_show_of_hands and vote.ballot in brief.taken_down]
-    if not votes and not brief.counted_by:
+    votes = [
+        vote for vote in brief.recording.votes if vote.by_show_of_hands and vote.ballot in brief.recording.taken_down
+    ]
+    if not votes and not brief.recording.counted_by:
         return ""
     by_hand = {vote.seat for vote in votes}
     is_partial = any(seat.answered and seat.seat not in by_hand for seat in brief.seats)
     method = words.say("hands-some" if is_partial else "hands-all")
     if brief.reached.was_agreed:
         method = words.say("uncounted-method")
-    people = filter(None, (brief.counted_by, *(vote.recorded_by for vote in votes)))
+    people = filter(None, (brief.recording.counted_by, *(vote.recorded_by for vote in votes)))
     recorders = dict.fromkeys(own(brief.names.get(person, ""), MAX_NAME) for person in people)
     if not named or "" in recorders:
         return method

@@ -19,7 +19,7 @@ MAX_LINES = 60
 def in_short(brief: DecisionBrief, words: Words) -> str:
     """Return the quoted title and any cost, for use in a sentence: “Wound-care clinic” (£12,500)."""
     words = words.in_currency(brief.terms.currency)
-    title = own(brief.title, 150)
+    title = own(brief.decision.title, 150)
     if not brief.amount_pence:
         return words.say("quoted", text=title)
     return words.say("named-money", title=title, amount=words.money(brief.amount_pence))

@@ -48,7 +48,7 @@ def asked(body: OpeningBrief, words: Words, typed: Mapping[str, str]) -> list[tu
 
 def entered(about: DecisionBrief) -> dict[str, str]:
     """Return a decision's translated title and text as form values, to prefill a form."""
-    translations = {"title": elsewhere_of(about.title), "text": elsewhere_of(about.text)}
+    translations = {"title": elsewhere_of(about.decision.title), "text": elsewhere_of(about.decision.text)}
     return {
         f"{name}_{language}": text for name, versions in translations.items() for language, text in versions.items()
     }
@@ -56,6 +56,9 @@ def entered(about: DecisionBrief) -> dict[str, str]:
 
 def read_in(about: B, words: Words) -> B:
     """Return a decision brief in the reader's language, if it was translated. Return anything else unchanged."""
-    if not isinstance(about, DecisionBrief) or not (elsewhere_of(about.title) or elsewhere_of(about.text)):
+    if not isinstance(about, DecisionBrief):
         return about
-    return replace(about, title=words.called(about.title), text=words.called(about.text))
+    title, text = about.decision.title, about.decision.text
+    if not (elsewhere_of(title) or elsewhere_of(text)):
+        return about
+    return replace(about, decision=replace(about.decision, title=words.called(title), text=words.called(text)))

@@ -33,7 +33,7 @@ MAX_RULE, MAX_REASON, MAX_OPTION = 1000, 500, 75
 
 def render_rule_request(brief: DecisionBrief, words: Words) -> Message:
     """Show each waiting result with its rules. A button answers for exactly the results that are shown with it."""
-    held = brief.rules_to_confirm
+    held = brief.unchecked.to_confirm
     lead = Heading(words.say("rules-asked", count=len(held)))
     if len(held) == 1:
         return compose_about(brief, words, lead, *_list_parts(brief, held[0], words))
@@ -49,7 +49,7 @@ def render_rule_request(brief: DecisionBrief, words: Words) -> Message:
 
 def render_own_rules(brief: DecisionBrief, words: Words) -> list[Block]:
     """Render the rules on this decision that wait for the reader, with their buttons."""
-    held = (row for row in brief.rules_to_confirm if row.decision.id == brief.id)
+    held = (row for row in brief.unchecked.to_confirm if row.decision.id == brief.decision.id)
     return [block for row in held for block in _render_question(row, words)]
 
 
@@ -115,15 +115,15 @@ def quote_rule(rule: UncheckedForm, words: Words) -> str:
 
 
 def render_reason_form(brief: DecisionBrief, rules: tuple[UncheckedForm, ...], words: Words, part: str = "") -> Block:
-    rules, about = select_part(rules, part), _name_part(brief.id, part)
+    rules, about = select_part(rules, part), _name_part(brief.decision.id, part)
     if all(map(is_agreement_rule, rules)):
         reason = form.typed(question("reason", "rule-disagree-reason", words), lines=True, most=MAX_REASON)
-        lead = section(strong(words.called(own(brief.title, MAX_TITLE))), words.say("rule-not-met-effect"))
+        lead = section(strong(words.called(own(brief.decision.title, MAX_TITLE))), words.say("rule-not-met-effect"))
         return form.sheet(NOT_MET, "rule-disagree", [lead, reason], words, about=about)
     choices = [(rule.id, own(rule.words, MAX_OPTION)) for rule in rules]
     which = form.chosen(question("rule", "rule-which", words), choices)
     blocks = [
-        section(strong(words.called(own(brief.title, MAX_TITLE))), words.say("rule-not-met-effect")),
+        section(strong(words.called(own(brief.decision.title, MAX_TITLE))), words.say("rule-not-met-effect")),
         which if len(rules) > 1 else section(quote_rule(rules[0], words)),
         form.typed(question("reason", "rule-reason", words), lines=True, most=MAX_REASON),
     ]

@@ -46,7 +46,7 @@ def render_vote(brief: DecisionBrief, words: Words, *notes: str, live: bool = Fa
 
 def render_proposal(brief: DecisionBrief, words: Words, ending: str = "card-cut") -> list[Block]:
     """Quote the start of the proposal, with links to its papers. `ending` is the key that says where the rest is."""
-    text = own_lines(words.called(brief.text), MAX_PROPOSAL_LENGTH, words.say(ending))
+    text = own_lines(words.called(brief.decision.text), MAX_PROPOSAL_LENGTH, words.say(ending))
     text = "" if repeats_title(text, format_title(brief, words)) else text
     papers = to_read(brief, words)
     blocks = [rich(quote(text) if text else None, paragraph(papers) if papers else None)] if text or papers else []
@@ -55,7 +55,7 @@ def render_proposal(brief: DecisionBrief, words: Words, ending: str = "card-cut"
 
 def render_title(brief: DecisionBrief, words: Words) -> list[Block]:
     """Render the title on its own line. A confidential title is never in the first block, which previews show."""
-    warning = [section(kept(brief, words))] if brief.confidential is not None else []
+    warning = [section(kept(brief, words))] if brief.decision.confidential is not None else []
     return [*warning, section(strong(format_title(brief, words)))]
 
 
@@ -68,35 +68,41 @@ def render_notice(
     """
     outcome, *rest = lines
     shown = [*render_title(brief, words), section(strong(outcome), *rest), *blocks]
-    return message([summarise(brief, words, *(summary or lines))], shown, footer=brief.ref)
+    return message([summarise(brief, words, *(summary or lines))], shown, footer=brief.decision.ref)
 
 
 def summarise(brief: DecisionBrief, words: Words, lead: str, *facts: str) -> str:
     """Write a notification: the task or outcome, the title, then the other facts. It omits anything confidential."""
-    if brief.confidential is None:
+    if brief.decision.confidential is None:
         subject = ", ".join([format_title(brief, words), *_list_cost(brief, words)])
     else:
-        subject = brief.ref
+        subject = brief.decision.ref
     sentences = [words.say("colon", label=lead.rstrip("."), said=subject), *facts]
     return " ".join(text if text.endswith((".", "?", "!", "…")) else f"{text}." for text in sentences if text)
 
 
 def summarise_proposal(brief: DecisionBrief, words: Words) -> list[str]:
     """Return the proposal and its papers for a notification, or only a notice if they are confidential."""
-    if brief.confidential is not None:
+    if brief.decision.confidential is not None:
         return [kept(brief, words)]
     uploaded = words.say("uploads-count", count=brief.upload_count) if brief.upload_count else ""
-    text = own(brief.text, MAX_PROPOSAL_LENGTH)
+    text = own(brief.decision.text, MAX_PROPOSAL_LENGTH)
     return ["" if repeats_title(text, format_title(brief, words)) else text, to_read(brief, words), uploaded]
 
 
 def format_title(brief: DecisionBrief, words: Words) -> str:
-    return words.say("card-confidential-title") if brief.withheld else words.called(own(brief.title, MAX_TITLE_LENGTH))
+    return (
+        words.say("card-confidential-title")
+        if brief.withheld
+        else words.called(own(brief.decision.title, MAX_TITLE_LENGTH))
+    )
 
 
 def list_status_facts(brief: DecisionBrief, words: Words) -> list[str]:
     """List what follows the deadline on the status line."""
-    is_at_meeting = brief.closes_at is None and brief.channel == "meeting" and not brief.is_being_recorded
+    is_at_meeting = (
+        brief.decision.closes_at is None and brief.decision.channel == "meeting" and not brief.is_being_recorded
+    )
     return [*([words.say("card-members-present")] if is_at_meeting else []), *_list_cost(brief, words)]
 
 
@@ -110,14 +116,14 @@ def name_proposer(brief: DecisionBrief, words: Words) -> str:
 
     The person who enters a motion at a meeting has not proposed it.
     """
-    is_motion = brief.channel == "meeting"
-    name = own(brief.names.get(brief.proposed_by if is_motion else brief.opened_by, ""), MAX_NAME_LENGTH)
+    is_motion = brief.decision.channel == "meeting"
+    name = own(brief.names.get(brief.proposed_by if is_motion else brief.decision.opened_by, ""), MAX_NAME_LENGTH)
     if not name or brief.withheld:
         return ""
     if is_motion:
         return words.say("card-proposed", who=name)
     name = add_capacity(name, brief.opened_for, brief.terms, words)
-    is_free = brief.amount_pence == 0 and not brief.terms.classes[brief.decision_class].financial
+    is_free = brief.amount_pence == 0 and not brief.terms.classes[brief.decision.judged_as].financial
     key = "card-proposed-free" if is_free else "card-proposed"
     if member := own(brief.names.get(brief.proposed_by, ""), MAX_NAME_LENGTH):
         return words.say(f"{key}.started", who=member, by=name)
@@ -126,8 +132,8 @@ def name_proposer(brief: DecisionBrief, words: Words) -> str:
 
 def name_cost_confirmer(brief: DecisionBrief, words: Words) -> str:
     """Say who confirmed a cost that the text puts in doubt. `name_proposer` covers a vote that has no cost."""
-    who = own(brief.names.get(brief.cost_confirmed_by, ""), MAX_NAME_LENGTH)
-    is_reported = brief.decision_class != (brief.opened_as or brief.decision_class)
-    if not who or brief.withheld or is_reported or (not brief.amount_pence and brief.channel == "remote"):
+    who = own(brief.names.get(brief.decision.cost_confirmed_by or "", ""), MAX_NAME_LENGTH)
+    is_reported = brief.decision.judged_as != brief.decision.decision_class
+    if not who or brief.withheld or is_reported or (not brief.amount_pence and brief.decision.channel == "remote"):
         return ""
     return words.say("cost-confirmed" if brief.amount_pence else "cost-confirmed.none", who=who)

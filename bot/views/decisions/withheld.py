@@ -17,6 +17,10 @@ if TYPE_CHECKING:
 
 def render_withheld(kind: str, about: object, languages: Sequence[Words]) -> Message | None:
     """Render the placeholder for a message that is already in a channel, or return None if it can stay."""
-    if has_trait(kind, Privacy.SAFE_IN_CHANNEL) or not isinstance(about, DecisionBrief) or about.confidential is None:
+    if (
+        has_trait(kind, Privacy.SAFE_IN_CHANNEL)
+        or not isinstance(about, DecisionBrief)
+        or about.decision.confidential is None
+    ):
         return None
     return note([words.say("card-now-confidential") for words in languages])

@@ -25,7 +25,7 @@ REASON = 500
 
 def named(brief: DecisionBrief, words: Words) -> str:
     """Return a decision's reference and quoted title: cluster-2026-3, “Wound clinic”."""
-    return words.say("named", ref=brief.ref, title=own(brief.title, TITLE))
+    return words.say("named", ref=brief.decision.ref, title=own(brief.decision.title, TITLE))
 
 
 def kind(brief: DecisionBrief, words: Words) -> str:
@@ -34,12 +34,12 @@ def kind(brief: DecisionBrief, words: Words) -> str:
     A cost of 0 in a non-financial class means that the proposer was asked and stated that there is no spending.
     """
     words = words.in_currency(brief.terms.currency)
-    channel = words.say(f"channel-{brief.channel}", **body_words(brief.terms))
+    channel = words.say(f"channel-{brief.decision.channel}", **body_words(brief.terms))
     facts = {"class": own(brief.class_title, 80), "channel": channel}
-    if brief.rescinds:
+    if brief.decision.rescinds:
         return words.say("card-kind-rescinds", channel=channel)
-    if brief.amount_pence == 0 and not brief.terms.classes[brief.decision_class].financial:
-        return words.say("card-kind-none", who=by_names(brief, [brief.opened_by], words), **facts)
+    if brief.amount_pence == 0 and not brief.terms.classes[brief.decision.judged_as].financial:
+        return words.say("card-kind-none", who=by_names(brief, [brief.decision.opened_by], words), **facts)
     if not brief.amount_pence:
         return words.say("card-kind", **facts)
     return words.say("card-kind-money", amount=words.money(brief.amount_pence), **facts)
@@ -52,18 +52,18 @@ def reason_kept(reason: str) -> str:
 
 def until(brief: DecisionBrief, words: Words) -> str:
     """Format a decision's deadline for a screen, such as "Tue 1 Dec, 5pm", or say that it has none."""
-    if brief.closes_at is None:
-        return words.say("meeting-deadline" if brief.channel == "meeting" else "no-deadline")
-    return words.deadline(brief.closes_at, brief.zone)
+    if brief.decision.closes_at is None:
+        return words.say("meeting-deadline" if brief.decision.channel == "meeting" else "no-deadline")
+    return words.deadline(brief.decision.closes_at, brief.decision.zone)
 
 
 def when_closed(brief: DecisionBrief, words: Words) -> str:
     """Say when the vote closed and, if it closed early, which rule allowed that. Return "" if it is open."""
-    if brief.closed_at is None:
+    if brief.decision.closed_at is None:
         return ""
-    moment = describe_decision_time(brief, brief.closed_at, words)
-    rule = brief.terms.channels[brief.channel].early_close
-    if rule is None or brief.closes_at is None or brief.closed_at >= brief.closes_at:
+    moment = describe_decision_time(brief, brief.decision.closed_at, words)
+    rule = brief.terms.channels[brief.decision.channel].early_close
+    if rule is None or brief.decision.closes_at is None or brief.decision.closed_at >= brief.decision.closes_at:
         return words.say("card-closed", moment=moment)
     return words.say("card-closed-early", moment=moment, why=rule.when, cited=words.cited(rule.clause))
 
@@ -71,8 +71,8 @@ def when_closed(brief: DecisionBrief, words: Words) -> str:
 def describe_decision_time(brief: DecisionBrief, closed_at: datetime, words: Words) -> str:
     """Give the date and time of the close. A motion entered on a later day has only the date of its meeting."""
     if brief.dated_at is None or brief.dated_at == closed_at:
-        return words.date_and_clock(closed_at, brief.zone)
-    return words.date(brief.dated_at, brief.zone)
+        return words.date_and_clock(closed_at, brief.decision.zone)
+    return words.date(brief.dated_at, brief.decision.zone)
 
 
 def secrecy(brief: DecisionBrief) -> str:
@@ -144,7 +144,7 @@ def list_office_seats(brief: DecisionBrief, office: str) -> tuple[str, ...]:
 def following(brief: DecisionBrief, outcome: Outcome, words: Words) -> tuple[str, ...]:
     """List what happens next, for a document or the command line."""
     sentences = NextSteps(brief, outcome, words, in_document=True).list_sentences()
-    if brief.status.steps or brief.approvals or in_dispute(brief) or brief.rescinds:
+    if brief.status.steps or brief.approvals or in_dispute(brief) or brief.decision.rescinds:
         return tuple(sentences)
     if outcome.result is Result.CARRIED:
         return (*sentences, words.say("next-nothing-carried"))
@@ -154,7 +154,7 @@ def following(brief: DecisionBrief, outcome: Outcome, words: Words) -> tuple[str
 
 def headings(brief: DecisionBrief, words: Words) -> str:
     """Return a decision's reference and title as a heading: "cluster-2026-3: Wound clinic"."""
-    return words.say("heading", ref=brief.ref, title=own(brief.title, TITLE))
+    return words.say("heading", ref=brief.decision.ref, title=own(brief.decision.title, TITLE))
 
 
 def instruction(choice: Choice | None, words: Words) -> str:
@@ -165,9 +165,9 @@ def instruction(choice: Choice | None, words: Words) -> str:
 def withdrawn(brief: DecisionBrief, words: Words) -> str:
     """Say that a decision was withdrawn, or give the reference of the corrected one that replaced it."""
     if brief.withdrawal is not None:
-        return describe_withdrawn_action(brief.withdrawal, brief.corrected_as, brief.zone, words)
-    if brief.corrected_as:
-        return words.say("card-corrected", ref=brief.corrected_as)
+        return describe_withdrawn_action(brief.withdrawal, brief.decision.corrected_as, brief.decision.zone, words)
+    if brief.decision.corrected_as:
+        return words.say("card-corrected", ref=brief.decision.corrected_as)
     return words.say("card-withdrawn")
 
 
@@ -179,7 +179,7 @@ def describe_withdrawn_action(withdrawal: Withdrawal, corrected_as: str | None, 
 
 def running(brief: DecisionBrief) -> bool:
     """Return whether a decision is still open for votes."""
-    return brief.state == "open" and brief.outcome is None
+    return brief.decision.current_state == "open" and brief.outcome is None
 
 
 def what_follows(brief: DecisionBrief, words: Words) -> str:

@@ -211,7 +211,11 @@ def _render_show_all(block_id: str, count: int, words: Words) -> Block:
 
 def _render_open_vote(vote: DecisionBrief, words: Words) -> Block:
     deadline = "card-urgent-closes" if vote.periods.is_urgent else "details-closes"
-    closes = words.say(deadline, moment=words.live_deadline(vote.closes_at, vote.zone)) if vote.closes_at else ""
+    closes = (
+        words.say(deadline, moment=words.live_deadline(vote.decision.closes_at, vote.decision.zone))
+        if vote.decision.closes_at
+        else ""
+    )
     voted, total = count_turnout(vote)
     has_voted = vote.reader is not None and vote.reader.my_ballot is not None and not vote.consenting
     key = "home-responded" if vote.consenting else "home-voted-with-you" if has_voted else "home-voted"
@@ -220,7 +224,7 @@ def _render_open_vote(vote: DecisionBrief, words: Words) -> Block:
     lines = [title, closes, words.say(key, voted=voted, total=total) if has_turnout else ""]
     lines += [words.say("you-are-recused", cited="")] if vote.reader is not None and vote.reader.recused else []
     lines += _describe_vote_cover(vote, words)
-    return render_row(lines, row_button("decision.needed", "button-details", vote.id, title, words))
+    return render_row(lines, row_button("decision.needed", "button-details", vote.decision.id, title, words))
 
 
 def _describe_vote_cover(vote: DecisionBrief, words: Words) -> list[str]:

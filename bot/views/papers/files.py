@@ -42,7 +42,7 @@ SCOPE = "missing_scope"
 def title_of(brief: DocumentBrief, document: Paper | Book) -> str:
     """Return the title shown for a document's file in a Slack message. A notice's subtitle is its decision's title."""
     if isinstance(brief.about, NoticeBrief) and brief.is_confidential:
-        return f"{document.title}: {brief.about.decision.ref}"
+        return f"{document.title}: {brief.about.decision.decision.ref}"
     return f"{document.title}: {document.subtitle}" if isinstance(document, Paper) else document.title
 
 

@@ -51,19 +51,19 @@ def notice(found: NoticeBrief, words: Words) -> Paper:
         *_build_warning(brief, words),
         *_list_facts(brief, words),
     ]
-    if brief.text.strip():
-        parts += _build_section("decision", [Para(runs=typed(brief.text, words), look="note")], words)
+    if brief.decision.text.strip():
+        parts += _build_section("decision", [Para(runs=typed(brief.decision.text, words), look="note")], words)
     if brief.outcome is not None:
         parts += _build_outcome(found, brief.outcome, words)
-    at = words.date_and_clock(found.asked.now, brief.zone)
+    at = words.date_and_clock(found.asked.now, brief.decision.zone)
     parts.append(Para(runs=runs(words.say("paper-proof", body=body, moment=at), words), look="quiet"))
     return Paper(
         title=title,
-        subtitle=own(words.called(brief.title), TITLE),
+        subtitle=own(words.called(brief.decision.title), TITLE),
         body=body,
         status=name_status(brief.status, words),
         lang=f"{words.language}-GB",
-        foot=words.say("decision-notice-foot", body=body, ref=brief.ref),
+        foot=words.say("decision-notice-foot", body=body, ref=brief.decision.ref),
         page_of=words.say("paper-page", page="{page}", pages="{pages}"),
         at=found.asked.now,
         parts=tuple(parts),
@@ -84,16 +84,16 @@ def _build_warning(brief: DecisionBrief, words: Words) -> list[Part]:
 
 
 def _list_facts(brief: DecisionBrief, words: Words) -> list[Part]:
-    channel = words.say(choose_urgent_key(f"channel-{brief.channel}", brief.terms), **body_words(brief.terms))
+    channel = words.say(choose_urgent_key(f"channel-{brief.decision.channel}", brief.terms), **body_words(brief.terms))
     facts = [
-        ("reference", brief.ref),
+        ("reference", brief.decision.ref),
         ("kind", words.called(own(brief.class_title, NAME))),
         ("taken", f"{channel[:1].upper()}{channel[1:]}. {_describe_closing(brief, words)}".strip()),
     ]
-    if brief.channel is Channel.URGENT and brief.reason:
-        facts.append(("urgency", own(brief.reason, REASON)))
-    if brief.confidential is not None:
-        facts.append(("confidential", own(brief.confidential, REASON)))
+    if brief.decision.channel is Channel.URGENT and brief.decision.reason:
+        facts.append(("urgency", own(brief.decision.reason, REASON)))
+    if brief.decision.confidential is not None:
+        facts.append(("confidential", own(brief.decision.confidential, REASON)))
     if brief.amount_pence:
         facts.append(("amount", f"{words.money(brief.amount_pence)}. {left_after(brief, words)}".strip()))
     return [Para(runs=labelled(words.say(f"decision-notice-{name}"), value, words)) for name, value in facts]
@@ -107,9 +107,11 @@ def _has_votes(brief: DecisionBrief, outcome: Outcome) -> bool:
 def _describe_closing(brief: DecisionBrief, words: Words) -> str:
     """Say when a decision closed, mentioning voting only if there was a vote."""
     was_voted = brief.outcome is None or _has_votes(brief, brief.outcome)
-    if was_voted or brief.closed_at is None:
+    if was_voted or brief.decision.closed_at is None:
         return when_closed(brief, words)
-    return words.say("decision-notice-decided-at", moment=describe_decision_time(brief, brief.closed_at, words))
+    return words.say(
+        "decision-notice-decided-at", moment=describe_decision_time(brief, brief.decision.closed_at, words)
+    )
 
 
 def _build_outcome(notice_brief: NoticeBrief, outcome: Outcome, words: Words) -> list[Part]:
@@ -121,7 +123,7 @@ def _build_outcome(notice_brief: NoticeBrief, outcome: Outcome, words: Words) ->
     by_hands = describe_show_of_hands(brief, words, named=within)
     findings = reasons(brief, _redact_outcome(notice_brief, outcome), words.as_released())
     why = [tally(brief, outcome, words), by_hands, *findings]
-    why.append(who_was(brief.consulted, words) if within else "")
+    why.append(who_was(brief.decision.consulted, words) if within else "")
     parts += _build_section("why", [_make_bullets(why, brief, words)], words)
     if _has_votes(brief, outcome):
         parts += _build_section("votes", [_build_totals(brief, outcome, words), *_build_roll_call(brief, words)], words)
@@ -158,7 +160,9 @@ def _resolve_names(line: str, brief: DecisionBrief, words: Words) -> Runs:
     if brief.signature is not None:
         known.setdefault(brief.signature.person, words.say("decision-notice-signatory"))
     known |= {
-        signatory: words.say("decision-notice-signatory") for signatory in brief.signatories if signatory not in known
+        signatory: words.say("decision-notice-signatory")
+        for signatory in brief.signing.signatories
+        if signatory not in known
     }
     text = plainly(line, words.say("somebody"), known)
     is_role_first = text.startswith((words.say("decision-notice-signatory"), words.say("somebody")))
@@ -211,8 +215,12 @@ def _build_interests(notice_brief: NoticeBrief, words: Words) -> Table:
     brief, shows_natures = notice_brief.decision, notice_brief.interests or not notice_brief.asked.within
     rows = []
     for conflict in brief.conflicts:
-        kind = words.say("conflict-asked-to-abstain" if conflict.raised_by else f"conflict-kind-{conflict.kind}")
-        nature = describe_nature(conflict.nature if shows_natures else "", words)
+        kind = words.say(
+            "conflict-asked-to-abstain"
+            if conflict.declaration.raised_by
+            else f"conflict-kind-{conflict.declaration.kind}"
+        )
+        nature = describe_nature(conflict.declaration.nature if shows_natures else "", words)
         interest = (*runs(words.say("colon", label=kind, said=""), words), *typed(nature, words))
         name = _name_declarer(conflict, brief, words)
         rows.append((runs(name, words), interest, runs(_describe_ruling(conflict, brief, words), words)))
@@ -226,16 +234,21 @@ def _build_interests(notice_brief: NoticeBrief, words: Words) -> Table:
 
 def _name_declarer(conflict: ConflictBrief, brief: DecisionBrief, words: Words) -> str:
     """Name the person who declared an interest. An unnamed deputy must not be shown as the member."""
-    if name := own(brief.names.get(conflict.declared_by, ""), NAME):
+    if name := own(brief.names.get(conflict.declaration.declared_by, ""), NAME):
         return name
-    member = words.called(holder_of(brief.terms, conflict.seat, words))
+    member = words.called(holder_of(brief.terms, conflict.declaration.seat, words))
     deputy = words.say("minute-as-deputy", member=member, **body_words(brief.terms))
-    return member if conflict.of_member else deputy[:1].upper() + deputy[1:]
+    return member if conflict.declaration.bars_seat else deputy[:1].upper() + deputy[1:]
 
 
 def _describe_ruling(conflict: ConflictBrief, brief: DecisionBrief, words: Words) -> str:
-    key = after_close(conflict, brief.closed_at) or f"declared-{conflict.ruling or 'unruled'}"
-    ruling = words.say("declared-in-error" if conflict.in_error is InError.AGREED else key, **body_words(brief.terms))
+    key = (
+        after_close(conflict.declaration, brief.decision.closed_at)
+        or f"declared-{conflict.declaration.ruling or 'unruled'}"
+    )
+    ruling = words.say(
+        "declared-in-error" if conflict.declaration.in_error is InError.AGREED else key, **body_words(brief.terms)
+    )
     return f"{ruling[:1].upper()}{ruling[1:]}"
 
 

@@ -42,10 +42,10 @@ class Subject:
 def describe_vote(brief: DecisionBrief, words: Words) -> Subject:
     """Describe a vote by its title, its committee and, while it is open, its deadline."""
     details = [words.called(own(brief.body.name, MAX_BODY))]
-    if running(brief) and brief.closes_at is not None:
-        details.append(words.say("cover-closes", moment=words.deadline(brief.closes_at, brief.zone)))
-    public_title = "" if brief.confidential is None else brief.ref
-    return Subject(title=words.called(own(brief.title, MAX_TITLE)), details=details, public_title=public_title)
+    if running(brief) and brief.decision.closes_at is not None:
+        details.append(words.say("cover-closes", moment=words.deadline(brief.decision.closes_at, brief.decision.zone)))
+    public_title = "" if brief.decision.confidential is None else brief.decision.ref
+    return Subject(title=words.called(own(brief.decision.title, MAX_TITLE)), details=details, public_title=public_title)
 
 
 def render_heading(line: str) -> Block:

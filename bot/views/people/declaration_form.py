@@ -45,13 +45,13 @@ def render_form(options: DeclarationOptions, words: Words, entered: Values | Non
         blocks.append(context(words.say("interest-no-items")))
     blocks.append(_render_subjects(subjects, about, words))
     if scope in {VOTE, ""}:
-        vote = next((vote for vote in options.votes if vote.id == subject), options.votes[0])
+        vote = next((vote for vote in options.votes if vote.decision.id == subject), options.votes[0])
         blocks += _render_interest(
             values,
             "interest-nature.hint",
             words,
             own_ruling=vote.own_ruling,
-            confidential=bool(scope) and vote.confidential,
+            confidential=bool(scope) and vote.decision.confidential is not None,
         )
     elif scope == MEETING:
         blocks += _render_item_fields([item for item in options.items if item.meeting == subject], values, words)
@@ -95,8 +95,8 @@ def _list_subjects(options: DeclarationOptions, words: Words) -> list[tuple[str,
 
     subjects = [
         (
-            f"{VOTE}:{vote.id}",
-            words.say("interest-about-vote", title=own(words.called(get_full_title(vote.title)), LABEL)),
+            f"{VOTE}:{vote.decision.id}",
+            words.say("interest-about-vote", title=own(words.called(get_full_title(vote.decision.title)), LABEL)),
             describe(VOTE, own_ruling=vote.own_ruling),
         )
         for vote in options.votes

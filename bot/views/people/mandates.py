@@ -326,15 +326,17 @@ def proxy_ballot(brief: DecisionBrief, data: Data, words: Words) -> Message | No
     blocks = [
         render_heading(lead),
         subject.block,
-        *([section(kept(brief, words))] if brief.confidential is not None else []),
-        *([rich(quote(own_lines(brief.text, MAX_PROPOSAL)))] if brief.text else []),
+        *([section(kept(brief, words))] if brief.decision.confidential is not None else []),
+        *([rich(quote(own_lines(brief.decision.text, MAX_PROPOSAL)))] if brief.decision.text else []),
         *offer_papers(brief, words),
         section(*status, words.say("proxy-vote-note", first=first)),
-        actions("proxyvote", *proxy_choices(proxy.id, brief.ref, words, brief.names.get(proxy.lodged_by, ""))),
-        actions("besides", button("decision.needed", words.say("button-details"), brief.id)),
+        actions("proxyvote", *proxy_choices(proxy.id, brief.decision.ref, words, brief.names.get(proxy.lodged_by, ""))),
+        actions("besides", button("decision.needed", words.say("button-details"), brief.decision.id)),
     ]
     recorded = [words.say("proxy-receipt-notified")] if chosen else []
-    return message([*recorded, lead, *(subject if brief.confidential is None else public).lines], blocks, footer=footer)
+    return message(
+        [*recorded, lead, *(subject if brief.decision.confidential is None else public).lines], blocks, footer=footer
+    )
 
 
 def _explain_no_proxy_vote(brief: DecisionBrief, proxy: LodgedProxy) -> str:
@@ -348,7 +350,7 @@ def _explain_no_proxy_vote(brief: DecisionBrief, proxy: LodgedProxy) -> str:
     if (room := brief.room) is not None:
         if not can_cast_free_proxy(proxy.holder, room.there, room.sent):
             return "proxy-ballot-left" if proxy.id in brief.chosen else "proxy-ballot-absent"
-        if room.has_dispersed and not any(vote.proxy == proxy.id and vote.disowned for vote in brief.recorded):
+        if room.has_dispersed and not any(vote.proxy == proxy.id and vote.disowned for vote in brief.recording.votes):
             return "proxy-ballot-meeting-over"
     return "must-plan" if brief.needs_no_vote else ""
 

@@ -126,14 +126,17 @@ def suggestion(brief: DecisionBrief, data: Data, words: Words) -> Message | None
         seat=seat_title(brief, text_of(data, "seat")),
     )
     declared = brief.reader is not None and any(
-        c.declared_by == brief.reader.person.id and c.in_error is not InError.AGREED for c in brief.conflicts
+        c.declaration.declared_by == brief.reader.person.id and c.declaration.in_error is not InError.AGREED
+        for c in brief.conflicts
     )
     if declared or not running(brief):
         outcome = words.say("suggested-declared" if declared else "suggested-closed")
         return compose_about(brief, words, outcome)
     question, label = words.say("suggested-question"), words.say("button-declare-interest")
-    value = f"{brief.id}:{text_of(data, 'interest')}"
-    row = actions("suggested", button("interest.use", label, value, words.say("colon", label=label, said=brief.ref)))
+    value = f"{brief.decision.id}:{text_of(data, 'interest')}"
+    row = actions(
+        "suggested", button("interest.use", label, value, words.say("colon", label=label, said=brief.decision.ref))
+    )
     return compose_about(brief, words, question, section(reason), words.say("suggested-yours"), row)
 
 

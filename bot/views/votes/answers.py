@@ -51,7 +51,7 @@ def refusal(place: DecisionBrief | Seated | None, data: Data, words: Words) -> M
     lines = [knowing(words, place).reason(finding, place.terms if place else None, marked=True, act=act)]
     if brief is None:
         return note(lines)
-    key = "refusal-about-open" if running(brief) and brief.closes_at else "refusal-about"
+    key = "refusal-about-open" if running(brief) and brief.decision.closes_at else "refusal-about"
     lines += [
         words.say(key, decision=_name_discreetly(brief, words), moment=closing_time(brief, words)),
         *signing(brief, words),
@@ -66,7 +66,7 @@ def _omit_title(finding: Finding) -> Finding:
 
 def _name_discreetly(brief: DecisionBrief, words: Words) -> str:
     """Name a decision for a notification, in which a confidential title must not appear."""
-    return named(brief, words) if brief.confidential is None else brief.ref
+    return named(brief, words) if brief.decision.confidential is None else brief.decision.ref
 
 
 @renders("private-answer")
@@ -103,10 +103,12 @@ def alternate_answered(brief: DecisionBrief, data: Data, words: Words) -> Messag
 
 def _offer_to_end(brief: DecisionBrief, offer: Nomination | None, words: Words) -> list[Block]:
     """Return the button with which a member takes back a vote that their deputy has not yet cast."""
-    if offer is None or offer.state != "accepted" or brief.channel == "meeting" or not _is_unvoted(brief):
+    if offer is None or offer.state != "accepted" or brief.decision.channel == "meeting" or not _is_unvoted(brief):
         return []
     return [
-        actions("away", row_button("away.cancel", "button-mandate-end", f"nomination:{offer.id}", brief.ref, words))
+        actions(
+            "away", row_button("away.cancel", "button-mandate-end", f"nomination:{offer.id}", brief.decision.ref, words)
+        )
     ]
 
 
@@ -192,11 +194,11 @@ def signature_given(brief: DecisionBrief, data: Data, words: Words) -> Message:
     answer = "signed" if is_signed else "vetoed" if is_veto(brief) else "declined"
     who = by_names(brief, [text_of(data, "person") or signature.person], words)
     at = datetime.fromisoformat(written) if (written := text_of(data, "at")) else signature.at
-    lead = words.say("signature-answered", who=who, answer=answer, date=words.past(at, brief.zone))
+    lead = words.say("signature-answered", who=who, answer=answer, date=words.past(at, brief.decision.zone))
     steps = NextSteps(brief, brief.outcome, words) if brief.outcome else None
     lines = [] if steps is None else steps.list_lines() if is_signed else [strong(steps.get_instruction())]
     if signature.signed and not is_signed:
-        signer, day = by_names(brief, [signature.person], words), words.past(signature.at, brief.zone)
+        signer, day = by_names(brief, [signature.person], words), words.past(signature.at, brief.decision.zone)
         lines.insert(0, words.say("signature-answered", who=signer, answer="signed", date=day))
     if answer == "declined" and brief.status.state is State.DECLINED:
         lines.append(words.say("signatory-can-still-sign"))
@@ -219,13 +221,13 @@ def withdrawn(brief: DecisionBrief, data: Data, words: Words) -> Message:
     if ref := text_of(data, "amended"):
         lines = [words.say("amended", ref=ref, who=who), words.say("amended-lapses")]
         old, new = brief.amount_pence or 0, data.get("cost")
-        if isinstance(new, int) and new != old and brief.confidential is None:
+        if isinstance(new, int) and new != old and brief.decision.confidential is None:
             lines.insert(1, words.say("amended-cost", old=words.money(old), new=words.money(new)))
         return render_notice(brief, words, lines)
     lines = [words.say("withdrawn-by", who=who), words.say("withdrawn-votes")] if who else [words.say("withdrawn")]
     lines += [words.say("restore-withdrawn")] if data.get("restored") else []
     reason = own_lines(text_of(data, "reason"), 1000)
-    summary = [*lines, reason if brief.confidential is None else ""]
+    summary = [*lines, reason if brief.decision.confidential is None else ""]
     return render_notice(brief, words, lines, *([rich(quote(reason))] if reason else []), summary=summary)
 
 

@@ -61,7 +61,7 @@ def render_withdrawal_form(brief: DecisionBrief, words: Words) -> Block:
         form.typed(form.question("reason", "stand-down-reason", words), lines=True, most=REASON),
     ]
     title, submit, close = map(words.say, ("button-withdraw-action", "submit-withdraw", "close-form"))
-    return form.modal("decision.withdraw", title, blocks, submit=submit, close=close, about=brief.id)
+    return form.modal("decision.withdraw", title, blocks, submit=submit, close=close, about=brief.decision.id)
 
 
 def render_withdrawn(brief: DecisionBrief, withdrawal: Withdrawal, words: Words) -> Message:
@@ -74,7 +74,7 @@ def render_withdrawn(brief: DecisionBrief, withdrawal: Withdrawal, words: Words)
         words,
         lead,
         withdrawn(brief, words),
-        "" if brief.corrected_as else stop,
+        "" if brief.decision.corrected_as else stop,
         kept(brief, words),
         *((reason, Quote(withdrawal.reason)) if withdrawal.reason else ()),
         buttons.explain(brief, words),

@@ -40,9 +40,11 @@ def render_change_form(
     Once voting has ended, the title is all that is left.
     """
     field = question("title", "open-title" if running(brief) else "edit-title", words)
-    title = form.typed(field, entered=brief.title, most=TITLE_LIMIT)
+    title = form.typed(field, entered=brief.decision.title, most=TITLE_LIMIT)
     if not running(brief):
-        return form.sheet("decision.title", "edit-title", [title, context(brief.ref)], words, about=brief.id)
+        return form.sheet(
+            "decision.title", "edit-title", [title, context(brief.decision.ref)], words, about=brief.decision.id
+        )
     blocks = [title if options.title_bar is None else section(strong(get_title(brief, words)))]
     if isinstance(options.latest, datetime):
         blocks += _ask_deadline(brief, options.latest, words, is_extending=is_extending)
@@ -51,20 +53,27 @@ def render_change_form(
         blocks += buttons.offer_papers(brief, words)
     if options.sends_note:
         blocks.append(form.typed(question("note", "change-note", words, optional=True), lines=True, most=REASON_LIMIT))
-    blocks += [section(words.say("change-votes-kept")), *_offer_correction(brief, options, words), context(brief.ref)]
-    return form.sheet("decision.change", "change", blocks, words, about=brief.id)
+    blocks += [
+        section(words.say("change-votes-kept")),
+        *_offer_correction(brief, options, words),
+        context(brief.decision.ref),
+    ]
+    return form.sheet("decision.change", "change", blocks, words, about=brief.decision.id)
 
 
 def _ask_deadline(brief: DecisionBrief, latest: datetime, words: Words, *, is_extending: bool) -> list[Block]:
     """The later preset is the same time on the next weekday, or the latest time allowed."""
-    zone = ZoneInfo(brief.zone)
-    preset = current = (brief.closes_at or latest).astimezone(zone)
+    zone = ZoneInfo(brief.decision.zone)
+    preset = current = (brief.decision.closes_at or latest).astimezone(zone)
     if is_extending:
         preset += DAY
         while not is_working(preset.date(), ()):
             preset += DAY
         preset = min(preset, latest.astimezone(zone))
-    limits = {"moment": words.deadline(current, brief.zone), "latest": words.deadline(latest, brief.zone)}
+    limits = {
+        "moment": words.deadline(current, brief.decision.zone),
+        "latest": words.deadline(latest, brief.decision.zone),
+    }
     return [
         form.day(question("date", "change-date", words, own=limits), entered=f"{preset:%Y-%m-%d}"),
         form.clock_time(question("time", "open-time", words), entered=f"{preset:%H:%M}", at_once=False),
@@ -110,4 +119,6 @@ def render_vote_changed(brief: DecisionBrief, data: Data, words: Words) -> Messa
     if running(brief):
         change = buttons.change(brief, words) if can_change_vote(brief) else None
         blocks.append(actions("needed", change, buttons.needed(brief, words)))
-    return render_notice(brief, words, lines, *blocks, summary=[*lines, text if brief.confidential is None else ""])
+    return render_notice(
+        brief, words, lines, *blocks, summary=[*lines, text if brief.decision.confidential is None else ""]
+    )

@@ -43,7 +43,9 @@ def _describe_earlier_answer(brief: DecisionBrief, words: Words) -> str:
     if brief.spending is None or not brief.spending.answers:
         return ""
     latest = brief.spending.answers[-1]
-    return words.say("committed-again", amount=words.money(latest.pence), date=words.past(latest.at, brief.zone))
+    return words.say(
+        "committed-again", amount=words.money(latest.pence), date=words.past(latest.at, brief.decision.zone)
+    )
 
 
 def render_amount_button(brief: DecisionBrief, words: Words) -> Block:
@@ -63,7 +65,7 @@ def render_form(brief: DecisionBrief, words: Words) -> Block:
         if latest.pence:
             field = replace(field, hint=words.say("committed-so-far.hint", amount=amount))
     blocks.append(form.typed(field, most=MAX_AMOUNT_LENGTH))
-    return form.sheet("money.committed", "committed", blocks, words, about=brief.id)
+    return form.sheet("money.committed", "committed", blocks, words, about=brief.decision.id)
 
 
 def _explain_request(brief: DecisionBrief, words: Words) -> str:

@@ -73,7 +73,9 @@ def render_modal(brief: DecisionBrief, words: Words) -> Block:
     title, close = words.say("title-explanation"), words.say("close-page")
     if brief.withheld:
         status = withdrawn(brief, words) if outcome is None else get_headline(brief, outcome, words).text
-        return modal("page.explanation", title, render_withheld(brief, status, words), close=close, about=brief.id)
+        return modal(
+            "page.explanation", title, render_withheld(brief, status, words), close=close, about=brief.decision.id
+        )
     sections = [section(strong(withdrawn(brief, words)))] if outcome is None else render_sections(brief, outcome, words)
     if brief.withdrawal is not None:
         why = words.say("action-withdrawn-why", who=by_names(brief, [brief.withdrawal.by], words))
@@ -88,9 +90,9 @@ def render_modal(brief: DecisionBrief, words: Words) -> Block:
         *offer_papers(brief, words),
         *render_comments(brief, words),
         *acts_after(brief, words),
-        context(join_facts(brief.ref, code)),
+        context(join_facts(brief.decision.ref, code)),
     ]
-    return modal("page.explanation", title, blocks, close=close, about=brief.id, rest=words.say("cut-list"))
+    return modal("page.explanation", title, blocks, close=close, about=brief.decision.id, rest=words.say("cut-list"))
 
 
 def render_sections(brief: DecisionBrief, outcome: Outcome, words: Words) -> list[Block]:
@@ -100,7 +102,7 @@ def render_sections(brief: DecisionBrief, outcome: Outcome, words: Words) -> lis
     headline, ratification = get_headline(brief, outcome, words).text, _describe_ratification(brief, words)
     if is_refused and brief.ratification is not None:
         headline = words.say(
-            "decided-not-ratified", date=words.past(brief.ratified_at or brief.ratification.at, brief.zone)
+            "decided-not-ratified", date=words.past(brief.ratifying.at or brief.ratification.at, brief.decision.zone)
         )
     by_hands = describe_show_of_hands(brief, words)  # It names who recorded them.
     recording = [*([by_hands] if by_hands else describe_recorders(brief, words)), *describe_lodgers(brief, words)]
@@ -134,7 +136,7 @@ def render_sections(brief: DecisionBrief, outcome: Outcome, words: Words) -> lis
 def _offer_readings(brief: DecisionBrief, words: Words) -> list[Block]:
     if brief.outcome is None or not readings(brief, brief.outcome, words):
         return []
-    return [actions("readings", button("decision.readings", words.say("title-readings"), brief.id))]
+    return [actions("readings", button("decision.readings", words.say("title-readings"), brief.decision.id))]
 
 
 def render_readings(brief: DecisionBrief, words: Words) -> Block:
@@ -142,7 +144,7 @@ def render_readings(brief: DecisionBrief, words: Words) -> Block:
     lines = readings(brief, brief.outcome, words) if brief.outcome is not None and not brief.withheld else []
     blocks = _render_labelled(words.say("explained-readings"), lines, words) or [section(words.say("readings-none"))]
     title, close = words.say("title-readings"), words.say("close-page")
-    return modal("page.readings", title, [*blocks, context(brief.ref)], close=close, about=brief.id)
+    return modal("page.readings", title, [*blocks, context(brief.decision.ref)], close=close, about=brief.decision.id)
 
 
 def _render_tests(brief: DecisionBrief, outcome: Outcome, words: Words) -> Iterator[Block]:
@@ -223,7 +225,7 @@ def _chair_took_part(brief: DecisionBrief, findings: Iterable[Finding]) -> bool:
 
 def _quote_clause(brief: DecisionBrief, clause: str, test: str) -> str:
     """Return the clause's text. For the majority test, return only the excerpt on this type of decision."""
-    kind = brief.terms.classes[brief.decision_class]
+    kind = brief.terms.classes[brief.decision.judged_as]
     text, rule = clause_text(brief.terms, clause), kind.vote
     if test == "majority" and kind.financial and is_superseded(brief.terms, "spending", rule):
         return ""
@@ -233,8 +235,8 @@ def _quote_clause(brief: DecisionBrief, clause: str, test: str) -> str:
 
 def _render_votes(brief: DecisionBrief, outcome: Outcome, words: Words) -> Iterator[Block]:
     """Yield the names on each side. Without names, as in a secret ballot, yield the figures."""
-    if brief.counted_by or brief.reached.was_agreed or not any(seat.voted for seat in brief.seats):
-        was_ballot = not (brief.counted_by or brief.reached.was_agreed)
+    if brief.recording.counted_by or brief.reached.was_agreed or not any(seat.voted for seat in brief.seats):
+        was_ballot = not (brief.recording.counted_by or brief.reached.was_agreed)
         secret = words.say("decided-secret") if was_ballot and brief.terms.ballots.shown == "never" else ""
         if outcome.present is not None and not brief.consenting and not (brief.room and brief.room.agreed):
             yield from _render_labelled(
@@ -263,26 +265,38 @@ def _name_voter(brief: DecisionBrief, seat: SeatBrief, words: Words) -> str:
 
 
 def _describe_interest(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> str:
-    member = by_names(brief, [conflict.declared_by], words)
-    who = by_names(brief, [conflict.ruled_by or conflict.raised_by or ""], words)
-    if conflict.raised_by and conflict.ruling is not None:
-        key = "decided-abstain" if conflict.ruling.recuses else "decided-abstain-lifted"
-        return words.say(key, member=member, who=by_names(brief, [conflict.raised_by], words))
-    late = after_close(conflict, brief.closed_at).removeprefix("ruled-")
-    ruling = "in-error" if conflict.in_error is InError.AGREED else late or str(conflict.ruling or "none")
-    is_directors = brief.terms.is_left_to_directors(conflict.seat) and ruling != "in-error"
-    if is_directors and conflict.ruled_by != conflict.declared_by:
+    member = by_names(brief, [conflict.declaration.declared_by], words)
+    who = by_names(brief, [conflict.declaration.ruled_by or conflict.declaration.raised_by or ""], words)
+    if conflict.declaration.raised_by and conflict.declaration.ruling is not None:
+        key = "decided-abstain" if conflict.declaration.ruling.recuses else "decided-abstain-lifted"
+        return words.say(key, member=member, who=by_names(brief, [conflict.declaration.raised_by], words))
+    late = after_close(conflict.declaration, brief.decision.closed_at).removeprefix("ruled-")
+    ruling = (
+        "in-error"
+        if conflict.declaration.in_error is InError.AGREED
+        else late or str(conflict.declaration.ruling or "none")
+    )
+    is_directors = brief.terms.is_left_to_directors(conflict.declaration.seat) and ruling != "in-error"
+    if is_directors and conflict.declaration.ruled_by != conflict.declaration.declared_by:
         who = name_directors(who, words)
-    elif is_directors and conflict.ruling is not None and not conflict.ruling.recuses:
+    elif is_directors and conflict.declaration.ruling is not None and not conflict.declaration.ruling.recuses:
         who = name_directors("", words)
-    facts = {"member": member, "name": get_first_name(brief, conflict.declared_by), **body_words(brief.terms)}
-    kind = words.say(f"kind-{conflict.kind}")
+    facts = {
+        "member": member,
+        "name": get_first_name(brief, conflict.declaration.declared_by),
+        **body_words(brief.terms),
+    }
+    kind = words.say(f"kind-{conflict.declaration.kind}")
     declared = words.say("decided-interest", kind=kind, who=who, ruling=ruling, **facts)
     if conflict.entered_by:
         recorder = by_names(brief, [conflict.entered_by], words)
         account = words.say("interest-account", who=recorder, ruling=ruling, **facts)
         declared = words.say("interest-account.on-decision", kind=kind, account=account, **facts)
-    elif conflict.ruled_by == conflict.declared_by and not late and not (is_directors and ruling == "take-part"):
+    elif (
+        conflict.declaration.ruled_by == conflict.declaration.declared_by
+        and not late
+        and not (is_directors and ruling == "take-part")
+    ):
         key = "minute-in-error.own" if ruling == "in-error" else "minute-own-ruling"
         account = words.say(key, who=facts["name"], ruling=ruling)
         declared = words.say("interest-account.on-decision", kind=kind, account=account, **facts)
@@ -300,14 +314,14 @@ def _describe_ratification(brief: DecisionBrief, words: Words) -> list[str]:
     recorded = words.say("recorded-by", who=by_names(brief, [answer.recorded_by], words))
     note = words.say("quoted", text=own(answer.note, MAX_WORDS))
     return [
-        ratified_how(answer, brief.terms, words, brief.refusal_count),
+        ratified_how(answer, brief.terms, words, brief.ratifying.refusal_count),
         words.say("case-present", seats=words.listing(present)) if present else "",
         words.say("colon", label=recorded, said=note) if answer.note else recorded,
     ]
 
 
 def _name_ratifier(brief: DecisionBrief, seat: str, words: Words, *, is_deputy: bool) -> str:
-    member, name = holder_of(brief.terms, seat, words), own(brief.ratified_by.get(seat, ""), MAX_NAME)
+    member, name = holder_of(brief.terms, seat, words), own(brief.ratifying.names.get(seat, ""), MAX_NAME)
     if name and is_deputy:
         return words.say("voter-deputy", who=name, seat=member, **body_words(brief.terms))
     return name or member
@@ -321,7 +335,7 @@ def _describe_declined_signature(brief: DecisionBrief, words: Words) -> str:
 
 
 def render_proposal(brief: DecisionBrief, words: Words) -> list[Block]:
-    text = own_lines(brief.text, MAX_TEXT)
+    text = own_lines(brief.decision.text, MAX_TEXT)
     proposer = _describe_proposer(brief, words)
     return [
         section(strong(words.say("details-proposal"))),
@@ -331,7 +345,7 @@ def render_proposal(brief: DecisionBrief, words: Words) -> list[Block]:
 
 
 def _describe_proposer(brief: DecisionBrief, words: Words) -> str:
-    starter, is_motion = by_names(brief, [brief.opened_by], words), brief.channel == "meeting"
+    starter, is_motion = by_names(brief, [brief.decision.opened_by], words), brief.decision.channel == "meeting"
     starter = add_capacity(starter, brief.opened_for, brief.terms, words)
     if not brief.proposed_by:
         return words.say("card-entered" if is_motion else "card-proposed", who=starter)

@@ -40,12 +40,14 @@ def decline_signature(brief: DecisionBrief, words: Words) -> Block:
     """Ask a signatory why they decline to sign, or veto."""
     words = words.in_currency(brief.terms.currency)
     name = "veto" if is_veto(brief) else "decline"
-    hint = words.say("signature-reason.hint" if brief.confidential is None else "signature-reason.confidential")
+    hint = words.say(
+        "signature-reason.hint" if brief.decision.confidential is None else "signature-reason.confidential"
+    )
     blocks = [
         section(strong(get_title(brief, words)), get_cost(brief, words), words.say(f"signature-if-{name}")),
         form.typed(Field(name="reason", label=words.say("signature-reason"), hint=hint), lines=True, most=REASON),
     ]
-    return form.sheet("signature.decline", name, blocks, words, about=brief.id)
+    return form.sheet("signature.decline", name, blocks, words, about=brief.decision.id)
 
 
 def ratify(
@@ -140,10 +142,10 @@ def disclose(brief: DecisionBrief, words: Words) -> Block:
     lines = [get_title(brief, words), words.say("check-disclose")]
     if brief.upload_count:
         lines.append(words.say("check-disclose.papers"))
-    if brief.papers:
+    if brief.decision.papers:
         lines.append(words.say("check-disclose.links"))
     check = Check("disclose", tuple(lines))
-    return render_check("decision.disclose", check, words, about=brief.id)
+    return render_check("decision.disclose", check, words, about=brief.decision.id)
 
 
 def field_errors(
@@ -186,9 +188,9 @@ def about_decision(
     `names` are the callback ID and the suffix of the title and submit keys.
     """
     callback, name = names
-    about = context(plainly(words.say("form-about", ref=brief.ref)))
+    about = context(plainly(words.say("form-about", ref=brief.decision.ref)))
     blocks = [rich(paragraph(intro)), *fields, about]
-    return form.sheet(callback, name, blocks, words, about=brief.id, **body_words(brief.terms))
+    return form.sheet(callback, name, blocks, words, about=brief.decision.id, **body_words(brief.terms))
 
 
 def no_seat(brief: DecisionBrief, words: Words, code: str = "not-a-voting-member") -> Block | None:

@@ -78,7 +78,7 @@ def _render_uncovered(brief: DecisionBrief, offer: Nomination, why: str, words: 
         "alternate-out-here" if why in _RULINGS else "alternate-out", who=by_names(brief, [offer.person], words)
     )
     parts: list[Part] = [words.say(_WHY_UNCOVERED.get(why, "alternate-out-why"))]
-    if running(brief) and brief.channel == "meeting":
+    if running(brief) and brief.decision.channel == "meeting":
         parts.append(words.say("alternate-out-meeting", **body_words(brief.terms)))
     elif running(brief):
         parts += [words.say("alternate-out-now", moment=until(brief, words)), *to_answer(brief, words)]

@@ -25,9 +25,16 @@ if TYPE_CHECKING:
 
 def to_open_again(about: DecisionBrief) -> dict[str, str]:
     """Return the form values for reopening a decision. A confidential one stays so unless the field is cleared."""
-    kind = "" if is_type_settled(about.terms, Channel.REMOTE) else find_listed_type(about.terms, about.decision_class)
-    entered = {"title": get_stored_title(about.title), "text": about.text, "class": kind, "plan_line": about.plan_line}
-    entered |= {"papers": about.papers or "", **preset_reason(about)}
+    kind = (
+        "" if is_type_settled(about.terms, Channel.REMOTE) else find_listed_type(about.terms, about.decision.judged_as)
+    )
+    entered = {
+        "title": get_stored_title(about.decision.title),
+        "text": about.decision.text,
+        "class": kind,
+        "plan_line": about.decision.plan_line,
+    }
+    entered |= {"papers": about.decision.papers or "", **preset_reason(about)}
     entered |= translation.entered(about)
     if about.amount_pence:
         entered["amount"] = f"{about.amount_pence // 100}.{about.amount_pence % 100:02}"
@@ -40,8 +47,8 @@ def to_correct(about: DecisionBrief, opening: OpeningBrief) -> dict[str, str]:
     """Return the form values as they were submitted. The deadline is kept only if the terms still allow it."""
     funding = about.funding
     entered = to_open_again(about) | {
-        "reason": about.reason,
-        "consulted": about.consulted or "",
+        "reason": about.decision.reason,
+        "consulted": about.decision.consulted or "",
         "budget": (funding.budget if funding else "") or (NO_BUDGET if about.amount_pence else ""),
         "project": funding.project if funding else "",
     }
@@ -50,7 +57,7 @@ def to_correct(about: DecisionBrief, opening: OpeningBrief) -> dict[str, str]:
 
 def keep_deadline(about: DecisionBrief, opening: OpeningBrief) -> dict[str, str]:
     """Return the deadline if the terms still allow it. If not, an urgent vote asks again when it closes."""
-    closes, earliest = about.closes_at, opening.earliest_of.get(about.decision_class, opening.earliest)
+    closes, earliest = about.decision.closes_at, opening.earliest_of.get(about.decision.judged_as, opening.earliest)
     if closes is not None and closes >= earliest:
         local = closes.astimezone(ZoneInfo(opening.zone))
         return {"date": local.date().isoformat(), "time": f"{local:%H:%M}"}

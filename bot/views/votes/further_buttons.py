@@ -55,7 +55,10 @@ def acts(brief: DecisionBrief, words: Words) -> list[Block]:
         options.append(_make_button(brief, "conflict.record", "title-record-interest", words))
     if reader.extends or reader.corrects or reader.edits_title or reader.adds_papers:
         options.append(_make_button(brief, "decision.change", "title-change", words))
-    is_unruled = any(entry.declared_by == reader.person.id and entry.ruling is None for entry in brief.conflicts)
+    is_unruled = any(
+        entry.declaration.declared_by == reader.person.id and entry.declaration.ruling is None
+        for entry in brief.conflicts
+    )
     if presides and not is_unruled and not brief.consenting and brief.terms.conflicts.can_chair_rule:
         options.append(_make_button(brief, "abstain.ask", "title-abstain", words))
     options += _offer_disclosure(brief, reader, words)
@@ -74,15 +77,15 @@ def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
     if reader is None:
         return []
     controls = list_correction_buttons(brief, words)
-    if brief.casting_voter == reader.person.id and not brief.is_casting_on_hold:
+    if brief.casting_voter == reader.person.id and not brief.casting.is_on_hold:
         controls += [casting(brief, choice, words) for choice in CASTING_ANSWERS]
     is_confirmed = any(step.kind == "confirmed" for step in brief.steps)
     if brief.presiding == reader.person.id and awaits_confirmation(brief) and not is_confirmed:
         controls.append(_make_button(brief, "result.confirm", "title-confirm-result", words))
-    if brief.outcome is not None and brief.outcome.result is Result.CARRIED and brief.channel == "meeting":
+    if brief.outcome is not None and brief.outcome.result is Result.CARRIED and brief.decision.channel == "meeting":
         seats = set() if reader.has_no_role else {*reader.seats, *reader.acting_for}
         controls += [_make_button(brief, action, key, words) for action, key in may_need_approval(brief, seats)]
-    if any(vote.person == reader.person.id and withdrawable(brief, vote) for vote in brief.recorded):
+    if any(vote.person == reader.person.id and withdrawable(brief, vote) for vote in brief.recording.votes):
         controls.append(stand_by(brief, words))
     elif words.is_away and (_can_answer_on_count(brief, reader) or _list_disputable(brief, reader)):
         controls.append(_make_button(brief, "vote.object", "title-object", words))  # Slack has a command for it.
@@ -93,14 +96,18 @@ def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
         controls.append(render_amount_button(brief, words))
     controls += offer_rescinding(brief, words)
     controls += _offer_title(brief, reader, words)
-    controls += [*_offer_disclosure(brief, reader, words), file_button("notice", brief.id, words)]
+    controls += [*_offer_disclosure(brief, reader, words), file_button("notice", brief.decision.id, words)]
     return [actions("acts", *controls)]
 
 
 def _offer_in_error(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[Block]:
     """Offer to withdraw the reader's interest. If they have several, open the register, where they choose which."""
-    own = (entry for entry in brief.conflicts if entry.declared_by == reader.person.id)
-    withdrawable = [entry.id for entry in own if entry.raised_by is None and entry.in_error is None]
+    own = (entry for entry in brief.conflicts if entry.declaration.declared_by == reader.person.id)
+    withdrawable = [
+        entry.declaration.id
+        for entry in own
+        if entry.declaration.raised_by is None and entry.declaration.in_error is None
+    ]
     if len(withdrawable) > 1:
         return [button("interests.show", words.say("button-in-error"), brief.body.id)]
     return [render_ask_button(conflict, words) for conflict in withdrawable]
@@ -111,7 +118,7 @@ def _keeps_budgets(brief: DecisionBrief, reader: ReaderBrief) -> bool:
 
 
 def _is_chair_or_opener(brief: DecisionBrief, reader: ReaderBrief) -> bool:
-    return reader.is_chair or (reader.person.id == brief.opened_by and not reader.is_former_opener)
+    return reader.is_chair or (reader.person.id == brief.decision.opened_by and not reader.is_former_opener)
 
 
 def _offer_title(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[Block]:
@@ -120,13 +127,13 @@ def _offer_title(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> lis
 
 def _offer_disclosure(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[Block]:
     """Return the button that ends a decision's confidentiality, for a chair or opener who can read it."""
-    can_disclose = brief.confidential is not None and not brief.withheld and _is_chair_or_opener(brief, reader)
+    can_disclose = brief.decision.confidential is not None and not brief.withheld and _is_chair_or_opener(brief, reader)
     return [_make_button(brief, "decision.disclose", "button-disclose", words)] if can_disclose else []
 
 
 def ended_in_vain(brief: DecisionBrief) -> bool:
     """Return whether a decision was withdrawn, was not carried or is disputed."""
-    if brief.state == "withdrawn" or in_dispute(brief):
+    if brief.decision.current_state == "withdrawn" or in_dispute(brief):
         return True
     return brief.outcome is not None and brief.outcome.result is not Result.CARRIED
 
@@ -135,14 +142,14 @@ def _list_statements(brief: DecisionBrief, reader: ReaderBrief) -> list[tuple[st
     """List (action ID, label key) for each statement or request that the reader can make besides voting."""
     seats = {*reader.seats, *reader.acting_for}
     to_leave = reader.recused and any(
-        conflict.seat in seats and conflict.ruling == "withdraw" for conflict in brief.conflicts
+        conflict.declaration.seat in seats and conflict.declaration.ruling == "withdraw" for conflict in brief.conflicts
     )
     if not seats or to_leave:
         return []
     options = [("money.say", keyed(brief, "option-spending"))] if may_say(brief, reader) else []
     options += [("money.back", "button-money-back")] if may_take_back(brief) else []
     options.append(("view.share", "button-views"))
-    if STOP in brief.terms.supports and brief.channel == "remote" and reader.seats:
+    if STOP in brief.terms.supports and brief.decision.channel == "remote" and reader.seats:
         options.append(("petition.stop", "button-petition-stop"))
     if brief.terms.absence is not None and any(brief.terms.seat(seat).organisations for seat in seats):
         options.append(("position.state", "button-position"))
@@ -202,4 +209,6 @@ def _can_answer_on_count(brief: DecisionBrief, reader: ReaderBrief) -> bool:
 
 
 def _list_disputable(brief: DecisionBrief, reader: ReaderBrief) -> list[RecordedVote]:
-    return [vote for vote in brief.recorded if vote.can_be_disputed_by(reader.person.id) and can_object(brief, vote)]
+    return [
+        vote for vote in brief.recording.votes if vote.can_be_disputed_by(reader.person.id) and can_object(brief, vote)
+    ]

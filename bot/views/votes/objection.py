@@ -62,16 +62,16 @@ def render_objection(brief: DecisionBrief, words: Words) -> Block:
     said = [context(last_word)] if last_word else []
     if options:
         fields = _ask(brief, reader, options, words)
-        return form.sheet(CALLBACK, "not-so", [intro, *fields, *said, *earlier], words, about=brief.id)
+        return form.sheet(CALLBACK, "not-so", [intro, *fields, *said, *earlier], words, about=brief.decision.id)
     if not (earlier or said):
         return _render_refusal(brief, words)
     title, close = words.say("title-not-so"), words.say("close-page")
-    return form.modal(CALLBACK, title, [intro, *said, *earlier], close=close, about=brief.id)
+    return form.modal(CALLBACK, title, [intro, *said, *earlier], close=close, about=brief.decision.id)
 
 
 def _render_refusal(brief: DecisionBrief, words: Words) -> Block:
     reader = brief.reader
-    has_hand = reader is not None and brief.endings.are_hands_final and _list_votes(brief, reader)
+    has_hand = reader is not None and brief.recording.endings.are_hands_final and _list_votes(brief, reader)
     is_final = has_hand or (reader is not None and reader.counted is not None and reader.counted.is_final)
     code = "counted-in-minutes" if is_final else "no-recorded-vote"
     return pages.refusal(Finding(code=code, met=False, reading="register"), brief.terms, words)
@@ -79,11 +79,11 @@ def _render_refusal(brief: DecisionBrief, words: Words) -> Block:
 
 def _list_votes(brief: DecisionBrief, reader: ReaderBrief) -> list[RecordedVote]:
     """Return the latest vote that others recorded for the reader in each seat, with their own seat last."""
-    latest = {vote.seat: vote for vote in brief.recorded if vote.can_be_disputed_by(reader.person.id)}
+    latest = {vote.seat: vote for vote in brief.recording.votes if vote.can_be_disputed_by(reader.person.id)}
     votes = (
         vote
         for vote in latest.values()
-        if vote.ballot in brief.taken_down or not vote.by_show_of_hands or (vote.disowned and running(brief))
+        if vote.ballot in brief.recording.taken_down or not vote.by_show_of_hands or (vote.disowned and running(brief))
     )
     return sorted(votes, key=lambda vote: vote.proxy is None)
 
@@ -205,5 +205,7 @@ def _describe_vote(brief: DecisionBrief, reader: ReaderBrief, vote: RecordedVote
 
 def _render_objected(brief: DecisionBrief, reader: ReaderBrief, vote: RecordedVote, words: Words) -> Block:
     """Give the outcome of an objection to a recorded vote."""
-    void = words.say("recorded-objected-void") if vote.disowned and vote.ballot not in brief.taken_down else ""
+    void = (
+        words.say("recorded-objected-void") if vote.disowned and vote.ballot not in brief.recording.taken_down else ""
+    )
     return section(_describe_vote(brief, reader, vote, words), describe_objection(brief, vote, words), void)

@@ -29,7 +29,7 @@ def shown(brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Render a petition for the channel, with its support so far and a button to join while it is open."""
     if data.get("is_removed"):
         return note([words.say("card-now-confidential")])
-    ended = wants_stop(data) and brief is not None and brief.state != "open"
+    ended = wants_stop(data) and brief is not None and brief.decision.current_state != "open"
     if data.get("enough") or data.get("over") or ended:
         return _render_petition(data, words)
     key = "button-petition-second" if data.get("wants") == "vote" else "button-petition-join"

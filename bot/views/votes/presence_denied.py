@@ -30,7 +30,7 @@ OF_PROXY = ("by-proxy", "set-aside")
 @renders("counted")
 def counted(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell a member how someone else recorded their part in a meeting, with a way to correct it."""
-    if brief.state == "withdrawn":
+    if brief.decision.current_state == "withdrawn":
         return compose_about(brief, words, words.say("counted-struck-out"))
     if data.get("is_over"):
         return compose_about(brief, words, words.say("counted-no-longer"))
@@ -38,8 +38,10 @@ def counted(brief: DecisionBrief, data: Data, words: Words) -> Message:
     how, answer = text_of(data, "how") or _infer_how_counted(brief, meeting), text_of(data, "answer") or "none"
     if how == "silent" and brief.reader and (now := brief.reader.counted) and now.how == how:
         answer = now.answer or "none"  # A casting vote comes after this notice is queued.
-    held_at = datetime.fromisoformat(written) if (written := text_of(data, "held_at")) else brief.opened_at
-    lead = words.say("counted-by", who=by_name(brief, text_of(data, "by")), date=words.past(held_at, brief.zone))
+    held_at = datetime.fromisoformat(written) if (written := text_of(data, "held_at")) else brief.decision.opened_at
+    lead = words.say(
+        "counted-by", who=by_name(brief, text_of(data, "by")), date=words.past(held_at, brief.decision.zone)
+    )
     denial = next(
         (denial for denial in _get_denials(brief) if (denial.meeting, denial.person) == (meeting, reader)), None
     )
@@ -52,18 +54,18 @@ def counted(brief: DecisionBrief, data: Data, words: Words) -> Message:
         brief,
         words,
         lead,
-        Quote("" if answer == "agreed" else own_lines(brief.text, TEXT, words.say("cut-here-closed"))),
+        Quote("" if answer == "agreed" else own_lines(brief.decision.text, TEXT, words.say("cut-here-closed"))),
         words.money(brief.amount_pence) if how in OF_PROXY and brief.amount_pence else "",
         words.say(f"counted-{how}", answer=answer),
         words.say(f"counted-said-{denial.kind}") if denial else words.say(advice[how]) if how in advice else "",
-        words.say("recorded-overruled") if denial is None and reader in brief.endings.overruled else "",
+        words.say("recorded-overruled") if denial is None and reader in brief.recording.endings.overruled else "",
         *_offer_objecting(brief, label, words, has_objected=denial is not None),
     )
 
 
 def _offer_objecting(brief: DecisionBrief, label: str, words: Words, *, has_objected: bool = False) -> list[Block]:
     now = brief.reader.counted if brief.reader else None
-    is_final = now.is_final if now else brief.endings.are_hands_final
+    is_final = now.is_final if now else brief.recording.endings.are_hands_final
     return (
         [] if is_final and not has_objected else [actions("object", buttons.about(brief, "vote.object", label, words))]
     )
@@ -75,7 +77,9 @@ def _is_outdated(brief: DecisionBrief, meeting: str, told: tuple[str, str]) -> b
         return False
     now = brief.reader.counted
     is_changed = now is None or (now.meeting == meeting and (now.how, now.answer or "none") != told)
-    return brief.reader.person.id in brief.endings.upheld or (brief.endings.is_corrected and is_changed)
+    return brief.reader.person.id in brief.recording.endings.upheld or (
+        brief.recording.endings.is_corrected and is_changed
+    )
 
 
 def _render_corrected(brief: DecisionBrief, meeting: str, words: Words) -> Message:
@@ -86,7 +90,7 @@ def _render_corrected(brief: DecisionBrief, meeting: str, words: Words) -> Messa
     if now is None and reader is not None and reader.my_ballot is not None:
         key = "counted-agreed" if brief.reached.was_agreed else "object-recorded"
         recorded = words.say(key, choice=words.say(f"choice-{reader.my_ballot[0]}"))
-    is_upheld = reader is not None and reader.person.id in brief.endings.upheld
+    is_upheld = reader is not None and reader.person.id in brief.recording.endings.upheld
     lead = words.say("objection-upheld-own" if is_upheld else "counted-corrected")
     offer = _offer_objecting(brief, words.say("title-object"), words) if recorded else []
     return Message(compose_about(brief, words, lead).text, compose_about(brief, words, lead, recorded, *offer).blocks)

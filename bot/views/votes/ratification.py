@@ -56,7 +56,7 @@ def render_current_notice(brief: DecisionBrief, data: Data, words: Words) -> Mes
         return ratification_prompt(brief, data, words)
     if not brief.also_to_ratify:
         return render_notice(brief, data, words)
-    lead = words.say("ratification-ahead", date=words.due(_read_meeting_time(brief, data), brief.zone))
+    lead = words.say("ratification-ahead", date=words.due(_read_meeting_time(brief, data), brief.decision.zone))
     agenda = button("agenda.show", words.say("button-view-agenda"), text_of(data, "meeting"))
     return _render_list(Heading(lead), waiting, "", words, agenda)
 
@@ -75,18 +75,20 @@ def render_expired_notice(brief: DecisionBrief, data: Data, words: Words) -> Mes
 def render_notice(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the Chair, a few days ahead, that a decision is on the agenda for ratification."""
     held_at, meeting = _read_meeting_time(brief, data), text_of(data, "meeting")
-    is_alone = brief.channel == Channel.URGENT
+    is_alone = brief.decision.channel == Channel.URGENT
     history = words.say(
         choose_urgent_key("ratification-chairs-action", brief.terms) if is_alone else "ratification-carried",
-        date=words.past(brief.dated_at or brief.closed_at or brief.opened_at, brief.zone),
+        date=words.past(brief.dated_at or brief.decision.closed_at or brief.decision.opened_at, brief.decision.zone),
     )
     if brief.signature is not None and brief.signature.signed:
-        history = words.say("ratification-signed", carried=history, date=words.past(brief.signature.at, brief.zone))
+        history = words.say(
+            "ratification-signed", carried=history, date=words.past(brief.signature.at, brief.decision.zone)
+        )
     agenda = button("agenda.show", words.say("button-view-agenda"), meeting or "-")
     return compose_about(
         brief,
         words,
-        Heading(words.say("ratification-ahead", date=words.due(held_at, brief.zone))),
+        Heading(words.say("ratification-ahead", date=words.due(held_at, brief.decision.zone))),
         words.say("ratification-item", number=data["item"]) if data.get("item") else "",
         objections(brief, words),
         *buttons.offer_papers(brief, words),
@@ -129,7 +131,7 @@ def _choose_request(
         record = primary(button("ratification.record", label, meeting))
     else:
         record = primary(buttons.about(first, "ratification.record", label, words))
-    day = words.past(_read_meeting_time(first, data), first.zone)
+    day = words.past(_read_meeting_time(first, data), first.decision.zone)
     if data.get("held") or not meeting or any(_was_answered(decision, meeting) for decision in decisions):
         return words.say("ratification-asked-outcome", date=day), [record]
     cancel = button("meeting.stand-down", words.say("button-not-go-ahead"), meeting)
@@ -137,15 +139,15 @@ def _choose_request(
 
 
 def _was_answered(brief: DecisionBrief, meeting: str) -> bool:
-    answers = (brief.ratification, brief.waiting_answer)
-    is_provisional = brief.answered is not None and brief.answered.meeting.id == meeting
+    answers = (brief.ratification, brief.confirming.waiting_answer)
+    is_provisional = brief.ratifying.answered is not None and brief.ratifying.answered.meeting.id == meeting
     return is_provisional or any(answer is not None and answer.meeting == meeting for answer in answers)
 
 
 def _list_decisions(brief: DecisionBrief, words: Words) -> list[DecisionBrief]:
     decisions = [brief, *(read_in(other, words) for other in brief.also_to_ratify)]
     current = (decision for decision in decisions if decision.withdrawal is None)
-    return sorted(current, key=lambda decision: (decision.opened_at, decision.ref))
+    return sorted(current, key=lambda listed: (listed.decision.opened_at, listed.decision.ref))
 
 
 def _render_list(
@@ -155,12 +157,14 @@ def _render_list(
     text = [lead.text if isinstance(lead, Heading) else lead]
     blocks = [header(lead.text) if isinstance(lead, Heading) else section(strong(lead))]
     lines = []
-    for decision in decisions:
-        named = words.naming(decision.held)
-        facts = (strong(get_title(decision, words)), get_cost(decision, words))
-        answer = _describe_answer(decision, meeting, named) or _describe_shortfall(decision, meeting, named)
-        lines.append("\n".join(filter(None, (join_facts(*facts), answer, objections(decision, named)))))
-        text.append(", ".join(filter(None, (*facts, answer))) if decision.confidential is None else decision.ref)
+    for brief in decisions:
+        named = words.naming(brief.held)
+        facts = (strong(get_title(brief, words)), get_cost(brief, words))
+        answer = _describe_answer(brief, meeting, named) or _describe_shortfall(brief, meeting, named)
+        lines.append("\n".join(filter(None, (join_facts(*facts), answer, objections(brief, named)))))
+        text.append(
+            ", ".join(filter(None, (*facts, answer))) if brief.decision.confidential is None else brief.decision.ref
+        )
     blocks += [rich(bullets(lines))] if lines else []
     blocks += [actions("ratification", *row)] if row else []
     return message(text, blocks, rest=words.say("cut-agenda"))
@@ -168,9 +172,11 @@ def _render_list(
 
 def _describe_shortfall(brief: DecisionBrief, meeting: str, words: Words) -> str:
     """Say why the answer that this meeting gave does not count, or return "" if it gave none."""
-    if brief.answered is None or brief.answered.meeting.id != meeting:
+    if brief.ratifying.answered is None or brief.ratifying.answered.meeting.id != meeting:
         return ""
-    return words.say("ratification-short", why=words.finding(brief.answered.finding, brief.terms, marked=True))
+    return words.say(
+        "ratification-short", why=words.finding(brief.ratifying.answered.finding, brief.terms, marked=True)
+    )
 
 
 def _render_prompt(brief: DecisionBrief, words: Words, lead: str, intro: str, *row: Block) -> Message:
@@ -178,28 +184,28 @@ def _render_prompt(brief: DecisionBrief, words: Words, lead: str, intro: str, *r
     doubts = objections(brief, words)
     shown = compose_about(brief, words, Heading(lead), doubts, actions("ratification", *row))
     heading, _, *rest = shown.blocks
-    text = f"{shown.text}\n{top_text([intro])}" if brief.answered else shown.text
+    text = f"{shown.text}\n{top_text([intro])}" if brief.ratifying.answered else shown.text
     return Message(text, [heading, section(intro, strong(get_title(brief, words))), *rest])
 
 
 def _describe_answer(brief: DecisionBrief, meeting: str, words: Words) -> str:
     """Say why this meeting is no longer asked, or return "" if it still is."""
-    if brief.is_ratification_unannounced:
+    if brief.ratifying.is_unannounced:
         return words.say("full-stop", sentence=words.say("step-announce-ratification"))
     if (answer := brief.ratification) is not None:
-        day = words.past(brief.ratified_at or answer.at, brief.zone)
+        day = words.past(brief.ratifying.at or answer.at, brief.decision.zone)
         event = words.say("event-ratified" if answer.ratified else "event-not-ratified", date=day)
         return words.say("full-stop", sentence=event)
-    if brief.waiting_answer is not None and brief.waiting_answer.meeting == meeting:
+    if brief.confirming.waiting_answer is not None and brief.confirming.waiting_answer.meeting == meeting:
         return words.say("write-up-unconfirmed-done")
-    if (answered := brief.answered) is not None and answered.waits and answered.meeting.id == meeting:
+    if (answered := brief.ratifying.answered) is not None and answered.waits and answered.meeting.id == meeting:
         return words.say("ratification-waits", seats=on_whom(brief, answered, words))
     if brief.dispute is not None and brief.dispute.overtaken:
         return words.say("ratification-not-needed")
-    if brief.hold is Hold.CORRECTION:
+    if brief.decision.hold is Hold.CORRECTION:
         return words.say("corrected-held-why")
     has_fallen = brief.dispute is not None and brief.dispute.fallen == meeting
-    is_asked = brief.asked_meeting is not None and brief.asked_meeting.id == meeting
+    is_asked = brief.ratifying.asked_meeting is not None and brief.ratifying.asked_meeting.id == meeting
     return words.say("ratification-moved") if meeting and (has_fallen or not is_asked) else ""
 
 
@@ -214,15 +220,15 @@ def render_stop_notice(brief: DecisionBrief, data: Data, words: Words) -> Messag
         return compose_about(brief, words, lead, words.say("not-ratified-unconfirmed-what"), row)
     if brief.withheld:
         return compose_about(brief, words, lead, kept(brief, words), row)
-    day, chair = words.past(_read_meeting_time(brief, data), brief.zone), text_of(data, "chair")
+    day, chair = words.past(_read_meeting_time(brief, data), brief.decision.zone), text_of(data, "chair")
     is_chair = brief.reader is not None and brief.reader.person.id == chair
     tell = words.say("not-ratified-tell", who=by_names(brief, [chair], words)) if chair and not is_chair else ""
     facts = [get_cost(brief, words), words.say("not-ratified-by", body=get_committee_word(brief, words), date=day)]
     what = words.say("not-ratified-what")
-    if brief.rescinds and brief.in_place_of is not None:
+    if brief.decision.rescinds and brief.in_place_of is not None:
         what, tell = words.say("rescission-not-ratified", ref=brief.in_place_of.ref), ""
     shown = compose_about(brief, words, lead, strong(what), tell, row, facts=facts)
-    subject = in_short(brief, words) if brief.confidential is None else brief.ref
+    subject = in_short(brief, words) if brief.decision.confidential is None else brief.decision.ref
     summary = words.say("not-ratified-summary", decision=subject, date=day)
     return Message(top_text([summary, what, tell]), shown.blocks)
 
@@ -231,5 +237,5 @@ def _read_meeting_time(brief: DecisionBrief, data: Data) -> datetime:
     """Return when the meeting is held. Messages from earlier releases call it `meeting_at`, or lack it."""
     if written := text_of(data, "held_at") or text_of(data, "meeting_at"):
         return datetime.fromisoformat(written)
-    meeting = brief.asked_meeting or brief.next_meeting
-    return meeting.held_at if meeting else brief.closed_at or brief.opened_at
+    meeting = brief.ratifying.asked_meeting or brief.next_meeting
+    return meeting.held_at if meeting else brief.decision.closed_at or brief.decision.opened_at

@@ -53,7 +53,7 @@ def receipt(
         lines.append(words.say("receipt-shown-as-cast"))
     recorded = ""
     if brief.reader is not None and (cast_at := brief.reader.voted_at) is not None:
-        day, time = words.past(cast_at, brief.zone), words.clock(cast_at, brief.zone)
+        day, time = words.past(cast_at, brief.decision.zone), words.clock(cast_at, brief.decision.zone)
         recorded = words.say("receipt-recorded", day=day, time=time)
     proxy = [] if changing else _render_next_proxy(brief, words, is_temporary=is_temporary)
     blocks = [
@@ -62,7 +62,7 @@ def receipt(
         *(proxy or _render_buttons(brief, words, can_change=is_vote_changeable(brief), changing=changing)),
     ]
     text = summarise(brief, words, words.say("receipt-notified"), *lines)
-    return message([text], blocks, footer=join_facts(recorded, brief.ref))
+    return message([text], blocks, footer=join_facts(recorded, brief.decision.ref))
 
 
 def render_own_vote(
@@ -102,11 +102,13 @@ def _render_next_proxy(brief: DecisionBrief, words: Words, *, is_temporary: bool
     change = buttons.change(brief, words) if is_vote_changeable(brief) else None
     others = menu(change, *offer_comment(brief, words), buttons.needed(brief, words))
     if is_temporary:
-        opening = button("task.open", words.say("button-cast-proxy"), f"{brief.body.id}:vote-proxy:{brief.id}:{proxy}")
+        opening = button(
+            "task.open", words.say("button-cast-proxy"), f"{brief.body.id}:vote-proxy:{brief.decision.id}:{proxy}"
+        )
         return [section(strong(words.say("receipt-proxy-held", member=member))), actions("receipt", opening, others)]
     return [
         section(prompt),
-        actions(f"proxyvote.{proxy}", *proxy_choices(proxy, brief.ref, words, name), others),
+        actions(f"proxyvote.{proxy}", *proxy_choices(proxy, brief.decision.ref, words, name), others),
     ]
 
 
@@ -130,12 +132,12 @@ def deputy_voted(brief: DecisionBrief, data: Data, words: Words) -> Message:
 
 def _list_next_steps(brief: DecisionBrief, words: Words) -> list[str]:
     if not running(brief):
-        return [words.say("withdrawn" if brief.state == "withdrawn" else "cover-closed")]
+        return [words.say("withdrawn" if brief.decision.current_state == "withdrawn" else "cover-closed")]
     if brief.needs_no_vote:
         return [words.say("receipt-no-vote")]
     if not is_vote_changeable(brief):
         return [words.say("receipt-stands")]
-    if brief.closes_at is None:
+    if brief.decision.closes_at is None:
         return [words.say("receipt-change-open")]
     return [_describe_time_to_change(brief, words)]
 

@@ -21,7 +21,7 @@ MAX_NATURE_LENGTH = 500
 def can_record_interest(brief: DecisionBrief) -> bool:
     if brief.reader is None or not brief.reader.is_secretariat or brief.withheld:
         return False
-    return brief.channel is not Channel.MEETING and not brief.terms.conflicts.members_decide
+    return brief.decision.channel is not Channel.MEETING and not brief.terms.conflicts.members_decide
 
 
 def render_form(brief: DecisionBrief, words: Words) -> Block:
@@ -37,29 +37,29 @@ def render_form(brief: DecisionBrief, words: Words) -> Block:
         form.chosen(question("member", "console-declarer", words), list(members.items())),
         form.picked(Field(name="kind", label=words.say("interest-kind"), optional=True), kinds),
         form.typed(question("nature", "console-nature", words, optional=True), lines=True, most=MAX_NATURE_LENGTH),
-        context(brief.ref),
+        context(brief.decision.ref),
     ]
-    return form.sheet("conflict.record", "record-interest", blocks, words, about=brief.id)
+    return form.sheet("conflict.record", "record-interest", blocks, words, about=brief.decision.id)
 
 
 def render_receipt(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> Message:
     """Tell a member what was recorded in their name. The notification does not say what the interest is."""
-    lead = words.say("interest-recorded", who=by_names(brief, [conflict.recorded_by or ""], words))
+    lead = words.say("interest-recorded", who=by_names(brief, [conflict.declaration.recorded_by or ""], words))
     parts: list[Part] = []
-    if conflict.nature != NOT_DESCRIBED and not brief.withheld:
-        parts.append(Quote(own_lines(conflict.nature, MAX_NATURE_LENGTH)))
-    if conflict.asked and conflict.in_error is None:
+    if conflict.declaration.nature != NOT_DESCRIBED and not brief.withheld:
+        parts.append(Quote(own_lines(conflict.declaration.nature, MAX_NATURE_LENGTH)))
+    if conflict.asked and conflict.declaration.in_error is None:
         parts += [
             words.say("interest-done.vote", who=by_names(brief, [conflict.asked], words)),
             words.say("record-interest-wrong"),
-            actions("in-error", render_ask_button(conflict.id, words)),
+            actions("in-error", render_ask_button(conflict.declaration.id, words)),
         ]
-    facts = [] if conflict.kind == UNSTATED else [words.say(f"conflict-kind-{conflict.kind}")]
+    facts = [] if conflict.declaration.kind == UNSTATED else [words.say(f"conflict-kind-{conflict.declaration.kind}")]
     blocks = compose_about(brief, words, lead, *parts, facts=facts).blocks
     return Message(compose_about(brief, words, lead).text, blocks)
 
 
 def describe_recorder(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> list[str]:
-    if conflict.recorded_by is None:
+    if conflict.declaration.recorded_by is None:
         return []
-    return [words.say("record-interest-by", who=by_names(brief, [conflict.recorded_by], words))]
+    return [words.say("record-interest-by", who=by_names(brief, [conflict.declaration.recorded_by], words))]

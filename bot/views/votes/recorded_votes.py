@@ -29,7 +29,7 @@ MAX_EVIDENCE_LENGTH = 500
 
 
 def _find_vote(brief: DecisionBrief, data: Data) -> RecordedVote | None:
-    return next((vote for vote in brief.recorded if vote.ballot == text_of(data, "ballot")), None)
+    return next((vote for vote in brief.recording.votes if vote.ballot == text_of(data, "ballot")), None)
 
 
 @renders("vote-recorded")
@@ -53,7 +53,7 @@ def recorded_receipt(brief: DecisionBrief, data: Data, words: Words, *, changing
     recorder, is_own = by_name(brief, vote.recorded_by), vote.person == vote.recorded_by
     recorded = _describe_recorded(brief, vote, text_of(data, "choice") or "abstain", words)
     ended = ""
-    if vote.ballot not in brief.taken_down:
+    if vote.ballot not in brief.recording.taken_down:
         ended = words.say("receipt-ended") if vote.proxy else since_cast(brief, vote.ballot, words)
     can_change = running(brief) and not ended and not vote.proxy and not brief.is_being_recorded
     is_open = not is_own and can_object(brief, vote)
@@ -71,7 +71,9 @@ def recorded_receipt(brief: DecisionBrief, data: Data, words: Words, *, changing
 
 def _describe_meeting(brief: DecisionBrief, vote: RecordedVote, words: Words) -> str:
     """Give the date of the meeting, if the vote was recorded on a later day."""
-    held, entered = (words.past(moment, brief.terms.time_zone) for moment in (brief.meeting_at or vote.at, vote.at))
+    held, entered = (
+        words.past(moment, brief.terms.time_zone) for moment in (brief.recording.meeting_at or vote.at, vote.at)
+    )
     return "" if held == entered else words.say("hands-meeting-date", date=held)
 
 
@@ -81,9 +83,9 @@ def _ask_again(brief: DecisionBrief, vote: RecordedVote, words: Words) -> str:
         return ""
     if not brief.is_being_recorded:
         return by_when(brief, words)
-    if vote.proxy or not vote.by_show_of_hands or brief.meeting_at is None:
+    if vote.proxy or not vote.by_show_of_hands or brief.recording.meeting_at is None:
         return ""
-    return words.say("hands-enter-own", date=words.past(brief.meeting_at, brief.terms.time_zone))
+    return words.say("hands-enter-own", date=words.past(brief.recording.meeting_at, brief.terms.time_zone))
 
 
 def _describe_recorded(brief: DecisionBrief, vote: RecordedVote, choice: str, words: Words) -> str:
@@ -91,7 +93,7 @@ def _describe_recorded(brief: DecisionBrief, vote: RecordedVote, choice: str, wo
     recorder, chosen = by_name(brief, vote.recorded_by), words.say(f"choice-{choice}")
     is_own = vote.person == vote.recorded_by
     is_for_another = all((seat.seat, seat.person) != (vote.seat, vote.person) for seat in brief.seats)
-    if brief.reached.was_agreed and vote.ballot in brief.taken_down:
+    if brief.reached.was_agreed and vote.ballot in brief.recording.taken_down:
         return describe_agreeing(member(brief, vote.seat, words) if is_for_another else "", words)
     if vote.by_show_of_hands and is_for_another:
         key = "hands-receipt-own-for" if is_own else "hands-receipt-for"
@@ -103,9 +105,9 @@ def _describe_recorded(brief: DecisionBrief, vote: RecordedVote, choice: str, wo
 
 def _render_objected(brief: DecisionBrief, vote: RecordedVote, words: Words) -> Message:
     objected = describe_objection(brief, vote, words)
-    if vote.ballot in brief.endings.corrected_votes:
+    if vote.ballot in brief.recording.endings.corrected_votes:
         return render_notice(brief, words, [objected], buttons.explain(brief, words))
-    if vote.disowned and (running(brief) or vote.ballot not in brief.taken_down):
+    if vote.disowned and (running(brief) or vote.ballot not in brief.recording.taken_down):
         request = _ask_again(brief, vote, words)
         lines = [objected, words.say("recorded-objected-void"), request]
         return render_notice(
@@ -122,7 +124,7 @@ def _render_objected(brief: DecisionBrief, vote: RecordedVote, words: Words) -> 
 
 def describe_objection(brief: DecisionBrief, vote: RecordedVote, words: Words) -> str:
     """Tell a member the outcome of their objection to a vote. Return "" if they have made none."""
-    if vote.ballot in brief.endings.corrected_votes:
+    if vote.ballot in brief.recording.endings.corrected_votes:
         return words.say("objection-upheld-own")
     if vote.disowned:
         return words.say("counted-said-absent" if _says_absent(brief, vote) else "recorded-objected")
@@ -136,9 +138,9 @@ def _says_absent(brief: DecisionBrief, vote: RecordedVote) -> bool:
 
 def can_object(brief: DecisionBrief, vote: RecordedVote) -> bool:
     """Return whether the member can make an objection to a vote, change it, or make it again."""
-    if vote.by_show_of_hands and brief.endings.are_hands_final:
+    if vote.by_show_of_hands and brief.recording.endings.are_hands_final:
         return False
-    return vote.objected_at is None or (vote.ballot in brief.taken_down and not vote.overruled_by)
+    return vote.objected_at is None or (vote.ballot in brief.recording.taken_down and not vote.overruled_by)
 
 
 def _describe_too_late(brief: DecisionBrief, words: Words) -> str:
@@ -151,7 +153,12 @@ def withdrawable(brief: DecisionBrief, vote: RecordedVote) -> bool:
         is_uncast = vote.proxy in dict(reader.proxies_to_cast) if vote.proxy else reader.my_ballot is None
         return vote.disowned and is_uncast
     again = brief.dispute is not None and brief.dispute.is_left_to_new_vote
-    return brief.state == "closed" and vote.disowned and vote.ballot in brief.taken_down and not again
+    return (
+        brief.decision.current_state == "closed"
+        and vote.disowned
+        and vote.ballot in brief.recording.taken_down
+        and not again
+    )
 
 
 def stand_by(brief: DecisionBrief, words: Words) -> Block:
@@ -170,7 +177,7 @@ def vote_objected(brief: DecisionBrief, data: Data, words: Words) -> Message | N
         return render_notice(
             brief, words, [words.say("count-denied-nothing", who=who), objections(brief, words), others]
         )
-    if vote.overruled_by or vote.ballot in brief.endings.corrected_votes:
+    if vote.overruled_by or vote.ballot in brief.recording.endings.corrected_votes:
         ending = words.say("objection-overruled" if vote.overruled_by else "objection-upheld", who=who)
         return render_notice(brief, words, [ending, objections(brief, words)])
     is_void = data.get("voided") is True
@@ -184,7 +191,7 @@ def vote_objected(brief: DecisionBrief, data: Data, words: Words) -> Message | N
     def render(*more: Block) -> Message:
         return render_notice(brief, words, lines, *reason, *more, *offer)
 
-    is_standing = vote.by_show_of_hands and vote.ballot in brief.taken_down
+    is_standing = vote.by_show_of_hands and vote.ballot in brief.recording.taken_down
     return add_correcting(render, brief, vote.person, vote.claim, words) if is_standing else render()
 
 

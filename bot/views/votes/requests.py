@@ -43,11 +43,14 @@ def render_request(brief: DecisionBrief, words: Words, *notes: str, heading: str
     blocks = [header(heading or words.say(usual)), *render_vote(brief, words, *list_early_close(brief, words), *notes)]
     if brief.reader is not None and brief.reader.register_matches:  # A notification never shows rich text.
         blocks.insert(2, rich(paragraph(describe_matches(brief.reader.register_matches, words))))
-    replacing = warn_of_replacing(brief, words) if brief.confidential is None else ""
+    replacing = warn_of_replacing(brief, words) if brief.decision.confidential is None else ""
     lead, facts = by_when(brief, words), (*notes, *summarise_proposal(brief, words), replacing)
     text = summarise(brief, words, heading, lead, *facts) if heading else summarise(brief, words, lead, *facts)
     footer = join_facts(
-        own(brief.body.name, MAX_NAME_LENGTH), name_proposer(brief, words), name_cost_confirmer(brief, words), brief.ref
+        own(brief.body.name, MAX_NAME_LENGTH),
+        name_proposer(brief, words),
+        name_cost_confirmer(brief, words),
+        brief.decision.ref,
     )
     return message([text], blocks, footer=footer)
 
@@ -94,8 +97,8 @@ def vote_asked(brief: DecisionBrief, data: Data, words: Words) -> Message:
     if data.get("is_new") or data.get("restored"):  # Earlier releases asked again after a restore.
         return render_request(brief, words)
     has_voted = brief.reader is not None and brief.reader.my_ballot is not None
-    had_consensus_stage = is_consensus_first(brief.terms, brief.channel)
-    is_planned = brief.terms.classes[brief.opened_as or brief.decision_class].ratification_only
+    had_consensus_stage = is_consensus_first(brief.terms, brief.decision.channel)
+    is_planned = brief.terms.classes[brief.decision.decision_class].ratification_only
     why = "request-called" if is_planned and not had_consensus_stage else "request-after-consensus"
     notes = [words.say("vote-unseen", why=text_of(data, "unseen"))] if "unseen" in data else []
     notes.append(words.say("vote-unseen-extended" if data.get("is_extended") else why))
@@ -123,10 +126,10 @@ def card_direct(brief: DecisionBrief, _data: Data, words: Words) -> Message | No
 def spent(brief: DecisionBrief, _data: Data, words: Words) -> Message:
     """Replace a request that needs no answer now. It omits the choice, since it is not updated when that changes."""
     reader = brief.reader
-    if brief.corrected_as:
-        return render_notice(brief, words, [words.say("request-corrected", ref=brief.corrected_as)])
+    if brief.decision.corrected_as:
+        return render_notice(brief, words, [words.say("request-corrected", ref=brief.decision.corrected_as)])
     if not running(brief):
-        key = "withdrawn" if brief.state == "withdrawn" else "cover-closed"
+        key = "withdrawn" if brief.decision.current_state == "withdrawn" else "cover-closed"
         return render_notice(brief, words, [words.say(key)], buttons.explain(brief, words))
     if reader is not None and reader.my_ballot is not None:
         return _render_settled(brief, words, "request-voted")

@@ -149,32 +149,34 @@ def _render_follow_up(request: Request, words: Words) -> list[Part]:
 @renders("conflict-ruling")
 def conflict_ruling(brief: DecisionBrief, data: Data, words: Words) -> Message | None:
     """Render the request about an interest in a vote."""
-    conflict = next((conflict for conflict in brief.conflicts if conflict.id == text_of(data, "conflict")), None)
+    conflict = next(
+        (conflict for conflict in brief.conflicts if conflict.declaration.id == text_of(data, "conflict")), None
+    )
     if conflict is None:
         return None
-    reader, ruling = brief.reader.person.id if brief.reader else None, conflict.ruling
-    deadline = until(brief, words) if running(brief) and brief.closes_at else ""
+    reader, ruling = brief.reader.person.id if brief.reader else None, conflict.declaration.ruling
+    deadline = until(brief, words) if running(brief) and brief.decision.closes_at else ""
     waiting_for = brief.outcome.waiting_for if brief.outcome else frozenset()
     can_change = ruling is not None and ruling.recuses and Waiting.RATIFICATION in waiting_for
     has_no_ruler = (
-        ruling is None and conflict.rulers == () and (Waiting.RULING in waiting_for or brief.is_casting_on_hold)
+        ruling is None and conflict.rulers == () and (Waiting.RULING in waiting_for or brief.casting.is_on_hold)
     )
     request = Request(
-        conflict=conflict.id,
+        conflict=conflict.declaration.id,
         title=get_title(brief, words),
-        public_title=brief.ref,
-        summary=[words.say("ruling-was-asked", who=by_names(brief, [conflict.declared_by], words))],
-        is_confidential=brief.confidential is not None,
-        footer=[words.say("cover-closes", moment=deadline) if deadline else "", brief.ref],
-        member=by_names(brief, [conflict.declared_by], words),
-        short_name=get_first_name(brief, conflict.declared_by),
-        kind=conflict.kind,
-        nature=conflict.nature,
+        public_title=brief.decision.ref,
+        summary=[words.say("ruling-was-asked", who=by_names(brief, [conflict.declaration.declared_by], words))],
+        is_confidential=brief.decision.confidential is not None,
+        footer=[words.say("cover-closes", moment=deadline) if deadline else "", brief.decision.ref],
+        member=by_names(brief, [conflict.declaration.declared_by], words),
+        short_name=get_first_name(brief, conflict.declaration.declared_by),
+        kind=conflict.declaration.kind,
+        nature=conflict.declaration.nature,
         vocabulary=body_words(brief.terms),
-        in_error=conflict.in_error or "",
-        ruling=after_close(conflict, brief.closed_at).removeprefix("ruled-") or str(ruling or ""),
-        ruled_by=by_names(brief, [conflict.ruled_by], words)
-        if conflict.ruled_by and reader not in (None, conflict.ruled_by)
+        in_error=conflict.declaration.in_error or "",
+        ruling=after_close(conflict.declaration, brief.decision.closed_at).removeprefix("ruled-") or str(ruling or ""),
+        ruled_by=by_names(brief, [conflict.declaration.ruled_by], words)
+        if conflict.declaration.ruled_by and reader not in (None, conflict.declaration.ruled_by)
         else "",
         is_open=running(brief) or has_no_ruler or (ruling is None and conflict.asked is not None),
         can_rule=conflict.rulers is None or reader in conflict.rulers,
@@ -183,21 +185,21 @@ def conflict_ruling(brief: DecisionBrief, data: Data, words: Words) -> Message |
         notes=[*describe_recorder(brief, conflict, words), *_list_notes(brief, conflict, words)],
         deadline=deadline,
         details=_render_details_button(brief, words),
-        change_later=change_button(conflict.id, words) if can_change else None,
-        is_for_directors=brief.terms.is_left_to_directors(conflict.seat),
+        change_later=change_button(conflict.declaration.id, words) if can_change else None,
+        is_for_directors=brief.terms.is_left_to_directors(conflict.declaration.seat),
         entered_by=by_names(brief, [conflict.entered_by], words) if conflict.entered_by else "",
     )
     return render_request(request, words)
 
 
 def _list_notes(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> list[str]:
-    if conflict.ruling is not None:
+    if conflict.declaration.ruling is not None:
         warning = many_recused(brief, words)
-        stuck = no_way(brief, words) if conflict.ruling.recuses and running(brief) else ""
+        stuck = no_way(brief, words) if conflict.declaration.ruling.recuses and running(brief) else ""
         return [warning, words.say("ruling-few-left") if warning else "", stuck]
     own_words, role = body_words(brief.terms), ""
     is_second = brief.reader is not None and brief.reader.person.id in (conflict.rulers or ())[1:]
-    if brief.terms.is_left_to_directors(conflict.seat):
+    if brief.terms.is_left_to_directors(conflict.declaration.seat):
         role = words.say("directors-ask.note")
     elif is_second:
         role = words.say("ruling-asked-too", who=by_names(brief, [conflict.asked or ""], words))
@@ -205,17 +207,30 @@ def _list_notes(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> 
         role = words.say("ruling-asked-as", role=words.say(f"role-{conflict.asked_as}", **own_words), **own_words)
     if not running(brief):
         return [_describe_stakes(brief, words), role]
-    name = get_first_name(brief, conflict.declared_by)
-    return [*(if_barred(brief, conflict.seat, words, name=name) if conflict.of_member else ()), role]
+    name = get_first_name(brief, conflict.declaration.declared_by)
+    return [
+        *(if_barred(brief, conflict.declaration.seat, words, name=name) if conflict.declaration.bars_seat else ()),
+        role,
+    ]
 
 
 def _list_rulings(brief: DecisionBrief, conflict: ConflictBrief, words: Words) -> list[Block]:
     if not running(brief):
-        return final_rulings(conflict.id, brief.ref, by_names(brief, [conflict.declared_by], words), words)
-    labels = dict(rulings(brief.channel, instead=conflict.of_member and can_deputies_vote(brief.terms)))
+        return final_rulings(
+            conflict.declaration.id,
+            brief.decision.ref,
+            by_names(brief, [conflict.declaration.declared_by], words),
+            words,
+        )
+    labels = dict(
+        rulings(brief.decision.channel, instead=conflict.declaration.bars_seat and can_deputies_vote(brief.terms))
+    )
     if SEND_ALTERNATE in labels:
         labels[SEND_ALTERNATE] = "ruling-let-alternate"
-    return [button(action, words.say(key, **body_words(brief.terms)), conflict.id) for action, key in labels.items()]
+    return [
+        button(action, words.say(key, **body_words(brief.terms)), conflict.declaration.id)
+        for action, key in labels.items()
+    ]
 
 
 def _render_details_button(brief: DecisionBrief, words: Words) -> Block:
@@ -225,7 +240,7 @@ def _render_details_button(brief: DecisionBrief, words: Words) -> Block:
 
 
 def _describe_stakes(brief: DecisionBrief, words: Words) -> str:
-    if brief.answered is None:
+    if brief.ratifying.answered is None:
         return words.say("ruling-after-close")
-    meeting = brief.answered.meeting
+    meeting = brief.ratifying.answered.meeting
     return words.say("ruling-for-ratification", date=words.past(meeting.held_at, meeting.zone))

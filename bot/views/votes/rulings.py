@@ -64,7 +64,9 @@ def final_rulings(conflict: str, ref: str, who: str, words: Words) -> list[Block
 def conflict_ruled(brief: DecisionBrief, data: Data, words: Words) -> Message:
     """Tell the member who declared an interest what the ruling means for their vote, or that it was recorded."""
     conflict_id = text_of(data, "conflict")
-    if data.get("is_receipt") and (entry := next((row for row in brief.conflicts if row.id == conflict_id), None)):
+    if data.get("is_receipt") and (
+        entry := next((row for row in brief.conflicts if row.declaration.id == conflict_id), None)
+    ):
         return render_receipt(brief, entry, words)
     if text_of(data, "withdrawal"):
         return _render_withdrawal(brief, data, words)
@@ -73,13 +75,15 @@ def conflict_ruled(brief: DecisionBrief, data: Data, words: Words) -> Message:
     if not ruling:
         return compose_about(brief, words, words.say("ruled-unknown"))
     facts = {"who": _name_ruler(brief, data, words), **body_words(brief.terms)}
-    own_seats = (conflict.seat for conflict in brief.conflicts if conflict.id == conflict_id)
+    own_seats = (conflict.declaration.seat for conflict in brief.conflicts if conflict.declaration.id == conflict_id)
     is_directors = any(map(brief.terms.is_left_to_directors, own_seats))
     if ruling == "take-part" and _is_barred_by_another(brief, conflict_id):
         cleared = words.say("directors-ruled.another" if is_directors else "ruled-another", **facts)
         return compose_about(brief, words, words.say("ruled-still-barred"), cleared)
     ruled_by = "directors-ruled" if is_directors else "ruled-by"
-    was_asked = any(conflict.id == conflict_id and conflict.raised_by for conflict in brief.conflicts)
+    was_asked = any(
+        conflict.declaration.id == conflict_id and conflict.declaration.raised_by for conflict in brief.conflicts
+    )
     parts: list[Part] = [
         words.say("ruled-abstains-no-more" if was_asked and ruling == "take-part" else ruled_by, **facts)
     ]
@@ -130,9 +134,15 @@ def _offer_vote(brief: DecisionBrief, data: Data, words: Words, in_error: list[B
 
 def _is_barred_by_another(brief: DecisionBrief, conflict_id: str) -> bool:
     """Return whether the person with this interest has been recused because of another interest."""
-    people = {conflict.declared_by for conflict in brief.conflicts if conflict.id == conflict_id}
-    others = (conflict for conflict in brief.conflicts if conflict.id != conflict_id and conflict.declared_by in people)
-    return any(conflict.ruling is not None and conflict.ruling.recuses for conflict in others)
+    people = {
+        conflict.declaration.declared_by for conflict in brief.conflicts if conflict.declaration.id == conflict_id
+    }
+    others = (
+        conflict
+        for conflict in brief.conflicts
+        if conflict.declaration.id != conflict_id and conflict.declaration.declared_by in people
+    )
+    return any(conflict.declaration.ruling is not None and conflict.declaration.ruling.recuses for conflict in others)
 
 
 @renders("ruling-given")
@@ -167,10 +177,14 @@ def _describe_result(brief: DecisionBrief, words: Words) -> str:
 
 
 def _name_ruler(brief: DecisionBrief, data: Data, words: Words) -> str:
-    conflict = next((c for c in brief.conflicts if c.id == text_of(data, "conflict")), None)
-    return by_names(brief, [conflict.ruled_by], words) if conflict and conflict.ruled_by else presiding(brief, words)
+    conflict = next((c for c in brief.conflicts if c.declaration.id == text_of(data, "conflict")), None)
+    return (
+        by_names(brief, [conflict.declaration.ruled_by], words)
+        if conflict and conflict.declaration.ruled_by
+        else presiding(brief, words)
+    )
 
 
 def _find_ruling(brief: DecisionBrief, conflict: str) -> str:
-    declared = next((c for c in brief.conflicts if c.id == conflict), None)
-    return declared.ruling.value if declared and declared.ruling else ""
+    declared = next((c for c in brief.conflicts if c.declaration.id == conflict), None)
+    return declared.declaration.ruling.value if declared and declared.declaration.ruling else ""

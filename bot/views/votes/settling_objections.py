@@ -37,5 +37,11 @@ def add_correcting(
 
 def describe_ending(brief: DecisionBrief, who: str, words: Words) -> str:
     """Give the outcome of someone's objection to how they were counted. Return "" unless it was settled."""
-    ending = "upheld" if who in brief.endings.upheld else "overruled" if who in brief.endings.overruled else ""
+    ending = (
+        "upheld"
+        if who in brief.recording.endings.upheld
+        else "overruled"
+        if who in brief.recording.endings.overruled
+        else ""
+    )
     return words.say(f"objection-{ending}", who=by_name(brief, who)) if ending else ""

@@ -59,9 +59,9 @@ def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Messag
         Heading(_describe_deadline(brief, text_of(_data, "asked_at"), words)),
         kept(brief, words),
         *list_for_signatory(brief, words),
-        render_interest_notes(brief.interest_notes, brief.id, words),
+        render_interest_notes(brief.interest_notes, brief.decision.id, words),
         _describe_budget(brief, words),
-        Quote(own_lines(brief.text, NATURE, words.say("cut-here-closed"))),
+        Quote(own_lines(brief.decision.text, NATURE, words.say("cut-here-closed"))),
         Links(to_read(brief, words)),
         *buttons.offer_papers(brief, words),
         *_list_warnings(brief, words),
@@ -78,20 +78,21 @@ def signature_request(brief: DecisionBrief, _data: Data, words: Words) -> Messag
 
 def _describe_deadline(brief: DecisionBrief, asked_at: str, words: Words) -> str:
     if brief.periods.veto_until is not None:
-        return words.say("veto-asked", moment=words.deadline(brief.periods.veto_until, brief.zone))
-    if brief.terms.channels[brief.channel].alone or brief.was_urgent:
+        return words.say("veto-asked", moment=words.deadline(brief.periods.veto_until, brief.decision.zone))
+    if brief.terms.channels[brief.decision.channel].alone or brief.was_urgent:
         return words.say("signature-urgent")
     due = compute_signature_due(brief, datetime.fromisoformat(asked_at) if asked_at else None)
-    return words.say("signature-asked", date=words.due(due, brief.zone))
+    return words.say("signature-asked", date=words.due(due, brief.decision.zone))
 
 
 def _describe_origin(brief: DecisionBrief, words: Words) -> str:
-    if brief.terms.channels[brief.channel].alone:
+    if brief.terms.channels[brief.decision.channel].alone:
         return words.say(
-            choose_urgent_key("signature-chairs-action", brief.terms), who=by_names(brief, [brief.opened_by], words)
+            choose_urgent_key("signature-chairs-action", brief.terms),
+            who=by_names(brief, [brief.decision.opened_by], words),
         )
     if brief.reached.is_planned:
-        return words.say("card-proposed", who=by_names(brief, [brief.opened_by], words))
+        return words.say("card-proposed", who=by_names(brief, [brief.decision.opened_by], words))
     return words.say("signature-carried-by", body=own(brief.body.name, MAX_NAME))
 
 
@@ -106,8 +107,8 @@ def _describe_budget(brief: DecisionBrief, words: Words) -> Part:
 def _list_warnings(brief: DecisionBrief, words: Words) -> list[str]:
     """List anything unusual that a signatory should know before signing."""
     warnings = [objections(brief, words), on_word(brief, words, can_object=False), *describe_denied_links(brief, words)]
-    if brief.terms.channels[brief.channel].alone and brief.reason:
-        warnings.insert(0, words.say("signature-urgent-why", reason=own(brief.reason, MAX_REASON)))
+    if brief.terms.channels[brief.decision.channel].alone and brief.decision.reason:
+        warnings.insert(0, words.say("signature-urgent-why", reason=own(brief.decision.reason, MAX_REASON)))
     warnings += _list_replaced(brief, words)
     if brief.rejected_as:
         warnings.append(words.say("signature-rejected-before", ref=brief.rejected_as))
@@ -122,11 +123,11 @@ def _render_answer(brief: DecisionBrief, signature: Signature, words: Words) -> 
     """Show a signatory's answer. A signature or veto is final, but a signatory can sign after a decline."""
     answer = "signed" if signature.signed else "vetoed" if is_veto(brief) else "declined"
     is_mine = brief.reader is not None and brief.reader.person.id == signature.person
-    facts = {"who": by_names(brief, [signature.person], words), "date": words.past(signature.at, brief.zone)}
+    facts = {"who": by_names(brief, [signature.person], words), "date": words.past(signature.at, brief.decision.zone)}
     lead = words.say("signature-answered-by-you" if is_mine else "signature-answered", answer=answer, **facts)
     details = (
         kept(brief, words),
-        render_interest_notes(brief.interest_notes, brief.id, words),
+        render_interest_notes(brief.interest_notes, brief.decision.id, words),
         _describe_budget(brief, words),
         *_list_replaced(brief, words),
         Links(to_read(brief, words)),
@@ -149,7 +150,7 @@ def _list_standing(brief: DecisionBrief, words: Words) -> list[str]:
 
 def _list_replaced(brief: DecisionBrief, words: Words) -> list[str]:
     earlier, refs = brief.in_place_of, [brief.corrects] if brief.corrects else []
-    if earlier is not None and not brief.rescinds and (earlier.halted or earlier.in_force):
+    if earlier is not None and not brief.decision.rescinds and (earlier.halted or earlier.in_force):
         refs = [earlier.ref, *earlier.others]
     return [words.say("signature-replaces", ref=words.listing(refs))] if refs else []
 
@@ -201,9 +202,9 @@ def _render_sign_button(brief: DecisionBrief, words: Words) -> Block:
 @renders("signatory-missing")
 def signatory_missing(brief: DecisionBrief, _data: Data, words: Words) -> Message | None:
     """Tell the Chair, and those who appoint signatories, that no one can sign. None once someone can."""
-    if brief.unsigned is None or in_dispute(brief):
+    if brief.signing.unsigned is None or in_dispute(brief):
         return None
-    can_appoint = brief.reader is not None and brief.reader.person.id in brief.unsigned.people
+    can_appoint = brief.reader is not None and brief.reader.person.id in brief.signing.unsigned.people
     row = [actions("appoint", button("members.appoint", words.say("button-appoint"), brief.body.id))]
     parts = (nobody_signs(brief, words), *(row if can_appoint else ()))
     return compose_about(brief, words, Heading(words.say("signatory-missing")), *parts, facts=[get_cost(brief, words)])

@@ -43,8 +43,8 @@ def render_request(brief: DecisionBrief, data: Data, words: Words) -> Message | 
     lead, *lines = _describe_request(brief, former, words)
     controls = offer_naming(brief, words) if former or is_standing_back(brief) else []
     parts: list[Part] = [*lines, actions("stand-in", *controls) if controls else ""]
-    if brief.confidential is not None:
-        return compose(lead, brief.ref, *parts)
+    if brief.decision.confidential is not None:
+        return compose(lead, brief.decision.ref, *parts)
     return compose_about(brief, words, lead, *parts)
 
 
@@ -88,13 +88,19 @@ def render_named(brief: DecisionBrief, _data: Data, words: Words) -> Message | N
 def render_form(brief: DecisionBrief, words: Words) -> Block:
     """Render the form. If its button was out of date, say how things stand instead."""
     if not running(brief):
-        return pages.page(words, "refusal", [words.say("withdrawn" if brief.state == "withdrawn" else "cover-closed")])
+        return pages.page(
+            words,
+            "refusal",
+            [words.say("withdrawn" if brief.decision.current_state == "withdrawn" else "cover-closed")],
+        )
     if not brief.possible_stand_ins:
         return pages.page(words, "refusal", _describe_request(brief, "", words))
-    subject = get_title(brief, words) if brief.confidential is None else brief.ref
+    subject = get_title(brief, words) if brief.decision.confidential is None else brief.decision.ref
     blocks = [section(strong(subject)), ask_for_member(brief.possible_stand_ins, brief.terms, words)]
     title = words.say("button-name-stand-in")
-    return form.modal("stand-in.name", title, blocks, submit=title, close=words.say("close-form"), about=brief.id)
+    return form.modal(
+        "stand-in.name", title, blocks, submit=title, close=words.say("close-form"), about=brief.decision.id
+    )
 
 
 def ask_for_member(members: Sequence[tuple[str, str]], terms: Terms, words: Words) -> Block:

@@ -92,7 +92,7 @@ def money(brief: DecisionBrief, words: Words) -> Block:
     kind = by_money(brief)
     if isinstance(kind, Finding):
         return pages.refusal(kind, brief.terms, words)
-    needs = class_needs(brief.terms, kind, brief.channel, words)
+    needs = class_needs(brief.terms, kind, brief.decision.channel, words)
     intro, facts = keyed(brief, "money-intro"), {"needs": needs, "cited": words.cited(kind.clause)}
     reason = form.typed(question("reason", keyed(brief, "money-reason"), words), lines=True, most=SHORT)
     how_much = form.typed(question("amount", "money-amount", words, optional=True), most=AMOUNT)
@@ -135,7 +135,9 @@ def _offer_proxy_vote(brief: DecisionBrief, words: Words) -> list[Block]:
 def record(brief: DecisionBrief, words: Words) -> Block:
     """Render the form that records a vote received from a member by phone, email or letter, with evidence."""
     replaceable = {
-        vote.seat for vote in brief.recorded if vote.ballot in brief.taken_down and not vote.by_show_of_hands
+        vote.seat
+        for vote in brief.recording.votes
+        if vote.ballot in brief.recording.taken_down and not vote.by_show_of_hands
     }
     seats = [
         (seat.seat, carrier(brief.names.get(seat.person, ""), seat_title(brief, seat.seat), words))
@@ -176,8 +178,8 @@ def confirm_result(brief: DecisionBrief, words: Words) -> Block:
 def _render_form(brief: DecisionBrief, words: Words, names: tuple[str, str], intro: str, fields: list[Block]) -> Block:
     """Render a form about a decision. `names` are its callback ID and the suffix of its title and submit keys."""
     callback_id, name = names
-    blocks = [section(strong(format_title(brief, words)), intro), *fields, context(brief.ref)]
-    return form.sheet(callback_id, name, blocks, words, about=brief.id, **body_words(brief.terms))
+    blocks = [section(strong(format_title(brief, words)), intro), *fields, context(brief.decision.ref)]
+    return form.sheet(callback_id, name, blocks, words, about=brief.decision.id, **body_words(brief.terms))
 
 
 def _capitalise(text: str) -> str:

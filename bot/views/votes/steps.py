@@ -102,8 +102,8 @@ def vote_opened(brief: DecisionBrief, data: Data, words: Words) -> Message:
 
 def _is_planned(brief: DecisionBrief) -> bool:
     """Return whether the vote was called on a planned proposal, as opposed to following a search for consensus."""
-    planned = brief.terms.classes[brief.opened_as or brief.decision_class].ratification_only
-    return planned and not is_consensus_first(brief.terms, brief.channel)
+    planned = brief.terms.classes[brief.decision.decision_class].ratification_only
+    return planned and not is_consensus_first(brief.terms, brief.decision.channel)
 
 
 @renders("money-said")
@@ -232,11 +232,11 @@ def casting_request(brief: DecisionBrief, _data: Data, words: Words) -> Message 
         lead = words.say("casting-settled", choice=words.say(f"choice-{casting_step.choice}"))
         shown = compose_about(brief, words, lead, facts=facts)
         return Message(compose_about(brief, words, words.say("casting-recorded")).text, shown.blocks)
-    is_tied = Waiting.CASTING_VOTE in outcome.waiting_for or bool(brief.casting_by)
-    is_open = is_tied and brief.casting_by != "" and not in_dispute(brief)
+    is_tied = Waiting.CASTING_VOTE in outcome.waiting_for or bool(brief.casting.by)
+    is_open = is_tied and brief.casting.by != "" and not in_dispute(brief)
     if not is_open or reader not in (None, brief.casting_voter):
         return result(brief, words)
-    if brief.is_casting_on_hold:
+    if brief.casting.is_on_hold:
         deadline = describe_casting_deadline(brief, words)
         return compose_about(brief, words, words.say("casting-on-hold"), deadline, facts=facts)
     return compose_about(
@@ -244,7 +244,7 @@ def casting_request(brief: DecisionBrief, _data: Data, words: Words) -> Message 
         words,
         Heading(words.say("casting-asked")),
         kept(brief, words),
-        Quote(own_lines(brief.text, MAX_TEXT_LENGTH, words.say("cut-here-closed"))),
+        Quote(own_lines(brief.decision.text, MAX_TEXT_LENGTH, words.say("cut-here-closed"))),
         words.say("casting-asked-how"),
         words.say("casting-unconfirmed") if Waiting.MEMBER in outcome.waiting_for else "",
         describe_casting_deadline(brief, words),
@@ -276,9 +276,9 @@ def confirmation_request(brief: DecisionBrief, _data: Data, words: Words) -> Mes
     """Ask a second person to confirm what was recorded, or the Chair to confirm that a vote was in order."""
     if brief.outcome is None:
         return None
-    if brief.rules_to_confirm:
+    if brief.unchecked.to_confirm:
         return render_rule_request(brief, words)
-    if brief.to_confirm:
+    if brief.confirming.to_confirm:
         return render_entry_request(brief, words)
     is_chairs_step = awaits_confirmation(brief) and (brief.reader is None or brief.reader.person.id == brief.presiding)
     if not is_chairs_step and (brief.terms.unchecked or any(step.kind in ENTRY_STEPS for step in brief.steps)):
@@ -289,7 +289,7 @@ def confirmation_request(brief: DecisionBrief, _data: Data, words: Words) -> Mes
     confirm = primary(buttons.about(brief, "result.confirm", words.say("title-confirm-result"), words))
     parts: tuple[Part, ...] = (
         disputed(brief, words),
-        render_interest_notes(brief.interest_notes, brief.id, words),
+        render_interest_notes(brief.interest_notes, brief.decision.id, words),
         words.say("confirmation-how"),
         actions("confirmation", confirm, buttons.how_decided(brief, words)),
     )

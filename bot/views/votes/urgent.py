@@ -48,22 +48,24 @@ def render_private_copy(brief: DecisionBrief, _data: Mapping[str, object], words
         return None
     if not running(brief):
         return announced(brief, {}, words)
-    request = render_request(brief, words, heading=words.say("card-confidential-title") if brief.confidential else "")
+    request = render_request(
+        brief, words, heading=words.say("card-confidential-title") if brief.decision.confidential else ""
+    )
     return remove_repeated_vote(request, brief, _data)
 
 
 def _is_chairs_action(brief: DecisionBrief) -> bool:
-    return brief.terms.channels[brief.channel].alone and brief.state == "closed"
+    return brief.terms.channels[brief.decision.channel].alone and brief.decision.current_state == "closed"
 
 
 @renders("urgent-decided")
 def urgent(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Message:
     """Announce a chair's action to the channel and to each member. Every copy is updated when it is signed."""
-    heading, title = _name_action(brief, words), own(brief.title, TITLE)
-    facts = join_facts(get_cost(brief, words), words.say("urgent-by", who=by_name(brief, brief.opened_by)))
+    heading, title = _name_action(brief, words), own(brief.decision.title, TITLE)
+    facts = join_facts(get_cost(brief, words), words.say("urgent-by", who=by_name(brief, brief.decision.opened_by)))
     facts = join_facts(facts, name_cost_confirmer(brief, words))
-    text = own_lines(brief.text, TEXT, words.say("cut-here-closed"))
-    reason = own(brief.reason, REASON)
+    text = own_lines(brief.decision.text, TEXT, words.say("cut-here-closed"))
+    reason = own(brief.decision.reason, REASON)
     notes = [
         to_read(brief, words),
         _describe_confidentiality(brief, words),
@@ -77,14 +79,21 @@ def urgent(brief: DecisionBrief, data: Mapping[str, object], words: Words) -> Me
     blocks += [rich(paragraph(words.say("urgent-why")), quote(reason))] if reason else []
     blocks += [rich(*map(paragraph, spaced(notes)))] if notes else []
     why = f"{words.say('urgent-why')} {reason}" if reason else ""
-    lines = [words.say("colon", label=heading.lstrip("⏳❌ "), said=title), facts, text, why, *notes, brief.ref]
-    if brief.confidential is not None:
+    lines = [
+        words.say("colon", label=heading.lstrip("⏳❌ "), said=title),
+        facts,
+        text,
+        why,
+        *notes,
+        brief.decision.ref,
+    ]
+    if brief.decision.confidential is not None:
         lines = [
-            words.say("colon", label=heading.lstrip("⏳❌ "), said=brief.ref),
+            words.say("colon", label=heading.lstrip("⏳❌ "), said=brief.decision.ref),
             _describe_confidentiality(brief, words),
         ]
     return message(
-        lines, [*blocks, *buttons.offer_papers(brief, words), buttons.explain(brief, words)], footer=brief.ref
+        lines, [*blocks, *buttons.offer_papers(brief, words), buttons.explain(brief, words)], footer=brief.decision.ref
     )
 
 
@@ -98,9 +107,11 @@ def _name_action(brief: DecisionBrief, words: Words) -> str:
 
 
 def _describe_confidentiality(brief: DecisionBrief, words: Words) -> str:
-    if brief.confidential is None:
+    if brief.decision.confidential is None:
         return ""
-    return words.say("card-withheld" if brief.withheld else "card-confidential", reason=reason_kept(brief.confidential))
+    return words.say(
+        "card-withheld" if brief.withheld else "card-confidential", reason=reason_kept(brief.decision.confidential)
+    )
 
 
 def _describe_progress(brief: DecisionBrief, words: Words) -> list[str]:

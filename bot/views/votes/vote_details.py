@@ -63,7 +63,7 @@ def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False
     words, title, close = words.naming(brief.held), words.say("title-vote-details"), words.say("close-page")
     if brief.withheld:
         withheld = render_withheld(brief, by_when(brief, words), words)
-        return modal(CALLBACK_ID, title, [*withheld, *acts(brief, words)], close=close, about=brief.id)
+        return modal(CALLBACK_ID, title, [*withheld, *acts(brief, words)], close=close, about=brief.decision.id)
     labelled = {
         "details-consensus": [*deadline_words(brief, words), *concerns(brief, words)] if brief.consenting else [],
         "details-majority-label": _describe_majority(brief, words),
@@ -93,9 +93,9 @@ def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False
         *_render_proposal(brief, words),
         *buttons.offer_papers(brief, words),
         *render_comments(brief, words),
-        context(brief.ref),
+        context(brief.decision.ref),
     ]
-    return modal(CALLBACK_ID, title, blocks, close=close, about=brief.id)
+    return modal(CALLBACK_ID, title, blocks, close=close, about=brief.decision.id)
 
 
 def _render_own_vote(brief: DecisionBrief, words: Words, *, changing: bool) -> list[Block]:
@@ -107,10 +107,16 @@ def _render_own_vote(brief: DecisionBrief, words: Words, *, changing: bool) -> l
         seats = [brief.reader.voted_for] if brief.reader.voted_for else brief.reader.seats[:1]
         lines += [line for seat in seats for line in own_lines_for(brief, seat, words)]
     if brief.periods.discussed_until:
-        rule = discussion(brief.terms, brief.terms.classes[brief.opened_as or brief.decision_class], brief.channel)
+        rule = discussion(brief.terms, brief.terms.classes[brief.decision.decision_class], brief.decision.channel)
         lines.append(by_when(brief, words) + words.cited(rule.clause if rule else ""))
     at_meeting = "card-being-recorded" if brief.is_being_recorded else "card-members-present"
-    closes = "card-urgent-closes" if brief.periods.is_urgent else "details-closes" if brief.closes_at else at_meeting
+    closes = (
+        "card-urgent-closes"
+        if brief.periods.is_urgent
+        else "details-closes"
+        if brief.decision.closes_at
+        else at_meeting
+    )
     deadline = [words.say(closes, moment=closing_time(brief, words)), *list_early_close(brief, words)]
     first, *rest = [*lines, *([describe_last_wait(brief, words)] if brief.periods.is_closing else deadline)]
     if can_vote(brief) or (changing and can_change_vote(brief)):
@@ -172,7 +178,11 @@ def _list_interests(brief: DecisionBrief, words: Words) -> list[str]:
 
 def _offer_ruling_change(brief: DecisionBrief, words: Words) -> Block | None:
     changeable = brief.reader.rulings_to_change if brief.reader else ()
-    names = {row.id: by_names(brief, [row.declared_by], words) for row in brief.conflicts if row.id in changeable}
+    names = {
+        row.declaration.id: by_names(brief, [row.declaration.declared_by], words)
+        for row in brief.conflicts
+        if row.declaration.id in changeable
+    }
     choices = list_change_buttons(names, words)
     return select_menu(words.say("title-change-ruling"), *choices) if len(choices) > 1 else next(iter(choices), None)
 
@@ -198,7 +208,7 @@ def _list_cover(brief: DecisionBrief, words: Words) -> list[str]:
 def _describe_next_steps(brief: DecisionBrief, words: Words) -> list[str]:
     required = {
         "signature": brief.needs_signature,
-        "ratification": brief.terms.channels[brief.channel].needs_ratification,
+        "ratification": brief.terms.channels[brief.decision.channel].needs_ratification,
     }
     steps = [step for step, is_required in required.items() if is_required]
     if not steps:
@@ -220,6 +230,6 @@ def _render_long(label: str, lines: Sequence[str]) -> list[Block]:
 
 
 def _render_proposal(brief: DecisionBrief, words: Words) -> list[Block]:
-    text = own_lines(brief.text, MAX_PROPOSAL_LENGTH)
+    text = own_lines(brief.decision.text, MAX_PROPOSAL_LENGTH)
     pieces = [rich(quote(text[start : start + PIECE])) for start in range(0, len(text), PIECE)]
     return [section(strong(words.say("details-proposal"))), *pieces] if pieces else []

@@ -56,6 +56,6 @@ async def test_in_its_place_others_read_that_there_is_one_in_their_own_language(
         for drawn in (card(brief, words(language)), result(brief, words(language))):
             shown = f"{drawn.text} {drawn.blocks}"
             assert reason in shown
-            assert brief.ref in shown
+            assert brief.decision.ref in shown
             assert "hub" not in shown
         assert str(result(brief, words(language)).blocks).count(reason) == 1

@@ -70,8 +70,8 @@ async def test_papers_have_room_for_so_many_links(world, length, code):
 
 async def test_papers_of_a_confidential_decision_are_for_its_members(world):
     decision = await world.opened(papers="https://files.example/rota", confidential="It names staff.")
-    assert (await world.brief(decision, PEOPLE["gp"])).papers == "https://files.example/rota"
-    assert (await world.brief(decision)).papers is None
+    assert (await world.brief(decision, PEOPLE["gp"])).decision.papers == "https://files.example/rota"
+    assert (await world.brief(decision)).decision.papers is None
 
 
 async def test_what_is_put_to_a_meeting_begins_with_the_papers_of_its_item_and_keeps_those_that_are_sent(world):
@@ -84,7 +84,7 @@ async def test_what_is_put_to_a_meeting_begins_with_the_papers_of_its_item_and_k
     papers = field["element"]["initial_value"]
     assert papers == "Rota: https://files.example/rota"
     decision = (await put(world, meeting, papers=papers)).decision
-    assert (await world.brief(decision)).papers == papers
+    assert (await world.brief(decision)).decision.papers == papers
 
 
 @pytest.mark.parametrize("has_paper", [True, False])

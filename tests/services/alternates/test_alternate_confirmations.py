@@ -64,8 +64,8 @@ async def test_a_result_that_rests_on_an_alternate_follows_from_the_members_word
     assert (closed.result, closed.waiting_for, closed.votes_for) == ("undetermined", ("member",), 7)
     assert (await answers(either, "medicines", sent=sent)).sent is sent
     brief = await either.brief(decision)
-    assert (brief.outcome.result, brief.announced.result) == (result, "undetermined")
-    assert [one["settled"] for one in await announced(either)] == [[brief.ref]]
+    assert (brief.outcome.result, brief.decision.outcome.result) == (result, "undetermined")
+    assert [one["settled"] for one in await announced(either)] == [[brief.decision.ref]]
     refused(await answers(either, "medicines", sent=not sent), "already-answered", "3.2.2")
     assert await sound(either)
 
@@ -165,7 +165,7 @@ async def test_nobody_breaks_a_tie_on_the_word_of_the_secretariat_alone(world, s
     facts = {"sending": question["data"]["sending"], "sent": sent}
     await world.do(answer_sending, AnswerSending, CHAIR, **facts)
     (told,) = await announced(world)
-    assert told["settled"] == [(await world.brief(decision)).ref]
+    assert told["settled"] == [(await world.brief(decision)).decision.ref]
     assert (await world.brief(decision)).outcome.result == result
 
 

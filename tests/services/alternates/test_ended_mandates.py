@@ -49,7 +49,7 @@ async def test_either_side_ends_it_and_what_was_voted_stands(world, by):
     closed = await world.close(voted)
     assert closed.votes_against == 1
     brief = await world.brief(voted)
-    assert brief.outcome == brief.announced
+    assert brief.outcome == brief.decision.outcome
 
 
 async def test_a_mandate_lapses_with_the_member_who_gave_it(world):
@@ -86,7 +86,7 @@ async def test_the_outcome_is_replayed_the_same_after_a_mandate_has_ended(world)
     assert (await world.close(decision, DEADLINE)).votes_for == 7
     await end(world, given)
     brief = await world.brief(decision)
-    assert brief.outcome == brief.announced
+    assert brief.outcome == brief.decision.outcome
 
 
 async def test_a_vote_by_telephone_is_taken_down_for_the_successor_and_not_for_who_left(world):

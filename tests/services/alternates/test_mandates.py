@@ -208,7 +208,7 @@ async def test_a_standing_alternate_says_for_the_seat_that_it_agrees(world):
         await world.do(answer_consensus, AnswerConsensus, person, **facts)
     closed = await world.close(decision)
     assert closed.result == "carried"
-    assert (await world.brief(decision)).announced.present == 6
+    assert (await world.brief(decision)).decision.outcome.present == 6
 
 
 @pytest.mark.parametrize("who", [SECRETARY, ATTENDING["finance"]])

@@ -166,7 +166,7 @@ async def test_of_a_member_and_a_successor_one_ballot_counts(world, first, then)
     brief = await world.brief(decision)
     assert [(s.voted, s.since) for s in brief.seats if s.seat == "dental"] == [(expected, first == "successor")]
     assert not [s.seat for s in brief.seats if s.since and s.seat != "dental"]
-    assert brief.outcome == brief.announced
+    assert brief.outcome == brief.decision.outcome
 
 
 async def test_a_seat_that_was_vacant_at_the_opening_stays_so_for_the_decision(world):

@@ -108,7 +108,7 @@ async def test_a_confidential_vote_is_given_by_its_reference_alone(world, ruling
     (message,) = await Inbox(world, "stand-in-request").messages(LEAD)
     brief = await world.brief(decision, LEAD)
     for text in (str(message.blocks), message.text, write_text("stand-in-request", brief, {}, words())):
-        assert brief.ref in text
+        assert brief.decision.ref in text
         assert "clinic" not in text
     assert "stand-in.name" in str(message.blocks)
     assert "stand-in.name" in str(render_details(brief, words()))

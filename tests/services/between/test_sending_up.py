@@ -208,7 +208,7 @@ async def test_a_report_begins_with_what_was_decided_and_never_with_what_is_conf
     for decision in opened:
         await two.close(decision, datetime(2027, 2, 1, 17, 0, tzinfo=UTC))
     brief = await two.ask(sending, SendingQuery, LEAD, body=two.body)
-    assert [one.title for one in brief.decided] == ["Wound clinic"]
+    assert [one.decision.title for one in brief.decided] == ["Wound clinic"]
 
 
 async def test_the_form_offers_what_is_owed_and_what_was_decided_since(two):

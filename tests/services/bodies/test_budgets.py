@@ -132,7 +132,7 @@ async def test_the_financial_log_names_budget_and_instruction_has_urgent_sums_an
     money = {"decision_class": "financial", "amount": "900", "plan_line": "SFI 7.2", "consensus": "agreed"}
     bought = (await put(world, meeting, title="A freezer", text="That we buy a freezer.", **money)).decision
     log = "\n".join(money_lines(await look(world, meeting, LEAD), words()))
-    refs = [(await world.brief(one)).ref for one in (urgent, bought)]
+    refs = [(await world.brief(one)).decision.ref for one in (urgent, bought)]
     assert f"Chair’s action: “Wound clinic at the hub” ({refs[0]}). Amount: £2,400." in log
     assert refs[1] in log
     assert "Falls under: SFI 7.2" in log

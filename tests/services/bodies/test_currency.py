@@ -112,7 +112,7 @@ async def test_a_dollar_committee_has_no_pound_in_any_message_or_file(world, tmp
     assert "A$6,749.50" in screens[-1]
 
     subjects = dict.fromkeys((Document.AGENDA, Document.PACK, Document.MINUTES, Document.NOTE), meeting)
-    subjects[Document.NOTICE], files = brief.ref, {}
+    subjects[Document.NOTICE], files = brief.decision.ref, {}
     for kind in DOCUMENTS.keys() - {Document.EVIDENCE}:
         for form in DOCUMENTS[kind].forms:
             file = files[kind, form] = await download(world, kind, form, subjects.get(kind, ""))
@@ -196,7 +196,7 @@ async def test_committees_with_different_currencies_are_searched_and_totalled_ap
         await enters(world)
         decision = await world.opened(amount="5000", budget=NO_BUDGET, date="2026-12-08" if budgets else "2026-12-01")
         await world.votes(decision, SEATS)
-        await world.close(decision, (await world.brief(decision)).closes_at)
+        await world.close(decision, (await world.brief(decision)).decision.closes_at)
         (brief,) = await world.ask(budgets_shown, BudgetsQuery, LEAD, body=world.body)
         budgets += brief.budgets
     unbudgeted = " ".join(list_balances(budgets, words())[2:])

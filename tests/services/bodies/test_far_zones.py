@@ -50,7 +50,7 @@ async def test_a_meeting_on_3_december_has_that_date_everywhere(world, zone, hou
     (line,) = await world.look(lambda tx: build_lines(tx, [tx.body(world.body)], [tx.decision(motion)]))
     brief, english = await world.brief(motion), words().at(world.now)
     dated = {"log": entry(line, english), "explanation": str(explanation(brief, english))}
-    for kind, about in ((Document.MINUTES, meeting), (Document.NOTE, meeting), (Document.NOTICE, brief.ref)):
+    for kind, about in ((Document.MINUTES, meeting), (Document.NOTE, meeting), (Document.NOTICE, brief.decision.ref)):
         paper = await world.ask(document, DocumentQuery, SECRETARY, document=kind, body=world.body, about=about)
         dated[kind.value] = said_in(drawn(succeed(paper), words()))
     others = {"home": str(home(await world.ask(home_of, HomeQuery, SIGNATORY), english))}

@@ -82,7 +82,7 @@ async def seen(world, person, channel, about):
         Shown.MEETING: there,
         Shown.AGENDA: "Flu clinics" in titles,
         Shown.ITEM: "Winter pressures" in titles,
-        Shown.CONFIDENTIAL: told and told.text,
+        Shown.CONFIDENTIAL: told and told.decision.text,
         Shown.PEOPLE: who,
         Shown.MINUTES: minutes and Shown.MINUTES in minutes.shown and "Book the hall" in repr(actions),
         Shown.INTERESTS: any(one.interests for one in register.people if one.person != person),

@@ -51,7 +51,7 @@ async def test_neither_of_two_motions_stands_without_the_sixth_member(either):
     await says(world, first, "gp", Denies.ABSENT, words="I was at the parking appeal.")
     assert [await is_stopped(world, decision) for decision in (first, second)] == [True, True]
     (post,) = await Inbox(world, "count-denied").texts(CHANNEL)
-    assert f"This also affects {(await world.brief(second)).ref}." in post
+    assert f"This also affects {(await world.brief(second)).decision.ref}." in post
     assert post.count("absent") == 1
     assert sorted((notice["to"], notice["decision"]) for notice in await world.parcels("signed-disputed")) == sorted(
         (reader, second) for reader in (CHANNEL, LEAD, *(PEOPLE[seat] for seat in FIVE), SIGNATORY)

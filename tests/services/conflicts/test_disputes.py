@@ -36,7 +36,7 @@ async def test_nine_votes_by_phone_that_nine_members_disown_bind_nobody(either):
 async def test_it_is_disputed_while_it_would_not_be_carried_without_them(world, own, stands):
     """Three quarters of twelve are nine; two votes are disowned."""
     decision = await closed(world, SEATS[10:], SEATS[:own])
-    announced = (await world.brief(decision)).announced.result
+    announced = (await world.brief(decision)).decision.outcome.result
     for seat in SEATS[10:]:
         await objects(world, decision, seat)
     found = await dispute(world, decision)
@@ -85,12 +85,12 @@ async def test_one_after_the_deadline_and_before_the_close_is_recorded_disputes_
 
 async def test_what_was_announced_stays_and_is_replayed_and_the_log_says_what_became_of_it(either):
     decision = await closed(either, SEATS[8:10], SEATS[:8])
-    before = (await either.brief(decision)).announced
+    before = (await either.brief(decision)).decision.outcome
     for seat in SEATS[8:10]:
         await objects(either, decision, seat)
     explanation = await either.ask(explain, ExplainQuery, ref_or_id=decision)
     assert explanation.announced_equals_replay
-    assert explanation.brief.announced == before
+    assert explanation.brief.decision.outcome == before
     assert (await either.ask(verify, VerifyQuery, "")).problems == ()
     log = await either.look(lambda tx: tuple(tx.audit(either.body)))
     said = [json.loads(one.bytes)["data"]["disputed"] for one in log if one.type == "slack:ballot:objected"]
@@ -122,7 +122,7 @@ async def test_a_decision_lost_by_votes_that_members_disown_is_disputed_too(worl
     await with_casting_vote(world)
     changes = {"decision_class": "ordinary", "amount": "", "against": SEATS[4:7]}
     decision = await closed(world, SEATS[7:9], SEATS[:4], choice=Choice.AGAINST, **changes)
-    assert (await world.brief(decision)).announced.result == "lost"
+    assert (await world.brief(decision)).decision.outcome.result == "lost"
     await objects(world, decision, SEATS[7])
     assert not (await dispute(world, decision)).stands, "It could be a tie, on which the Lead has a casting vote."
     await objects(world, decision, SEATS[8])

@@ -160,7 +160,7 @@ async def test_a_bar_that_a_correction_adds_is_reported_on_a_later_vote(world):
     await finish_meeting(world, meeting)
     decision = await world.opened(**MINIBUS, date="2026-12-08", can_ask=True, same_matter={minibus.matter: "same"})
     await world.votes(decision, SEATS[:9])
-    await world.close(decision, (await world.brief(decision)).closes_at)
+    await world.close(decision, (await world.brief(decision)).decision.closes_at)
     change = InterestChange(item=minibus.id, person=GP, ruling=Ruling.WITHDRAW, nature="Shares")
     assert not await correct(world, meeting, change)
     assert await read_notes(world, decision) == [BARRED]

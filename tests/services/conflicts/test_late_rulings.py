@@ -68,7 +68,7 @@ async def test_nine_of_twelve_with_an_unruled_conflict_are_carried_or_lost_by_th
     assert (given["data"]["by"], given["data"]["of_seat"]) == (PEOPLE["lead"], "dental")
     assert [p["to"] for p in await world.parcels("ruled-after-close")] == [PEOPLE["dental"]]
     assert [p["to"] for p in await world.parcels("signature-request")] == [SIGNATORY] * (result == "carried")
-    assert (await world.brief(decision)).announced.result == "undetermined"
+    assert (await world.brief(decision)).decision.outcome.result == "undetermined"
     assert await whole(world, decision) == (True, ())
 
 

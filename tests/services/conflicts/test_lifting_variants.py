@@ -193,7 +193,7 @@ async def test_the_signatory_is_told_if_an_interested_officer_settled_it(world, 
     vote = await world.opened(title=again.title, date="2026-12-17", can_ask=True, same_matter={again.matter: "same"})
     accepted(await world.do(name_vote_stand_in, NameVoteStandIn, LEAD, decision=vote, person=PEOPLE["nursing"]))
     await world.votes(vote, (*OTHERS, "nursing"))
-    await world.close(vote, (await world.brief(vote)).closes_at)
+    await world.close(vote, (await world.brief(vote)).decision.closes_at)
     assert await read_notes(world, vote) == [f"Person U02 {SETTLED}"] * is_interested
 
 

@@ -90,7 +90,7 @@ async def test_what_its_recorder_enters_at_the_ratification_sets_no_vote_aside(w
     command = {"item": item.id, "person": GP, "kind": "", "nature": "", "ruling": Ruling.WITHDRAW}
     accepted(await world.do(record_interest, RecordInterest, SECRETARY, **command))
     brief = await world.brief(decision)
-    assert ([entry.ruling for entry in brief.conflicts], brief.outcome.votes_for) == ([None], 9)
+    assert ([entry.declaration.ruling for entry in brief.conflicts], brief.outcome.votes_for) == ([None], 9)
 
 
 async def test_its_recorder_cannot_enter_the_ruling_when_the_matter_comes_to_a_meeting(world):

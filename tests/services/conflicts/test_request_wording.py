@@ -24,5 +24,9 @@ async def test_no_one_is_allowed_to_vote_on_a_chairs_action(world):
     await register(world, LEAD)
     decision = await world.opened(**REWORDED, channel=Channel.URGENT, reason="The offer ends today.", can_ask=True)
     (conflict,) = (await world.brief(decision, SECRETARY)).conflicts
-    accepted(await world.do(rule_on_conflict, RuleOnConflict, SECRETARY, conflict=conflict.id, ruling=Ruling.TAKE_PART))
+    accepted(
+        await world.do(
+            rule_on_conflict, RuleOnConflict, SECRETARY, conflict=conflict.declaration.id, ruling=Ruling.TAKE_PART
+        )
+    )
     assert "declared an interest and was not ruled out." in await read_request(world, decision)

@@ -176,7 +176,7 @@ async def test_a_member_can_object_to_either_their_recorded_vote_or_their_part_i
     await ratifies(world, decision)
     brief = await world.brief(decision, reader=PEOPLE["gp"])
     field = next(block for block in render_objection(brief, EN)["blocks"] if block.get("block_id") == "said")
-    ballot = next(vote.ballot for vote in brief.recorded if vote.seat == "gp")
+    ballot = next(vote.ballot for vote in brief.recording.votes if vote.seat == "gp")
     answers = [option["value"] for option in field["element"]["options"]]
     assert answers == ["agreeing", "abstain", "absent", f"vote:{ballot}:other", f"vote:{ballot}:none"]
 

@@ -203,7 +203,7 @@ async def test_the_next_meeting_settles_a_result_that_no_one_confirmed(world, tm
     accepted(await approve(world, meeting))
     assert await get_result(world, motion) == result
     answer = "confirmed" if accepts else "refused to confirm"
-    ref = (await world.brief(motion)).ref
+    ref = (await world.brief(motion)).decision.ref
     assert f"The meeting {answer} decision {ref} (6 of 10 " in await close_and_read(world, following)
     assert await audit(world, tmp_path) == ""
 

@@ -197,7 +197,7 @@ async def test_a_motion_that_was_never_put_is_struck_out(world, tmp_path):
     meeting, motion = await hold_meeting(world)
     assert await correct(world, meeting, ResultChange(decision=motion, how=HowDecided.NOT_PUT))
     accepted(await confirm(world, meeting))
-    assert (await world.brief(motion)).state is DecisionState.WITHDRAWN
+    assert (await world.brief(motion)).decision.current_state is DecisionState.WITHDRAWN
     notice = counted(await world.brief(motion), {"meeting": meeting}, words())
     assert ("removed this motion" in notice.text, "vote.object" in str(notice.blocks)) == (True, False)
     assert await audit(world, tmp_path) == ""

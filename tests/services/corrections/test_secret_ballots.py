@@ -21,7 +21,7 @@ async def test_a_member_is_told_that_the_new_totals_will_show_her_vote(world):
     motion = accepted(await put(world, meeting)).decision
     await world.votes(motion, SEATS[:9])
     await world.votes(motion, SEATS[9:], Choice.AGAINST)
-    if (await world.brief(motion)).state == "open":
+    if (await world.brief(motion)).decision.current_state == "open":
         accepted(await close(world, motion))
     await finish_meeting(world, meeting)
 

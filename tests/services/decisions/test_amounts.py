@@ -219,7 +219,7 @@ async def test_a_sum_that_cannot_be_read_is_asked_about(world, written):
     answer = await world.open(**form)
     assert wrong(answer) == {"money": "cost-unconfirmed"}
     assert answer.errors["money"].facts["named"] == written
-    assert (await world.brief(await world.opened(**form, money="some"))).cost_confirmed_by
+    assert (await world.brief(await world.opened(**form, money="some"))).decision.cost_confirmed_by
 
 
 async def test_a_length_is_agreed_with_no_question_and_no_second_person(world):

@@ -26,7 +26,7 @@ async def test_a_tie_waits_for_the_chair_whose_casting_vote_carries_it_to_signat
     assert [p["to"] for p in await world.parcels("result")] == [TALKS]
     assert await world.parcels("casting-given") == []
     brief = await world.brief(decision)
-    assert (brief.announced.result, brief.outcome.result) == ("tied", "carried")
+    assert (brief.decision.outcome.result, brief.outcome.result) == ("tied", "carried")
     assert brief.outcome.waiting_for == {"signature", "ratification"}
     assert [p["to"] for p in await world.parcels("signature-request")] == [SIGNATORY]
     await signs(world, decision)

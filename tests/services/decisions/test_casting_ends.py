@@ -72,7 +72,9 @@ async def tie_without(world, meeting, ruled_out, by=CHAIR):
     decision = (await put(world, meeting, by=by)).decision
     for person in ruled_out:
         conflict = await declare(world, decision, person)
-        ruler = next(one.asked for one in (await world.brief(decision)).conflicts if one.asked and not one.ruling)
+        ruler = next(
+            one.asked for one in (await world.brief(decision)).conflicts if one.asked and not one.declaration.ruling
+        )
         await rule(world, conflict, Ruling.WITHDRAW, who=ruler)
     for seat in ("director-of-social-services", "director-of-planning"):
         await world.vote(decision, PCPG[seat])
@@ -315,7 +317,7 @@ async def test_another_motion_on_the_matter_waits_until_the_tie_is_settled(world
     decision = await tied(world, meeting)
     reworded = {"by": CHAIR, "text": "That we hold flu clinics now."}
     finding = refused(await put(world, meeting, **reworded), "casting-vote-first", "6")
-    assert finding.facts["ref"] == (await world.brief(decision)).ref
+    assert finding.facts["ref"] == (await world.brief(decision)).decision.ref
     await settle(world, decision, CHAIR)
     assert (await put(world, meeting, **reworded)).decision
 

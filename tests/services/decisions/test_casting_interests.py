@@ -157,7 +157,7 @@ async def test_a_tie_that_includes_a_barred_vote_offers_a_new_vote_instead_of_ca
     await world.do(change_progress, SetProgress, planning.CHAIR, item=item, stage=Stage.DISCUSSION)
     step, screen = await read_screen(world, meeting, planning.CHAIR)
     assert step.stage == "motion"
-    assert (await world.brief(tie)).text in screen
+    assert (await world.brief(tie)).decision.text in screen
     assert "Back to the tie" in screen
     await world.do(change_progress, SetProgress, planning.CHAIR, item=item, stage=Stage.VOTE)
     assert (await read_screen(world, meeting, planning.CHAIR))[0].stage == "tie"

@@ -64,7 +64,7 @@ async def test_nine_of_twelve_carry_money_and_eight_do_not(world, in_favour, oth
     await world.votes(decision, SEATS[in_favour : in_favour + others], Choice.AGAINST)
     closed = await world.close(decision)
     assert (closed.result, closed.quorate, closed.votes_for) == (result, quorate, in_favour)
-    announced = (await world.brief(decision)).announced
+    announced = (await world.brief(decision)).decision.outcome
     assert "3.1.1" in announced.cites
     if quorate:
         assert (announced.needed, announced.base) == (9, 12)
@@ -106,7 +106,7 @@ async def test_a_recusal_lowers_the_base_at_the_close(world):
     await rule(world, await declare(world, decision, "dental"))
     await world.votes(decision, [s for s in SEATS if s not in ("pharmacy", "dental")][:8])
     closed = await world.close(decision)
-    announced = (await world.brief(decision)).announced
+    announced = (await world.brief(decision)).decision.outcome
     assert (closed.result, announced.needed, announced.base) == ("carried", 8, 10)
 
 

@@ -104,7 +104,7 @@ async def test_the_form_asks_once_and_believes_the_answer(world, example):
     agreed = await put(world, await gathered(world), consensus="agreed", **form, if_asked="different")
     holds = await world.look(lambda tx: tx.entries_of(world.body, "slack:entry:to-confirm"))
     reasons = [json.loads(event.bytes)["data"]["why"] for event in holds]
-    is_signed_for = brief.terms.decision_class(brief.decision_class).needs_signature
+    is_signed_for = brief.terms.decision_class(brief.decision.judged_as).needs_signature
     assert reasons == (["cost"] if is_avoided else [] if is_signed_for else ["spending"])
     assert (await get_result(world, agreed.decision) == WAITING) is bool(reasons)
 
@@ -136,7 +136,7 @@ async def test_a_committee_with_no_spending_type_is_asked_too(world):
     assert (await world.open(**form, amount="", money="some")).errors["amount"].code == "amount-missing"
     assert (await world.open(**form, amount="2,000")).errors["money"].code == "cost-unconfirmed"
     assert (await world.brief(await world.opened(**form, amount="", money="none"))).amount_pence == 0
-    assert (await world.brief(await world.opened(**form, amount="20,000"))).cost_confirmed_by == ""
+    assert (await world.brief(await world.opened(**form, amount="20,000"))).decision.cost_confirmed_by is None
 
 
 async def test_a_corrected_cost_that_cannot_be_used_is_an_error_on_its_field(world):
@@ -173,5 +173,5 @@ async def test_a_corrected_cost_is_counted_under_its_own_rule(world, tmp_path, a
     await save(world, meeting)
     await confirm(world, meeting)
     brief = await world.brief(motion)
-    assert (brief.outcome.result, brief.cost_confirmed_by) == (result, SECRETARY)
+    assert (brief.outcome.result, brief.decision.cost_confirmed_by) == (result, SECRETARY)
     assert await audit(world, tmp_path) == ""

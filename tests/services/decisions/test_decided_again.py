@@ -40,7 +40,7 @@ async def voted_down(world, meeting, by="lead", **changes):
     await world.vote(again, by)
     await world.votes(again, SEVEN[:5], Choice.AGAINST)
     assert (await close(world, again, by)).result == "lost"
-    return (await world.brief(again)).ref
+    return (await world.brief(again)).decision.ref
 
 
 async def test_no_ruling_carries_what_was_voted_down_since(either):
@@ -112,11 +112,11 @@ async def test_nobody_signs_or_ratifies_what_was_replaced_since(world):
 
 async def test_the_card_says_which_decision_it_would_replace_whatever_it_is_called_itself(world):
     earlier = await world.brief(await carried(world))
-    again = await world.opened(after=earlier.id, title="Biscuits", date="2026-12-08")
+    again = await world.opened(after=earlier.decision.id, title="Biscuits", date="2026-12-08")
     told = card(await world.brief(again), words("en")).text
-    assert f"This reopens {earlier.ref}: {earlier.title}. That decision stays in force" in told
+    assert f"This reopens {earlier.decision.ref}: {earlier.decision.title}. That decision stays in force" in told
     await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=again, reason="Not needed")
-    assert earlier.ref not in card(await world.brief(again), words("en")).text
+    assert earlier.decision.ref not in card(await world.brief(again), words("en")).text
     other = await world.opened(title="Tea", date="2026-12-08", if_asked="different")
     assert "This reopens" not in card(await world.brief(other), words("en")).text
 

@@ -89,7 +89,7 @@ async def test_explain_finds_by_reference_and_by_id_and_says_nothing_of_others(w
     decision = await carried(world)
     by_ref = await world.ask(explain, ExplainQuery, "", ref_or_id="cluster-2026-1")
     by_id = await world.ask(explain, ExplainQuery, "", ref_or_id=decision)
-    assert by_ref.brief.id == by_id.brief.id == decision
+    assert by_ref.brief.decision.id == by_id.brief.decision.id == decision
     assert by_ref.announced_equals_replay
     assert by_ref.outcome.result == "carried"
     assert await world.ask(explain, ExplainQuery, "", ref_or_id="cluster-2026-2") is None
@@ -140,7 +140,7 @@ async def test_every_ballot_counts_was_replaced_or_was_made_void(world):
     await rule(world, await declare(world, decision, "dental"))
     await world.close(decision)
     stored = await world.look(lambda tx: tx.ballots(decision, live_only=False))
-    announced = (await world.brief(decision)).announced
+    announced = (await world.brief(decision)).decision.outcome
     counted = announced.votes_for + announced.votes_against + announced.abstentions
     ended = [ballot.ended for ballot in stored if not ballot.live]
     assert counted + ended.count("superseded") + ended.count("recused") == len(stored) == 14

@@ -53,7 +53,7 @@ async def test_votes_are_kept_and_both_verifiers_follow_the_new_deadline(either,
     await either.vote(decision, SEATS[8])
     assert isinstance(await either.close(decision, LATER), Closed)
     brief = await either.brief(decision)
-    assert (brief.outcome.result, brief.outcome.votes_for, brief.closed_at) == (Result.CARRIED, 9, LATER)
+    assert (brief.outcome.result, brief.outcome.votes_for, brief.decision.closed_at) == (Result.CARRIED, 9, LATER)
     assert any(event.startswith("Deadline extended by") for event in list_events(brief, words()))
     assert (await list_problems(either), await audit(either, tmp_path)) == ((), "")
 

@@ -80,7 +80,7 @@ def test_the_handler_reads_every_field_from_the_submitted_form():
 
 async def test_every_field_is_stored_and_reaches_the_card(world, decision):
     assert missing_from(decision) == []
-    assert missing_from(await world.brief(decision.id, PEOPLE["gp"])) == []
+    assert missing_from((await world.brief(decision.id, PEOPLE["gp"])).decision) == []
 
 
 async def test_every_field_is_part_of_the_frozen_text(decision):

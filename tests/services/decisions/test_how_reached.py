@@ -59,7 +59,7 @@ async def test_planned_spending_that_a_member_opposed_was_voted_on(world):
     decision = await world.opened(decision_class="planned", plan_line="IMTP 4.2", amount="15000")
     await world.votes(decision, SEATS[-1:], Choice.AGAINST)
     await world.votes(decision, SEATS[:9])
-    await world.close(decision, (await world.brief(decision)).closes_at)
+    await world.close(decision, (await world.brief(decision)).decision.closes_at)
     assert "No vote" not in await read_request(world, decision)
 
 

@@ -51,7 +51,7 @@ async def test_seven_of_twelve_carry_what_hides_its_money_and_nine_once_a_member
     assert (Waiting.SIGNATURE in closed.waiting_for) is (said == "carried")
     asked = [(p["to"], p["decision"]) for p in await world.parcels("signature-request")]
     assert asked == ([(SIGNATORY, after)] if said == "carried" else [])
-    announced = (await world.brief(after)).announced
+    announced = (await world.brief(after)).decision.outcome
     assert (announced.needed, announced.base) == (9, 12)
     assert announced.findings[0].code == "commits-money"
     assert await problems(world) == ()
@@ -90,7 +90,11 @@ async def test_who_said_so_why_and_what_changed_stands_with_the_decision(world):
     word = brief.money.word
     assert (word.commits, word.person, word.seat) == (True, PEOPLE["dental"], "dental")
     assert (word.words, word.amount_pence) == ("The hub\ncharges rent.", None)
-    assert (brief.decision_class, brief.class_title, brief.opened_as) == ("financial", "Financial", "ordinary")
+    assert (brief.decision.judged_as, brief.class_title, brief.decision.decision_class) == (
+        "financial",
+        "Financial",
+        "ordinary",
+    )
     assert brief.outlook.needed == 9
     (line,) = await world.ask(list_log_lines, LogQuery, PEOPLE["gp"], channel=CHANNEL)
     assert line.class_title == "Financial"
@@ -101,7 +105,7 @@ async def test_who_said_so_why_and_what_changed_stands_with_the_decision(world):
 async def test_only_who_votes_on_it_can_say_so(world, by):
     decision = await world.opened(**HIDDEN)
     assert not isinstance(await says(world, decision, by=by), MoneySaid)
-    assert (await world.brief(decision)).decision_class == "ordinary"
+    assert (await world.brief(decision)).decision.judged_as == "ordinary"
 
 
 async def test_the_alternate_who_acts_in_a_seat_can_say_so_and_who_is_recused_cannot(world):
@@ -131,7 +135,7 @@ async def test_the_lead_can_withdraw_it_and_open_it_again_under_the_class_for_mo
     decision = await world.opened(**HIDDEN)
     await says(world, decision)
     await world.do(withdraw_decision, WithdrawDecision, PEOPLE["lead"], decision=decision, reason="We name the sum")
-    assert (await world.brief(decision)).decision_class == "financial"
+    assert (await world.brief(decision)).decision.judged_as == "financial"
     refused(await says(world, decision, by="gp"), "decision-withdrawn")
 
 
@@ -141,7 +145,7 @@ async def test_a_reason_is_needed(world):
         answer = await says(world, decision, reason=reason)
         assert isinstance(answer, FieldErrors)
         assert answer.errors["reason"].code == code
-    assert (await world.brief(decision)).decision_class == "ordinary"
+    assert (await world.brief(decision)).decision.judged_as == "ordinary"
 
 
 async def test_where_the_terms_know_no_class_for_money_there_is_nothing_to_say(world):
@@ -155,7 +159,7 @@ async def test_while_agreement_is_sought_it_changes_what_carries_it_and_asks_for
     decision = await world.opened(**HIDDEN)
     await says(world, decision)
     brief = await world.brief(decision)
-    assert (brief.consenting, brief.decision_class) == (True, "financial")
+    assert (brief.consenting, brief.decision.judged_as) == (True, "financial")
 
 
 @pytest.mark.parametrize(("votes", "result", "waits"), [(8, "lost", set()), (9, "carried", {Waiting.SIGNATURE})])
@@ -180,7 +184,7 @@ async def test_at_a_meeting_only_who_is_there_can_say_so(world):
     refused(await says(world, decision, "medicines"), "not-at-the-meeting")
     await here(world, meeting, "gp", PresenceState.LEFT)
     refused(await says(world, decision, "gp"), "not-at-the-meeting")
-    assert (await world.brief(decision)).decision_class == "ordinary"
+    assert (await world.brief(decision)).decision.judged_as == "ordinary"
     assert isinstance(await says(world, decision, COLLEAGUE), MoneySaid)
 
 

@@ -55,7 +55,7 @@ async def test_a_meeting_can_refuse_it_and_that_settles_it(either):
 async def test_the_register_knows_of_the_dispute(world):
     decision = await disputed(world)
     (line,) = await world.ask(list_log_lines, LogQuery, PEOPLE["lead"])
-    assert (line.id, line.dispute) == (decision, await dispute(world, decision))
+    assert (line.decision.id, line.dispute) == (decision, await dispute(world, decision))
     assert line.dispute.ratifiable
 
 
@@ -132,7 +132,7 @@ async def test_once_the_matter_is_opened_again_the_objection_stands(either):
     world = either
     decision = await disputed(world)
     again = await world.opened(after=decision, date="2026-12-20")
-    ref = (await world.brief(again)).ref
+    ref = (await world.brief(again)).decision.ref
     assert (await dispute(world, decision)).again == ref
     assert refused(await withdraws(world, decision), "opened-again").facts["ref"] == ref
     await world.do(withdraw_decision, WithdrawDecision, PEOPLE["lead"], decision=again, reason="Not needed")

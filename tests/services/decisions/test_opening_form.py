@@ -117,7 +117,7 @@ async def test_the_form_asks_while_it_is_open_and_nothing_is_written(world):
 async def test_words_that_mention_a_channel_or_group_are_kept_as_text(world):
     decision = await world.opened(title="<!channel> pay now", text="Please, <!subteam^S0BOARD|board>")
     brief = await world.brief(decision)
-    assert (brief.title, brief.text) == ("<!channel> pay now", "Please, <!subteam^S0BOARD|board>")
+    assert (brief.decision.title, brief.decision.text) == ("<!channel> pay now", "Please, <!subteam^S0BOARD|board>")
 
 
 async def test_only_bodies_in_which_one_may_decide_so_are_offered(world):

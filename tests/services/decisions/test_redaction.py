@@ -12,15 +12,17 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
 from bot.services.agenda.confidences import KeepConfidential, keep_confidential
 from bot.services.common.redaction import PUBLIC_CLASSES, PUBLIC_FIELDS, empty_value, redact
-from bot.services.common.visibility import WITHHELD
+from bot.services.common.visibility import WITHHELD, Readers
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.beginning import Begin, begin
 from bot.services.people.absent_partners import AbsentPartner
 from bot.services.read_models.around_meeting import Around, Hanging
 from bot.services.read_models.decision import DecisionBrief
+from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.read_models.items import ItemBrief, PutBrief
 from bot.services.read_models.meeting import MeetingBrief, told_to
+from bot.services.read_models.outside import notice
 from bot.services.record.dispute_stage import InDispute
 from bot.services.registers.asked import Asked
 from bot.services.registers.decisions import DecisionLine, decision_lines
@@ -97,6 +99,23 @@ def test_a_new_field_is_hidden_without_being_listed_anywhere(cls):
     record = extended(**dict.fromkeys(field_names(cls)), supplier=SECRET, quote=77, bidders=(SECRET,))
     redacted = redact(record)
     assert (redacted.supplier, redacted.quote, redacted.bidders) == ("", None, ())
+
+
+@pytest.mark.parametrize("confidential", [WHY, ""], ids=["confidential", "open"])
+async def test_a_new_column_reaches_members_but_not_outsiders(world, confidential):
+    decision_id = await world.opened(confidential=confidential)
+    extended = make_dataclass("Decision", [("supplier", "str")], bases=(Decision,), frozen=True, kw_only=True)
+
+    def read(tx):
+        stored, body = tx.decision(decision_id), tx.body(world.body)
+        decision = extended(**{name: getattr(stored, name) for name in field_names(Decision)}, supplier=SECRET)
+        public = Asked(body=body, terms=tx.terms(body.terms), now=tx.now(), readers=Readers.PUBLIC)
+        return [brief_of(tx, decision, reader, tx.now()) for reader in (MEMBER, OUTSIDER)], notice(tx, public, decision)
+
+    (members, attendees), published = await world.look(read)
+    assert members.decision.supplier == SECRET
+    assert (SECRET in repr(attendees)) is not bool(confidential)
+    assert published.decision.decision.supplier == ""
 
 
 def test_a_class_that_is_not_listed_has_no_public_fields():

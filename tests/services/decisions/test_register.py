@@ -63,7 +63,7 @@ async def test_home_and_the_log_have_ones_own_bodies(world):
     for person in (PEOPLE["gp"], ATTENDING["finance"], SIGNATORY, SECRETARY):
         home = await world.ask(home_of, HomeQuery, person)
         lines = await world.ask(list_log_lines, LogQuery, person)
-        assert [line.ref for line in lines] == ["cluster-2026-1"]
+        assert [line.decision.ref for line in lines] == ["cluster-2026-1"]
         assert [body.key for body in home.bodies] == ["cluster"]
     home = await world.ask(home_of, HomeQuery, STRANGER)
     assert (home.open_votes, home.bodies) == ((), ())
@@ -75,7 +75,7 @@ async def test_the_register_is_newest_first_with_what_became_of_each(world):
     second = await world.opened(title="Second", if_asked="different")
     await world.close(first)
     lines = await world.ask(list_log_lines, LogQuery, STRANGER, channel=CHANNEL)
-    assert [line.id for line in lines] == [second, first]
+    assert [line.decision.id for line in lines] == [second, first]
     assert [line.outcome and line.outcome.result for line in lines] == [None, "carried"]
     assert await world.ask(list_log_lines, LogQuery, STRANGER) == ()
 
@@ -100,7 +100,7 @@ async def test_a_reader_learns_what_they_are_to_the_decision(world):
     assert (finance.seats, finance.attendee, finance.owes) == ((), "finance", False)
     stranger = (await world.brief(decision, "U123")).reader
     assert (stranger.person.kind, stranger.seats, stranger.attendee) == ("stranger", (), None)
-    assert (await world.brief("cluster-2026-1")).id == decision
+    assert (await world.brief("cluster-2026-1")).decision.id == decision
     assert await world.brief("cluster-2026-9") is None
 
 
@@ -110,7 +110,7 @@ async def test_a_decision_is_found_by_any_words_in_it_however_they_are_written(w
 
     async def found(words, person=PEOPLE["gp"]):
         return [
-            line.title
+            line.decision.title
             for line in await world.ask(list_log_lines, LogQuery, person, channel=CHANNEL, search=Search(words=words))
         ]
 

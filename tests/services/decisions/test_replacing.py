@@ -181,7 +181,7 @@ async def test_a_live_meeting_can_replace_a_vote_that_closes_during_it(world):
     await world.votes(vote, SEATS)
     world.now = m.HELD
     await nominations.chaired_by_the_gp(world, meeting, SEATS)
-    await world.close(vote, (await world.brief(vote)).closes_at)
+    await world.close(vote, (await world.brief(vote)).decision.closes_at)
     assert world.now > m.HELD
     accepted(await m.put(world, meeting, SECRETARY, **costing(5500), replaces=vote))
 

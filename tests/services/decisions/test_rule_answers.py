@@ -183,7 +183,7 @@ async def test_the_request_passes_on_when_the_chair_leaves(world):
     await world.do(end_appointment, EndAppointment, LEAD, body=world.body, place="seat:lead", agreed="Minute 4")
     former, secretary = await world.parcels("confirmation-request")
     assert (former["to"], secretary["to"]) == (LEAD, SECRETARY)
-    assert not (await world.brief(former["decision"], LEAD)).rules_to_confirm
+    assert not (await world.brief(former["decision"], LEAD)).unchecked.to_confirm
 
 
 @pytest.mark.parametrize(("amount", "is_held"), [("1000", False), ("1000.01", True), ("9000", True)])

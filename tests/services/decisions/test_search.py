@@ -38,9 +38,13 @@ async def search(world, person=SECRETARY, channel="", **sought):
     return await world.ask(search_log, LogQuery, person, search=Search(**sought), channel=channel)
 
 
+def list_rows(log):
+    return [*(line.decision for line in log.lines), *log.earlier]
+
+
 async def find(world, typed="", **sought):
     log = await search(world, words=typed, **sought)
-    return [row.ref for row in (*log.lines, *log.earlier)]
+    return [row.ref for row in list_rows(log)]
 
 
 async def decide_three(world):
@@ -106,7 +110,7 @@ async def test_a_decision_is_found_by_its_date_and_by_ordinary_words(either):
         **{typed: [] for typed in ("16 Dec", "19 Dec", "17 December 2025", "17 Nov", "vanilla")},
     }
     logs = {typed: await search(either, words=typed) for typed in expected}
-    assert {typed: [line.ref for line in log.lines] for typed, log in logs.items()} == expected
+    assert {typed: [line.decision.ref for line in log.lines] for typed, log in logs.items()} == expected
     assert [typed for typed, log in logs.items() if log.is_partial] == []
 
 
@@ -155,7 +159,7 @@ async def test_each_outcome_finds_what_happened_after_the_result_was_announced(e
     withdrawn = await start(either, title="Bunting", text="That we hang bunting.", **ordinary)
     await either.do(withdraw_decision, WithdrawDecision, PEOPLE["lead"], decision=withdrawn, reason="Rain")
     await sweep(either.store)
-    found = {name: [line.id for line in (await search(either, outcome=name)).lines] for name in LogOutcome}
+    found = {name: [line.decision.id for line in (await search(either, outcome=name)).lines] for name in LogOutcome}
     assert {name: ids for name, ids in found.items() if ids} == {
         LogOutcome.CARRIED: [rescission],
         LogOutcome.NOT_FINAL: [rescission],
@@ -191,8 +195,8 @@ async def test_pages_list_every_decision_once_and_end_with_the_imported_ones(wor
     monkeypatch.setattr(decision_search, "BATCHES", (1, 1, 100))
     for has_more in (True, True, False):
         log = await search(world, after=after)
-        found += [row.ref for row in (*log.lines, *log.earlier)]
-        after = (log.earlier or log.lines)[-1].id
+        found += [row.ref for row in list_rows(log)]
+        after = list_rows(log)[-1].id
         assert log.has_more is has_more
     assert (found, len(found)) == (everything, 5)
 

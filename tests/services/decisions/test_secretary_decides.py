@@ -108,7 +108,7 @@ async def test_the_agenda_the_log_and_the_rules_use_the_same_name(world, roles, 
     spending = {"channel": Channel.URGENT, "reason": "The roof leaks."}
     decision = await world.brief(await world.opened(**spending))
     assert ("urgent decision is not signed" in unsigned(decision, {}, words()).text) is is_delegated
-    await world.do(sign, Sign, SIGNATORY, decision=decision.id, signed=True)
+    await world.do(sign, Sign, SIGNATORY, decision=decision.decision.id, signed=True)
     meeting = await look(world, await world.look(lambda tx: tx.meetings(world.body)[0].id))
     (item,) = [entry for entry in meeting.items if entry.item.kind == "noting"]
     for language, name in (("en", "Urgent decision"), ("cy", "Penderfyniad brys")):

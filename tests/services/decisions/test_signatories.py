@@ -178,7 +178,7 @@ async def test_with_nobody_in_post_whoever_presides_and_those_who_name_one_are_t
     await planning_group(either)
     await end(either, OFFICE, person=SIGNATORY)
     decision = await carried(either)
-    assert (await either.brief(decision)).unsigned.people == (PLANNER, CLERK)
+    assert (await either.brief(decision)).signing.unsigned.people == (PLANNER, CLERK)
     assert await asked(either, "signatory-missing") == {LEAD, PLANNER, CLERK}
     await names(either, CLERK, since=day(either, 5))
     assert len(await either.parcels("signatory-missing")) == 3
@@ -191,7 +191,7 @@ async def test_a_signatory_named_later_is_asked_for_all_that_waits_and_may_sign_
     await names(either, SECRETARY)
     (request,) = await either.parcels("signature-request")
     assert (request["to"], request["decision"]) == (OTHER, first)
-    assert (await either.brief(first)).unsigned is None
+    assert (await either.brief(first)).signing.unsigned is None
     assert isinstance(await signs(either, first, OTHER), Signed)
     await names(either, SECRETARY, COLLEAGUE)
     assert await asked(either) == {OTHER}
@@ -210,7 +210,7 @@ async def test_when_the_last_signatory_leaves_the_result_says_so(world):
     decision = await carried(world)
     before = {p["key"]: p["version"] for p in await world.parcels("result")}
     await end(world, OFFICE, person=SIGNATORY)
-    assert (await world.brief(decision)).unsigned.people == (SECRETARY,)
+    assert (await world.brief(decision)).signing.unsigned.people == (SECRETARY,)
     assert {p["key"]: p["version"] for p in await world.parcels("result")} != before
     assert await asked(world, "signatory-missing") == {LEAD, SECRETARY}
 

@@ -120,7 +120,7 @@ async def test_spending_stays_when_a_vote_is_continued_in_other_words(world):
     await say_spending(world, first)
     await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=first, reason="A typo")
     second = await world.brief(await start(world, matter=first, text="That we open a clinic.", **ORDINARY))
-    assert (second.decision_class, second.amount_pence) == ("financial", 5000_00)
+    assert (second.decision.judged_as, second.amount_pence) == ("financial", 5000_00)
 
 
 async def test_a_statement_that_was_taken_back_does_not_stay(world):
@@ -128,7 +128,7 @@ async def test_a_statement_that_was_taken_back_does_not_stay(world):
     await say_spending(world, first)
     await world.do(take_money_back, TakeMoneyBack, PEOPLE["gp"], decision=first)
     await finish(world, first, Choice.AGAINST)
-    assert (await world.brief(await start(world, after=first, **ORDINARY))).decision_class == "ordinary"
+    assert (await world.brief(await start(world, after=first, **ORDINARY))).decision.judged_as == "ordinary"
 
 
 async def test_an_amount_named_during_a_lost_second_vote_leaves_the_first_without_authority_to_spend(world):
@@ -228,7 +228,7 @@ async def test_an_ordinary_decision_cannot_replace_spending_in_force(world, rout
 
 async def test_an_ordinary_decision_can_follow_spending_that_was_lost(world):
     first = await finish(world, await start(world), Choice.AGAINST)
-    assert (await world.brief(await start(world, after=first, **ORDINARY))).decision_class == "ordinary"
+    assert (await world.brief(await start(world, after=first, **ORDINARY))).decision.judged_as == "ordinary"
 
 
 async def test_an_ordinary_motion_cannot_replace_spending_in_force(world):
@@ -249,7 +249,7 @@ async def test_a_final_decision_says_that_it_was_replaced(world):
     await ratifies(world, first)
     second = await world.brief(await carry(world, 3000, after=first))
     brief = await world.brief(first)
-    assert f"replaced by {second.ref}" in result(brief, words()).text
+    assert f"replaced by {second.decision.ref}" in result(brief, words()).text
     for shown in (str(card(brief, words()).blocks), str(result(brief, words()).blocks)):
         assert "Replaced by a later vote" in shown
         assert "Carried and final" not in shown
@@ -575,7 +575,9 @@ async def test_the_minutes_say_that_a_noted_chairs_action_was_replaced(world):
     await world.opened(**{**URGENT, **wording}, same_matter={vote: "replaces"})
     await finish(world, vote)
     brief = await look(world, await begin_meeting(world))
-    assert f"Replaced by {(await world.brief(vote)).ref}" in str(build_spending_table(brief.items, brief, words()))
+    assert f"Replaced by {(await world.brief(vote)).decision.ref}" in str(
+        build_spending_table(brief.items, brief, words())
+    )
 
 
 async def test_the_budget_page_marks_what_is_not_yet_signed(world):
@@ -687,7 +689,7 @@ async def test_balances_that_an_upgrade_changes_are_listed_once_with_their_cause
     for vote in votes:
         await world.votes(vote, SEATS)
     for vote in votes:
-        await world.close(vote, (await world.brief(vote)).closes_at)
+        await world.close(vote, (await world.brief(vote)).decision.closes_at)
     unchanged, declined, unsigned, refused_signed, reduced = votes
     for decision in (unchanged, refused_signed, reduced):
         await signs(world, decision)

@@ -224,7 +224,12 @@ def test_an_alternate_chair_is_among_those_responsible_for_spending():
 async def test_a_notice_of_a_correction_stays_true_when_the_correction_is_reversed(world):
     meeting, motion = await correcting.hold_meeting(world)
     phones, brief = await watch(world), await world.brief(motion)
-    wording = {"decision": motion, "title": brief.title, "text": brief.text, "decision_class": "financial"}
+    wording = {
+        "decision": motion,
+        "title": brief.decision.title,
+        "text": brief.decision.text,
+        "decision_class": "financial",
+    }
     for pounds in (600, 6000):
         accepted(await world.do(draft_wording, DraftWording, SECRETARY, **wording, amount=str(pounds)))
         assert await correcting.correct(world, meeting)

@@ -31,7 +31,7 @@ async def test_a_remote_financial_decision_from_opening_to_ratification(either):
     closed = await world.close(decision)
     assert (closed.result, closed.votes_for, closed.votes_against) == ("carried", 9, 0)
     assert set(closed.waiting_for) == {"signature", "ratification"}
-    announced = (await world.brief(decision)).announced
+    announced = (await world.brief(decision)).decision.outcome
     assert (announced.needed, announced.base, announced.present) == (9, 11, 8)
     assert {"3.1.1", "3.2.4", "3.2.6", "3.2.7", "3.2.2"} <= set(announced.cites)
     assert [p["to"] for p in await world.parcels("result")] == [CHANNEL]
@@ -39,7 +39,7 @@ async def test_a_remote_financial_decision_from_opening_to_ratification(either):
     await _sign_and_ratify(world, decision)
     told = await world.ask(explain, ExplainQuery, "", ref_or_id="cluster-2026-1")
     assert told.announced_equals_replay
-    assert told.brief.announced == announced
+    assert told.brief.decision.outcome == announced
     report = await world.ask(verify, VerifyQuery, "")
     assert (report.problems, report.bodies, report.decisions) == ((), 1, 1)
 
@@ -86,7 +86,11 @@ async def _sign_and_ratify(world, decision):
     await ratifies(world, decision)
     assert await state(world, decision) == ("carried", frozenset())
     (line,) = await world.ask(list_log_lines, LogQuery, PEOPLE["gp"], channel=CHANNEL)
-    assert (line.ref, line.outcome.result, line.outcome.waiting_for) == ("cluster-2026-1", "carried", frozenset())
+    assert (line.decision.ref, line.outcome.result, line.outcome.waiting_for) == (
+        "cluster-2026-1",
+        "carried",
+        frozenset(),
+    )
 
 
 async def test_every_request_thrice_and_the_story_is_the_same(either):
@@ -98,7 +102,7 @@ async def test_every_request_thrice_and_the_story_is_the_same(either):
     for _ in range(3):
         await world.close(decision)
     brief = await world.brief(decision)
-    assert brief.announced.votes_for == len(FOR)
+    assert brief.decision.outcome.votes_for == len(FOR)
     assert len(await world.look(lambda tx: tx.ballots(decision, live_only=False))) == len(FOR)
     kinds = [p["kind"] for p in await world.parcels()]
     assert (kinds.count("receipt"), kinds.count("result"), kinds.count("card")) == (len(FOR), 1, 1)

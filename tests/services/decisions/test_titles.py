@@ -41,7 +41,7 @@ async def test_the_votes_and_the_frozen_text_stay_and_both_verifiers_agree(eithe
     await edit(either, decision, "Wound clinic")
 
     after = await either.brief(decision)
-    assert (after.title, after.earlier_titles) == ("Wound clinic", ("Wuond clinic", "Wound clinc"))
+    assert (after.decision.title, after.decision.titles[:-1]) == ("Wound clinic", ("Wuond clinic", "Wound clinc"))
     assert (after.outcome.result, after.seats, after.check) == (Result.CARRIED, before.seats, before.check)
     assert (await read(either, decision)).text_sha == frozen
     assert (await either.events()).count("slack:decision:retitled") == 2
@@ -92,7 +92,7 @@ async def test_a_translation_is_kept_and_an_outsider_sees_no_earlier_confidentia
     await edit(world, decision, "Zebra clinic")
     assert (await read(world, decision)).title.within("cy") == "Clinig"
     assert await list_problems(world) == ()
-    assert (await world.brief(decision, GP)).earlier_titles == ("Zebra clinc",)
+    assert (await world.brief(decision, GP)).decision.titles[:-1] == ("Zebra clinc",)
     assert "Zebra" not in repr(await world.brief(decision, "U0FINANCE"))
 
 

@@ -168,7 +168,7 @@ async def test_the_secretary_can_change_the_title_but_not_the_wording_and_an_int
     assert (options.adds_papers, options.sends_note, options.corrects, options.restarts) == (True, True, False, False)
     refused(await world.do(change_vote, ChangeVote, GP, decision=decision, title="Other"), "not-editing-title")
     await world.do(change_vote, ChangeVote, SECRETARY, decision=decision, title="Other")
-    assert (await world.brief(decision)).title == "Other"
+    assert (await world.brief(decision)).decision.title == "Other"
     await declare(world, decision, LEAD)
     refused(await world.do(change_vote, ChangeVote, LEAD, decision=decision, note="Vote for"), "note-with-interest")
 
@@ -214,7 +214,7 @@ async def test_a_title_that_was_changed_by_mistake_is_changed_back(world):
     for title in ("Parking", "Wound clinic"):
         accepted(await world.do(change_vote, ChangeVote, SECRETARY, decision=decision, title=title))
     brief = await world.brief(decision)
-    assert (brief.title, brief.earlier_titles[-1]) == ("Wound clinic", "Parking")
+    assert (brief.decision.title, brief.decision.titles[-2]) == ("Wound clinic", "Parking")
 
 
 @pytest.mark.parametrize("change", ["add", "remove", "erase"])

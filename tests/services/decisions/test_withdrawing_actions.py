@@ -80,7 +80,7 @@ async def list_agenda(world):
 
 async def list_states(world):
     lines = await world.ask(list_log_lines, LogQuery, GP, channel=CHANNEL)
-    return {line.ref: state(line, words().at(world.now)).replace("\xa0", " ") for line in lines}
+    return {line.decision.ref: state(line, words().at(world.now)).replace("\xa0", " ") for line in lines}
 
 
 async def list_tasks(world):

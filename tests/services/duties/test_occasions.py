@@ -34,6 +34,6 @@ async def test_a_message_about_a_decision_names_its_reference_and_clause_and_no_
     assert occasion(parcel("signature-request"), about) == {
         "kind": "signature-request",
         "because": "somebody-owes-it",
-        "about": about.ref,
+        "about": about.decision.ref,
         "clause": about.terms.signature.clause,
     }

@@ -465,7 +465,7 @@ async def test_a_planned_proposal_skips_the_vote_on_a_contested_matter_only_if_n
         await answer_as(world, (await list_asked(world))[-1], same=same)
     await world.close(second, MEETING)
     brief = await world.brief(second)
-    assert (brief.state, brief.needs_no_vote) == (state, False)
+    assert (brief.decision.current_state, brief.needs_no_vote) == (state, False)
 
 
 async def test_no_one_reviews_their_own_no(world):

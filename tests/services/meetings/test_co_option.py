@@ -141,7 +141,7 @@ async def test_the_newcomer_is_never_asked_to_confirm(world):
     await co_opt(world)
     accepted(await tick(world, meeting))
     motion = await enter_motion(world, meeting, against=[VACANT], by=LEAD)
-    assert set((await world.brief(motion)).confirmers) == {PEOPLE[seat] for seat in PRESENT}
+    assert set((await world.brief(motion)).confirming.confirmers) == {PEOPLE[seat] for seat in PRESENT}
 
 
 async def test_the_form_is_offered_to_officers_even_with_no_vacancy_as_for_an_election(world):

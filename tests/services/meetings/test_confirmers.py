@@ -262,12 +262,16 @@ async def test_a_result_that_was_waiting_before_the_upgrade_can_be_answered(
 async def test_an_unanswered_vote_between_meetings_joins_the_next_agenda_when_its_time_is_up(world, is_correct):
     vote = await vote_between_meetings(world, 8)
     brief, meeting = await world.brief(vote), await call_next(world)
-    due = brief.closed_at + timedelta(days=7)
-    for world.now, titles in ((due - timedelta(seconds=1), []), (due, [brief.title]), (due + LIVE, [brief.title])):
+    due = brief.decision.closed_at + timedelta(days=7)
+    for world.now, titles in (
+        (due - timedelta(seconds=1), []),
+        (due, [brief.decision.title]),
+        (due + LIVE, [brief.decision.title]),
+    ):
         await world.store.run(check_agendas, CheckAgendas(act=world.act("", ""), body=world.body))
         assert await list_titles(world, meeting) == titles
     accepted(await answer(world, "lead", vote, is_correct=is_correct))
-    assert await list_titles(world, meeting) == ([] if is_correct else [brief.title])
+    assert await list_titles(world, meeting) == ([] if is_correct else [brief.decision.title])
 
 
 async def test_the_next_meeting_can_decide_a_vote_that_was_never_confirmed(world, tmp_path):

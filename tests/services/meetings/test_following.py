@@ -31,11 +31,11 @@ CARRIED = ("carried", frozenset({"signature", "ratification"}))
 async def test_the_signatory_signs_and_then_only_ratification_is_outstanding(world):
     decision = await carried(world)
     assert await state(world, decision) == CARRIED
-    announced = (await world.brief(decision)).announced
+    announced = (await world.brief(decision)).decision.outcome
     assert isinstance(await signs(world, decision), Signed)
     assert await state(world, decision) == ("carried", {"ratification"})
     assert {p["to"] for p in await world.parcels("signature-given")} == {PEOPLE["lead"]}
-    assert (await world.brief(decision)).announced == announced
+    assert (await world.brief(decision)).decision.outcome == announced
 
 
 async def test_declining_needs_a_reason_and_can_be_followed_by_a_signature(world):
@@ -169,12 +169,12 @@ async def test_the_lead_alone_spends_nothing_that_the_plan_has_agreed(either):
 
 async def test_each_meeting_is_asked_until_it_is_settled(world):
     decision = await carried(world)
-    assert (await world.brief(decision)).asked_meeting is None
+    assert (await world.brief(decision)).ratifying.asked_meeting is None
     later = MEETING + timedelta(days=60)
     await world.meets(later)
     for at in (MEETING, later):
         await prompted(world, at)
-        assert (await world.brief(decision)).asked_meeting.held_at == at
+        assert (await world.brief(decision)).ratifying.asked_meeting.held_at == at
     assert len(await world.parcels("ratification-prompt")) == 4
 
 
@@ -185,7 +185,7 @@ async def test_a_refused_ratification_ends_the_decision(world):
     assert await state(world, decision) == ("not-ratified", frozenset())
     refused(await ratifies(world, decision), "no-ratification-wanted", "3.2.6")
     refused(await signs(world, decision), "no-signature-wanted", "3.2.4")
-    assert (await world.brief(decision)).announced.result == "carried"
+    assert (await world.brief(decision)).decision.outcome.result == "carried"
 
 
 async def test_a_meeting_before_the_close_ratifies_nothing(world):

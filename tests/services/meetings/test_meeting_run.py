@@ -33,8 +33,8 @@ async def test_a_decision_is_voted_on_by_those_there_and_closed_by_whoever_presi
     closed = await close(either, decision)
     assert (closed.result, closed.votes_for, closed.quorate) == ("carried", 7, True)
     brief = await either.brief(decision)
-    assert (brief.announced.present, brief.announced.quorum) == (7, 6)
-    assert brief.channel == "meeting"
+    assert (brief.decision.outcome.present, brief.decision.outcome.quorum) == (7, 6)
+    assert brief.decision.channel == "meeting"
     assert await replayed(either, decision)
 
 

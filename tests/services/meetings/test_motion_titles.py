@@ -83,9 +83,9 @@ async def test_a_long_wording_keeps_its_sense_in_any_room_and_is_quoted_in_full(
     text = f"That the application for {'six large detached houses and ' * 9}a shop be refused."
     motion = accepted(await put(world, await gathered(world), title="", text=text))
     brief = await world.brief(motion.decision)
-    assert {own(brief.title, most) for most in (40, 80, 150)} == {brief.ref}
-    assert own(brief.title, 2900) == brief.text.removesuffix(".")
-    assert brief.title == brief.ref
+    assert {own(brief.decision.title, most) for most in (40, 80, 150)} == {brief.decision.ref}
+    assert own(brief.decision.title, 2900) == brief.decision.text.removesuffix(".")
+    assert brief.decision.title == brief.decision.ref
     assert text in " ".join(read(card(brief, words()).blocks))
 
 
@@ -103,7 +103,7 @@ async def test_a_confidential_motions_wording_and_item_stay_hidden(world):
     await world.do(lambda tx, _: tx.update_item(item.id, confidential="staff"), Query, SECRETARY)
     await put(world, meeting, title="", text=WORDING)
     log = await world.ask(search_log, LogQuery, ATTENDING["finance"])
-    assert [line.title for line in log.lines] == [WITHHELD]
+    assert [line.decision.title for line in log.lines] == [WITHHELD]
     assert not {"objects", "houses"} & set(" ".join(read(render_modal(log, words())["blocks"])).split())
 
 

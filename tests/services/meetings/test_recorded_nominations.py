@@ -115,7 +115,7 @@ async def test_a_ratification_waits_for_the_leads_one_tap(world, tmp_path, *, ra
     assert all(part in text for part in ("awaits confirmation by", "has not yet confirmed nominating"))
     await answer(world, meeting, sent=sent)
     brief = await world.brief(decision)
-    assert (brief.status.may_act, brief.waiting_answer) == (after, None)
+    assert (brief.status.may_act, brief.confirming.waiting_answer) == (after, None)
     assert ("ratification" in brief.outcome.waiting_for) is not sent
     held = await world.look(lambda tx: passed_over(tx, tx.decision(decision), tx.meeting(meeting)))
     assert held is not sent

@@ -147,7 +147,7 @@ async def test_the_deputy_gets_a_receipt_for_the_ratification_alone_and_can_obje
     (members,) = await read_own_receipts(world, DENTIST)
     assert [entry.deputy for entry in members.own_entries if entry.decision == item.decision] == [COLLEAGUE]
     decided = await world.brief(item.decision, LEAD)
-    assert decided.ratified_by["dental"] == f"Person {COLLEAGUE}"
+    assert decided.ratifying.names["dental"] == f"Person {COLLEAGUE}"
     assert await is_ratified(world, item.decision)
     own = await world.ask(brief, BriefQuery, COLLEAGUE, decision=item.decision, reader=COLLEAGUE)
     assert Denies.ABSENT in own.reader.counted.other_answers

@@ -82,7 +82,7 @@ async def test_the_planning_groups_chair_is_not_asked_about_a_consensus_but_cann
     assert (await get_result(world, plain), await world.parcels("confirmation-request")) == (CARRIED, [])
     words = {"title": "Beds", "text": "That we buy beds.", **ORDINARY_SPENDING}
     spending = accepted(await put(world, meeting, planning.CHAIR, second, consensus="agreed", **words)).decision
-    assert (await world.brief(spending)).confirmers == (planning.VICE,)
+    assert (await world.brief(spending)).confirming.confirmers == (planning.VICE,)
     accepted(await answer(world, planning.VICE, spending))
     assert await get_result(world, spending) == CARRIED
 

@@ -119,7 +119,7 @@ async def test_no_one_else_can_confirm_it_not_even_its_author(world):
 
 async def test_the_chairs_own_entry_goes_to_the_next_officer(world):
     decision = await enter_motion(world, await start_write_up(world), by=LEAD, **SPENDING)
-    assert (await world.brief(decision)).confirmers == (PEOPLE["gp"],)
+    assert (await world.brief(decision)).confirming.confirmers == (PEOPLE["gp"],)
     refused(await answer(world, "lead", decision), "not-asked-to-confirm")
 
 
@@ -127,7 +127,9 @@ async def test_with_no_officer_free_to_confirm_any_member_who_was_present_can(wo
     meeting = await start_write_up(world, seats=MEMBERS[:-1])
     await declare(world, meeting, PEOPLE["gp"])
     decision = await enter_motion(world, meeting, by=LEAD, **SPENDING)
-    assert set((await world.brief(decision)).confirmers) == {PEOPLE[seat] for seat in MEMBERS[:-1] if seat != "gp"}
+    assert set((await world.brief(decision)).confirming.confirmers) == {
+        PEOPLE[seat] for seat in MEMBERS[:-1] if seat != "gp"
+    }
 
 
 def test_where_partners_must_agree_a_voters_entry_is_confirmed_by_the_other_partner():

@@ -23,7 +23,7 @@ async def test_presence_without_a_vote_counts_to_the_quorum(world):
     await world.votes(decision, ("lead", "gp", "pharmacy"))
     closed = await close(world, decision)
     assert (closed.result, closed.quorate) == ("lost", True)
-    assert (await world.brief(decision)).announced.present == 7
+    assert (await world.brief(decision)).decision.outcome.present == 7
 
 
 async def test_a_member_who_is_not_noted_as_there_has_no_vote_until_they_are(world):

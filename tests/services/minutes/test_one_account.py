@@ -84,7 +84,7 @@ class Documents:
         return [line.replace("@U", "Person U").replace("\u00a0", " ") for line in page]
 
     async def ref(self, motion):
-        return (await self.world.brief(motion.decision, LEAD)).ref
+        return (await self.world.brief(motion.decision, LEAD)).decision.ref
 
 
 @pytest.mark.parametrize("seed", SEEDS)

@@ -51,7 +51,7 @@ async def vote_in_slack(world, shown):
     motion = accepted(await put(world, meeting)).decision
     await world.votes(motion, [seat for seat in SEATS if seat != "gp"])
     await world.votes(motion, ["gp"], Choice.AGAINST)
-    if (await world.brief(motion)).state == "open":
+    if (await world.brief(motion)).decision.current_state == "open":
         accepted(await close(world, motion))
     await finish_meeting(world, meeting)
     return meeting, motion

@@ -91,11 +91,11 @@ async def test_a_closed_vote_keeps_its_ruling_and_the_next_counts_the_member(wor
     second = await world.opened(after=first.id, date="2026-12-09")
     await ask(world, declared)
     refused(await world.vote(second, "gp"), "recused")
-    await answer(world, (await world.brief(second)).conflicts[0].id)
+    await answer(world, (await world.brief(second)).conflicts[0].declaration.id)
     await world.votes(second, SEATS)
     await world.close(second, DEADLINE + timedelta(days=8))
     after, again = await world.brief(first.id), await world.brief(second)
-    assert (after.announced, after.conflicts) == (before.announced, before.conflicts)
+    assert (after.decision.outcome, after.conflicts) == (before.decision.outcome, before.conflicts)
     assert (again.outcome.votes_for, again.outcome.base) == (12, 12)
     assert ["declared in error" in line for line in await read_register(world)] == [False, True]
     await assert_verifies(world, tmp_path)
@@ -108,7 +108,7 @@ async def test_a_result_that_awaits_the_ruling_is_settled_by_the_agreement(world
     assert len(await Inbox(world, LEAD).read()) == 3
     await answer(world, declared.conflict)
     brief = await world.brief(business.id)
-    assert (brief.announced.result, brief.outcome.result) == ("undetermined", "carried")
+    assert (brief.decision.outcome.result, brief.outcome.result) == ("undetermined", "carried")
     await assert_verifies(world, tmp_path)
 
 
@@ -128,7 +128,9 @@ async def test_the_minutes_give_the_declaration_and_its_withdrawal(world, is_put
     await ask(world, declared)
     await answer(world, declared.conflict)
     motion = motion or await put(world, business.meeting)
-    assert [row.in_error for row in (await world.brief(motion.decision)).conflicts] == [InError.AGREED] * is_put_first
+    assert [row.declaration.in_error for row in (await world.brief(motion.decision)).conflicts] == [
+        InError.AGREED
+    ] * is_put_first
     assert (await world.do(declare_nothing, DeclareNothing, GP, meeting=business.meeting)).seat == "gp"
     minutes = " ".join(read(minutes_blocks(await look(world, business.meeting), words())))
     assert "declared a financial interest" in minutes
@@ -141,9 +143,9 @@ async def test_the_member_reads_confidential_business_again_only_after_the_agree
     declared = await business.declare(GP)
     assert await business.rule(declared, LEAD)
     await ask(world, declared)
-    assert (await world.brief(business.id, GP)).title != "Hafan"
+    assert (await world.brief(business.id, GP)).decision.title != "Hafan"
     await answer(world, declared.conflict)
-    assert (await world.brief(business.id, GP)).title == "Hafan"
+    assert (await world.brief(business.id, GP)).decision.title == "Hafan"
 
 
 async def test_members_who_rule_for_themselves_withdraw_at_once(world):
@@ -154,4 +156,7 @@ async def test_members_who_rule_for_themselves_withdraw_at_once(world):
     await ask(world, await business.declare(GP))
     assert (await world.vote(business.id, "gp")).seat == "gp"
     await business.declare(GP)
-    assert [row.ruling for row in (await world.brief(business.id)).conflicts] == [Ruling.TAKE_PART, Ruling.WITHDRAW]
+    assert [row.declaration.ruling for row in (await world.brief(business.id)).conflicts] == [
+        Ruling.TAKE_PART,
+        Ruling.WITHDRAW,
+    ]

@@ -82,7 +82,7 @@ async def test_an_officer_cannot_carry_a_vote_alone_by_lowering_the_number_neede
     await resign(world, by=LEAD)
     await world.close(decision)
     assert await get_result(world, decision) == WAITING
-    assert LEAD not in (await world.brief(decision)).confirmers
+    assert LEAD not in (await world.brief(decision)).confirming.confirmers
     (request,) = await Inbox(world, "confirmation-request").texts(GP)
     assert "whose departure was entered late" in request
     accepted(await answer(world, GP, decision, is_correct=is_correct))

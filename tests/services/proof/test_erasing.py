@@ -29,7 +29,7 @@ async def test_words_are_gone_from_everything_that_is_kept_and_the_log_still_hol
     assert answer.places == 3, "the title, the text, and the title of the item that asks for its ratification"
     assert [name for name, rows in (await everything(either)).items() if SAID in rows] == []
     brief = await either.brief(decision)
-    assert (brief.title, brief.text) == (f"Care of {GONE}", f"That we see {GONE} at home.\nSoon.")
+    assert (brief.decision.title, brief.decision.text) == (f"Care of {GONE}", f"That we see {GONE} at home.\nSoon.")
 
     log = await either.look(lambda tx: tuple(tx.audit(either.body)))
     assert log[: len(before)] == before

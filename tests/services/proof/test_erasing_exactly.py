@@ -61,11 +61,11 @@ async def test_only_whole_words_go_whatever_their_capitals_and_near_matches_are_
     assert [(place.kind, place.count, place.ref) for place in shown.places] == [("decision", 1, "cluster-2026-1")]
     assert shown.places[0].excerpt.startswith("That ANNE books it")
     assert shown.remains.similar == 1
-    assert "ANNE" in (await either.brief(decision)).text, "a preview erases nothing"
+    assert "ANNE" in (await either.brief(decision)).decision.text, "a preview erases nothing"
 
     await erased(either, words="Anne", token=shown.token)
     brief = await either.brief(decision)
-    assert (brief.title, brief.text) == (
+    assert (brief.decision.title, brief.decision.text) == (
         "Hire of the Annexe",
         f"That {GONE} books it for {GONE}’s group and Anne-Marie.",
     )
@@ -189,7 +189,7 @@ async def test_a_name_that_may_mean_something_else_is_left_in_typed_text_and_rep
     decision = await world.opened(title=f"Plans for {name}")
     await leave(world)
     assert (await erased(world, words="", person=LEAVER)).remains.similar == 1
-    assert (await world.brief(decision)).title == f"Plans for {name}"
+    assert (await world.brief(decision)).decision.title == f"Plans for {name}"
     people = await world.look(lambda tx: tx.people([LEAVER, PEOPLE["gp"]]))
     assert [person.name for person in people.values()] == [GONE, namesake]
 

@@ -65,7 +65,7 @@ async def hold_meeting(world, against=("gp",), *, is_signed=True, motion=SPENDIN
 async def carry(world, **changes):
     decision = await world.opened(date=(world.now + timedelta(days=6)).date().isoformat(), **changes)
     await world.votes(decision, SEATS)
-    await world.close(decision, (await world.brief(decision)).closes_at)
+    await world.close(decision, (await world.brief(decision)).decision.closes_at)
     return decision
 
 

@@ -90,7 +90,7 @@ async def test_new_words_start_it_again_with_the_same_rulings_and_without_the_vo
     world.now += 2 * DAY
     refused(await world.vote(second, "dental"), "recused")
     brief = await world.brief(second)
-    assert (brief.votes_received, brief.decision_class) == (0, "financial")
+    assert (brief.votes_received, brief.decision.judged_as) == (0, "financial")
 
 
 async def test_a_second_round_keeps_out_who_was_recused_and_still_commits_money(world):
@@ -158,7 +158,7 @@ async def test_nobody_decides_alone_without_saying_who_was_consulted(world):
     alone = {"channel": Channel.URGENT, "reason": "The boiler is broken."}
     assert (await world.open(**alone, consulted=" ")).errors["consulted"].clause == "10"
     decision = await world.opened(**alone, consulted="The GP and the dentist, who agree")
-    assert (await world.brief(decision)).consulted == "The GP and the dentist, who agree"
+    assert (await world.brief(decision)).decision.consulted == "The GP and the dentist, who agree"
 
 
 async def test_a_secret_vote_stays_secret_when_somebody_says_that_it_commits_money(world):

@@ -48,7 +48,7 @@ async def test_it_is_withdrawn_and_opened_again_with_its_deadline_and_one_new_me
     added = {one["key"] for one in await either.parcels() if one["to"] == CHANNEL} - before
     assert added == {f"card:{new.id}"}
     lines = await either.ask(list_log_lines, LogQuery, LEAD, channel=CHANNEL)
-    assert [(line.ref, line.corrected_as) for line in lines] == [(new.ref, None), (old.ref, new.ref)]
+    assert [(line.decision.ref, line.decision.corrected_as) for line in lines] == [(new.ref, None), (old.ref, new.ref)]
 
 
 async def test_what_is_wrong_with_the_form_leaves_the_decision_as_it_was(world):

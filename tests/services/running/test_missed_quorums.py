@@ -36,7 +36,7 @@ async def test_one_vote_short_of_a_quorum_it_stays_open_for_a_week_more(world, v
     answer = await due(world, decision)
     assert isinstance(answer, NotDue if stays else Closed)
     brief = await world.brief(decision)
-    assert brief.closes_at == (DEADLINE + WEEK if stays else DEADLINE)
+    assert brief.decision.closes_at == (DEADLINE + WEEK if stays else DEADLINE)
     assert brief.periods.extended is stays
 
 

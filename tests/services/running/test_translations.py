@@ -40,7 +40,7 @@ async def test_each_reader_has_the_proposal_in_their_own_language_and_it_is_froz
     found = await either.ask(
         list_log_lines, LogQuery, PEOPLE["gp"], channel=CHANNEL, search=Search(words="ariannu clinig")
     )
-    assert [line.id for line in found] == [decision]
+    assert [line.decision.id for line in found] == [decision]
     one_language = replace(kept, title="Wound clinic at the hub", text="".join(kept.text))
     assert kept.text_sha == text_digest(kept) != text_digest(one_language)
     report = await either.ask(verify, VerifyQuery)

@@ -160,7 +160,7 @@ async def test_a_member_who_leaves_keeps_their_receipt_but_not_the_confidential_
     assert "Okapi" not in repr(brief)
     assert not is_vote_changeable(brief)
     (receipt,) = await world.ask(my_votes, VotesQuery, DENTIST)
-    assert (receipt.ref, receipt.choice) == (brief.ref, "for")
+    assert (receipt.ref, receipt.choice) == (brief.decision.ref, "for")
     await world.close(decision)
     assert not await reads_vote(world, decision, DENTIST)
 

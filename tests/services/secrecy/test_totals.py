@@ -64,7 +64,7 @@ async def test_a_member_who_is_ruled_out_reads_neither_the_matter_nor_its_cost(w
     await world.do(rule_on_conflict, RuleOnConflict, LEAD, conflict=declared.conflict, ruling=ruling)
     await finish(world, decision, seats=[seat for seat in SEATS if seat != "gp"])
     assert f"{left} left of £20,000" in await list_budgets(world, MEMBER)
-    assert ((await world.brief(decision, MEMBER)).title == "Settlement") is (ruling is Ruling.SPEAK)
+    assert ((await world.brief(decision, MEMBER)).decision.title == "Settlement") is (ruling is Ruling.SPEAK)
 
 
 @pytest.mark.parametrize("hidden_cost", [900, 9000])

@@ -86,7 +86,7 @@ async def test_votes_in_favour_and_abstentions_do_not_defeat_it(world, choice, v
     closed = await world.close(decision)
     assert (closed.result, closed.waiting_for) == AWAITS_BOTH
     brief = await world.brief(decision)
-    assert brief.outcome == brief.announced
+    assert brief.outcome == brief.decision.outcome
 
 
 async def test_a_proxy_in_favour_calls_no_vote(world):
@@ -100,7 +100,7 @@ async def test_each_route_gives_a_fresh_deadline_and_asks_everyone(either, route
     decision = await propose(either)
     await route(either, decision)
     brief = await either.brief(decision)
-    assert (brief.closes_at, brief.needs_no_vote) == (FRESH_DEADLINE, False)
+    assert (brief.decision.closes_at, brief.needs_no_vote) == (FRESH_DEADLINE, False)
     assert {message["to"] for message in await either.parcels("vote-asked")} == set(PEOPLE.values())
     (announcement,) = await either.parcels("vote-opened")
     assert (announcement["to"], announcement["data"]["by"]) == (CHANNEL, PEOPLE["gp"] if route is press else "")
@@ -172,7 +172,7 @@ async def test_it_is_a_vote_if_its_proposer_is_ruled_out(world, seat, needs_no_v
     first = await propose(world)
     conflict = await declare(world, first, seat)
     await rule(world, conflict, who=conflict.asked)
-    await world.close(first, (await world.brief(first)).closes_at)
+    await world.close(first, (await world.brief(first)).decision.closes_at)
     second = await propose(world, after=first, date="2026-12-09")
     assert (await world.brief(second)).needs_no_vote is needs_no_vote
 
@@ -184,7 +184,7 @@ async def test_it_becomes_a_vote_if_its_proposer_is_ruled_out_later(world, seat,
     await rule(world, conflict, who=conflict.asked)
     brief = await world.brief(decision)
     assert brief.needs_no_vote is needs_no_vote
-    assert brief.closes_at == (DEADLINE if needs_no_vote else FRESH_DEADLINE)
+    assert brief.decision.closes_at == (DEADLINE if needs_no_vote else FRESH_DEADLINE)
 
 
 @pytest.mark.parametrize("ratified", [True, False])
@@ -209,7 +209,7 @@ async def test_a_lost_motion_needs_votes_when_it_is_put_as_agreed_in_the_plan(wo
     await world.votes(second, SEATS[:in_favour])
     assert (await close(world, second)).result == result
     brief = await world.brief(second)
-    assert brief.outcome == brief.announced
+    assert brief.outcome == brief.decision.outcome
 
 
 @pytest.mark.parametrize("noticed_by", ["sweep", "close"])
@@ -220,8 +220,8 @@ async def test_a_vote_against_that_starts_to_matter_later_calls_the_vote(world, 
     await world.do(take_money_back, TakeMoneyBack, PEOPLE["dental"], decision=decision)
     await (jobs.sweep(world.store) if noticed_by == "sweep" else world.close(decision))
     brief = await world.brief(decision)
-    assert (brief.state, brief.needs_no_vote) == ("open", False)
-    assert brief.closes_at > DEADLINE
+    assert (brief.decision.current_state, brief.needs_no_vote) == ("open", False)
+    assert brief.decision.closes_at > DEADLINE
 
 
 async def test_only_someone_who_could_vote_calls_it_and_only_once(world):
@@ -232,7 +232,7 @@ async def test_only_someone_who_could_vote_calls_it_and_only_once(world):
     assert isinstance(await press(world, decision), VoteCalled)
     world.now += timedelta(days=1)
     refused(await press(world, decision, "lead"), "vote-already-open")
-    assert (await world.brief(decision)).closes_at == FRESH_DEADLINE
+    assert (await world.brief(decision)).decision.closes_at == FRESH_DEADLINE
     assert PEOPLE["dental"] not in {message["to"] for message in await world.parcels("vote-asked")}
 
 
@@ -250,8 +250,8 @@ async def test_it_becomes_a_vote_if_its_proposers_interest_has_no_ruling_at_the_
     world.now = DEADLINE
     await (jobs.sweep(world.store) if noticed_by == "sweep" else world.close(decision))
     brief = await world.brief(decision)
-    assert (brief.state, brief.needs_no_vote) == ("open", False)
-    assert (await world.close(decision, brief.closes_at)).result == "inquorate"
+    assert (brief.decision.current_state, brief.needs_no_vote) == ("open", False)
+    assert (await world.close(decision, brief.decision.closes_at)).result == "inquorate"
 
 
 @pytest.mark.parametrize(("seat", "ruling"), [("lead", Ruling.TAKE_PART), ("dental", None)])

@@ -28,7 +28,7 @@ async def test_an_accepted_proxy_counts_at_the_close_as_a_vote_and_not_as_presen
     closed = await world.close(decision)
     assert (closed.result, closed.votes_for) == ("carried", 7)
     brief = await world.brief(decision)
-    assert brief.announced.present == 6
+    assert brief.decision.outcome.present == 6
     assert [(s.voted, s.via) for s in brief.seats if s.seat == "dental"] == [("for", "proxy")]
 
 

@@ -32,11 +32,11 @@ async def test_the_holder_of_a_free_proxy_is_asked_and_the_choice_counts_at_the_
     closed = await either.close(decision)
     assert (closed.result, closed.votes_for) == ("carried", 7)
     brief = await either.brief(decision)
-    assert brief.announced.present == 6
+    assert brief.decision.outcome.present == 6
     seen = [(s.voted, s.via, s.cast_by) for s in brief.seats if s.seat in {"dental", "gp"}]
     assert sorted(seen) == [("for", "proxy", PEOPLE["gp"]), ("for", "self", PEOPLE["gp"])]
     assert brief.names[PEOPLE["gp"]]
-    assert brief.outcome == brief.announced
+    assert brief.outcome == brief.decision.outcome
 
 
 async def test_a_free_proxy_without_a_choice_is_no_vote(world):
@@ -176,7 +176,7 @@ async def test_a_proxy_for_a_meeting_goes_with_what_is_put_to_it_and_with_nothin
     await either.votes(put.decision, ("lead", "gp", "pharmacy", "optometry", "nursing", "ahp"))
     closed = await meetings.close(either, put.decision)
     assert (closed.result, closed.votes_for) == ("carried", 7)
-    assert (await either.brief(put.decision)).announced.present == 6
+    assert (await either.brief(put.decision)).decision.outcome.present == 6
 
 
 async def test_when_the_holder_leaves_before_choosing_the_member_hears_and_votes(either):

@@ -68,7 +68,7 @@ async def test_an_objection_after_the_close_is_kept_and_the_result_stands(world)
     decision = await world.opened(decision_class="ordinary", amount="")
     await takes_down(world, decision)
     await world.close(decision)
-    before = (await world.brief(decision)).announced
+    before = (await world.brief(decision)).decision.outcome
     assert (await objects(world, decision)).voided is False
     assert (await world.brief(decision)).outcome == before
     assert {p["to"] for p in await world.parcels("vote-objected")} == {CHANNEL, SECRETARY, PEOPLE["lead"]}

@@ -41,11 +41,14 @@ async def _shown(world: World, decision: str, reader: str | None, own: Choice) -
         brief.outlook,
         [p.instruction for p in brief.proxies if p.lodged_by != reader],
         brief.outcome,
-        brief.announced,
+        brief.decision.outcome,
         brief.votes_received,
         told.outcome,
         told.brief.seats,
-        [(line.state, line.outcome) for line in await world.ask(list_log_lines, LogQuery, reader or "")],
+        [
+            (line.decision.current_state, line.outcome)
+            for line in await world.ask(list_log_lines, LogQuery, reader or "")
+        ],
         [wait.act for wait in (await world.ask(home_of, HomeQuery, reader or "")).waits],
     ]
     return repr(asked)

@@ -45,7 +45,7 @@ async def test_a_member_without_the_authority_defers_the_matter_whatever_the_vot
     assert stated.seat == "council-chief-executive"
     closed = await world.close(decision)
     assert closed.result == "deferred"
-    assert "5.2" in (await world.brief(decision)).announced.cites
+    assert "5.2" in (await world.brief(decision)).decision.outcome.cites
 
 
 async def test_who_is_given_the_authority_after_all_takes_it_back(world):
@@ -76,7 +76,7 @@ async def test_a_written_position_is_noted_shown_to_all_and_no_vote(either):
     (said,) = brief.statements
     assert (said.kind, said.organisation, said.choice) == (Said.POSITION, "council", Choice.FOR)
     assert (await world.close(decision)).result == "inquorate"
-    findings = {one.code: one for one in (await world.brief(decision)).announced.findings}
+    findings = {one.code: one for one in (await world.brief(decision)).decision.outcome.findings}
     assert findings["position-noted"].clause == "4.4"
 
 

@@ -69,7 +69,7 @@ async def test_what_is_agreed_in_the_plan_names_its_line_and_waits_for_ratificat
     decision = await world.opened(**facts, plan_line="IMTP 4.2")
     closed = await world.close(decision)
     assert (closed.result, closed.waiting_for) == ("carried", ("ratification", "signature"))
-    assert (await world.brief(decision)).plan_line == "IMTP 4.2"
+    assert (await world.brief(decision)).decision.plan_line == "IMTP 4.2"
 
 
 async def test_a_withdrawal_is_told_to_everybody_who_has_voted_or_said_something(world):

@@ -90,7 +90,7 @@ async def test_a_vote_counts_before_the_deadline_and_not_from_its_instant(world,
     else:
         refused(answer, "decision-closed")
     await world.close(decision, DEADLINE + timedelta(seconds=2))
-    announced = (await world.brief(decision)).announced
+    announced = (await world.brief(decision)).decision.outcome
     assert announced.votes_for == int(counts)
 
 
@@ -138,7 +138,7 @@ async def test_somebody_in_two_seats_votes_once(world):
     brief = await world.brief(decision, PEOPLE["gp"])
     assert (brief.reader.seats, brief.outlook.base) == (("gp",), 11)
     closed = await world.close(decision)
-    found = {one.code: one for one in (await world.brief(decision)).announced.findings}
+    found = {one.code: one for one in (await world.brief(decision)).decision.outcome.findings}
     assert closed.votes_for == 1
     assert found["doubled"].facts == {"seats": ("dental",)}
     assert "vacancies" not in found

@@ -21,7 +21,7 @@ PERIOD = Absence(kind="period")
 
 def for_vote(vote=None) -> AwayBrief:
     vote = vote or b.opened(reader=b.reader())
-    chosen = Absence(kind="vote", id=vote.id, title=vote.title, at=vote.closes_at)
+    chosen = Absence(kind="vote", id=vote.decision.id, title=vote.decision.title, at=vote.decision.closes_at)
     away = AwayBrief(body=vote.body, terms=vote.terms, chosen=chosen, absences=(chosen, MEETING, PERIOD))
     return add_vote_cover(away, vote)
 

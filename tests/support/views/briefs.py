@@ -5,9 +5,19 @@ from __future__ import annotations
 import dataclasses
 
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
-from bot.rules.facts.record import Channel, Choice, Ruling
+from bot.rules.facts.record import Choice, Ruling
 from bot.rules.forecast.standing import Outlook
-from bot.services.read_models.decision import DecisionBrief, SeatBrief, Via
+from bot.services.read_models.decision import (
+    CastingBrief,
+    ConfirmingBrief,
+    DecisionBrief,
+    RatifyingBrief,
+    RecordingBrief,
+    SeatBrief,
+    SigningBrief,
+    UncheckedBrief,
+    Via,
+)
 from bot.services.read_models.readers import ReaderBrief
 from storage.facts import Body, DecisionState, OfferState, Person, Said, StepKind
 from tests.support.views.handed_in import (
@@ -17,6 +27,7 @@ from tests.support.views.handed_in import (
     OPENED,
     asked,
     conflict,
+    decision,
     money_said,
     nomination,
     person_of,
@@ -28,6 +39,7 @@ from tests.support.views.handed_in import (
     step,
     terms,
     to_rule,
+    vary,
 )
 
 __all__ = [
@@ -48,6 +60,7 @@ __all__ = [
     "body",
     "closed",
     "conflict",
+    "decision",
     "money_said",
     "nomination",
     "opened",
@@ -130,27 +143,19 @@ def reader(seat="dental", **changes) -> ReaderBrief:
 
 def opened(**changes) -> DecisionBrief:
     default = DecisionBrief(
-        id="D000000001",
-        ref="cluster-2026-3",
+        decision=decision(text=TEXT),
+        casting=CastingBrief(),
+        signing=SigningBrief(),
+        ratifying=RatifyingBrief(),
+        recording=RecordingBrief(),
+        confirming=ConfirmingBrief(),
+        unchecked=UncheckedBrief(),
         body=body(),
-        title="Wound-care clinic",
-        text=TEXT,
-        decision_class="financial",
         class_title=terms().classes["financial"].title,
-        channel=Channel.REMOTE,
         amount_pence=1_250_000,
-        reason="",
-        plan_line="",
-        opened_by="U0LEAD",
-        opened_at=OPENED,
-        closes_at=CLOSES,
-        zone="Europe/London",
-        state=DecisionState.OPEN,
-        closed_at=None,
         terms=terms(),
         outlook=outlook(),
         outcome=None,
-        announced=None,
         seats=seats(answered=ANSWERED),
         conflicts=(),
         nominations=(),
@@ -161,7 +166,7 @@ def opened(**changes) -> DecisionBrief:
         reader=None,
         attendees={"finance": "U0FINANCE"},
     )
-    return dataclasses.replace(default, **changes)
+    return vary(default, **changes)
 
 
 VOTED = {
@@ -198,4 +203,4 @@ def closed(**changes) -> DecisionBrief:
         seats=seats(voted=VOTED, recused=("dental",), via={"optometry": Via.ALTERNATE, "ahp": Via.PROXY}),
         next_meeting=MEETING,
     )
-    return dataclasses.replace(default, **changes)
+    return vary(default, **changes)

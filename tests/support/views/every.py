@@ -11,7 +11,7 @@ from bot.services.alternates.vote_stand_ins import StandIn
 from bot.services.decisions.checking_actions import ActionChecked
 from bot.services.decisions.proposal import OpeningBrief
 from bot.services.read_models.comments import CommentBrief
-from bot.services.read_models.decision import RegisterLine
+from bot.services.read_models.decision import RecordingBrief, RegisterLine, SigningBrief
 from bot.services.read_models.decision_log import DecisionLog, Search
 from bot.services.read_models.explanation import Explanation
 from bot.services.record.signatories import Naming
@@ -46,6 +46,7 @@ from tests.support.views import (
     vote_briefs,
 )
 from tests.support.views import briefs as b
+from tests.support.views.handed_in import vary
 from tests.support.views.votes.together import asked_together
 
 SAY = words()
@@ -74,8 +75,9 @@ def decisions(own: str):
         "statements": (b.statement(words=own), b.statement(id="S000000002", kind=b.Said.VIEW, words=own)),
         "comments": (CommentBrief(id="K1", name=own, words=own, at=b.CLOSES),),
         "comment_count": 1,
-        "recorded": (b.recorded(evidence=own, objection=own),),
-        "taken_down": frozenset({"7Q3F-2K"}),
+        "recording": RecordingBrief(
+            votes=(b.recorded(evidence=own, objection=own),), taken_down=frozenset({"7Q3F-2K"})
+        ),
         "money": b.money_said(words=own),
         "opened_as": "ordinary",
     }
@@ -87,7 +89,7 @@ def decisions(own: str):
         **words_of_people,
         **offers,
     )
-    return running, over, dataclasses.replace(running, state=DecisionState.WITHDRAWN, outlook=None)
+    return running, over, vary(running, state=DecisionState.WITHDRAWN, outlook=None)
 
 
 def data(own: str) -> dict[str, dict[str, object]]:
@@ -271,10 +273,12 @@ def messages(own: str):
             message = render(brief, payloads.get(kind, {}), SAY)
             if message is not None:
                 yield f"{kind} ({state})", message
-    unsigned = b.closed(title=own, unsigned=Naming(body=own, people=("U0LEAD",)), reader=b.reader("lead"))
+    unsigned = b.closed(
+        title=own, signing=SigningBrief(unsigned=Naming(body=own, people=("U0LEAD",))), reader=b.reader("lead")
+    )
     yield "signatory-missing (unsigned)", RENDER["signatory-missing"](unsigned, {}, SAY)
     withdrawal = Withdrawal(at=b.CLOSES, by="U0LEAD", reason=own, is_unsigned=True, had_effect=False)
-    mistaken = dataclasses.replace(decisions(own)[2], withdrawal=withdrawal, corrected_as="cluster-2026-4")
+    mistaken = vary(decisions(own)[2], withdrawal=withdrawal, corrected_as="cluster-2026-4")
     yield "urgent-decided (withdrawn action)", RENDER["urgent-decided"](mistaken, {}, SAY)
     for kind in ("refusal", "private-answer", "welcome"):
         message = RENDER[kind](None, {**payloads.get(kind, {}), "body": own}, SAY)
@@ -295,11 +299,14 @@ def messages(own: str):
 
 def line(own: str, **changes) -> RegisterLine:
     default = RegisterLine(
-        id="D000000001", ref="cluster-2026-3", body=b.body(name=own), title=own, decision_class="financial",
-        class_title=b.terms().classes["financial"].title, channel=b.opened().channel, amount_pence=1_250_000, state=DecisionState.OPEN,
-        opened_at=b.OPENED, closes_at=b.CLOSES, outcome=None,
-    )  # fmt: skip
-    return dataclasses.replace(default, **changes)
+        decision=b.decision(title=own),
+        body=b.body(name=own),
+        class_title=b.terms().classes["financial"].title,
+        amount_pence=1_250_000,
+        opened_at=b.OPENED,
+        outcome=None,
+    )
+    return vary(default, **changes)
 
 
 def views(own: str):

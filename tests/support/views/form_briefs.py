@@ -48,6 +48,7 @@ from storage.facts import Budget, Decision, SittingState
 from storage.facts.uploads import Upload
 from tests.support.views import briefs as b
 from tests.support.views.body_briefs import membership
+from tests.support.views.handed_in import vary
 from tests.support.views.meetings import meeting_briefs
 
 SAY = words()
@@ -70,10 +71,10 @@ def views(opening, own):
 
 def _render_vote_forms(opening, own):
     vote = b.opened(title=own, reader=b.reader())
-    yield "vote again", opening_form.opening([opening], SAY, {"title": own}, form_of="again", after=vote.id)
+    yield "vote again", opening_form.opening([opening], SAY, {"title": own}, form_of="again", after=vote.decision.id)
     vetoing = replace(vote.terms, signature=vote.terms.signature.model_copy(update={"veto": True}))
     yield "veto", decision_forms.decline_signature(replace(vote, terms=vetoing), SAY)
-    latest, papers = vote.closes_at + timedelta(days=7), PaperOptions(takes_files=True)
+    latest, papers = vote.decision.closes_at + timedelta(days=7), PaperOptions(takes_files=True)
     options = ChangeOptions(title_bar=None, latest=latest, adds_papers=True, sends_note=True, restarts=True)
     yield "edit title", render_change_form(b.closed(title=own), options, SAY)
     yield "change a vote", render_change_form(vote, options, SAY, papers)
@@ -81,22 +82,25 @@ def _render_vote_forms(opening, own):
     yield "wait for a vote's papers", render_waiting(submitted, SAY)
     yield "restart a vote", opening_form.opening([opening], SAY, {"title": own}, form_of="restart", papers=papers)
     yield "end confidentiality", decision_forms.disclose(vote, SAY)
-    yield "correct a vote", opening_form.opening([opening], SAY, {"title": own}, form_of="mistake", after=vote.id)
+    yield (
+        "correct a vote",
+        opening_form.opening([opening], SAY, {"title": own}, form_of="mistake", after=vote.decision.id),
+    )
     refusal = Finding(
         code="may-not-open", clause="3.2.6", met=False, facts={"by": "gp", "who": ("chair",), "channel": "remote"}
     )
     yield "propose", proposals.proposing(replace(opening, may_open=refusal, proposes=True), SAY)
     yield "whose apologies", render_apologies_form("M1", "U0SECRETARY", [("U0GP", own)], SAY)
     yield "decline a proposal", proposals.declining("P1", SAY)
-    yield "ask to abstain", abstaining.asking(vote.id, own, ("gp", "dental"), b.terms(), SAY)
+    yield "ask to abstain", abstaining.asking(vote.decision.id, own, ("gp", "dental"), b.terms(), SAY)
     yield "comment", comments.render_form(vote, SAY)
-    yield "confidential comment", comments.render_form(replace(vote, confidential="Staffing"), SAY)
+    yield "confidential comment", comments.render_form(vary(vote, confidential="Staffing"), SAY)
     yield "block", statement_forms.concern(vote, SAY, block=True)
     partner = b.opened(title=own, terms=b.terms("pmg"), reader=b.reader(seats=("chief-operating-officer",)))
     yield "position", statement_forms.position(partner, SAY)
     for seat, person in (("dental", "U0DENTAL"), ("lead", "U0LEAD")):
         money = replace(b.money_said(words=own), takes_back=frozenset({person}))
-        queried = replace(vote, money=money, opened_as="ordinary", reader=b.reader(seat))
+        queried = vary(vote, money=money, opened_as="ordinary", reader=b.reader(seat))
         yield f"no spending, {seat}", statement_forms.money_back(queried, SAY)
     yield "already committed", committed.render_form(vote, SAY)
     ruling = RulingToChange(

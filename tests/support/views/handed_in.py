@@ -15,6 +15,7 @@ from bot.services.record.ratification_votes import MeetingAsked
 from bot.terms.reading import load_terms
 from storage.facts import (
     Conflict,
+    Decision,
     LodgedProxy,
     Meeting,
     MoneyWord,
@@ -46,27 +47,56 @@ def person_of(seat: str) -> str:
 MEETING = Meeting(team="T0", id="M0", body="B0", kind="ordinary", held_at=datetime(2027, 1, 14, 14, 0, tzinfo=UTC))
 
 
+def vary(model, **changes):
+    """Return a changed copy of a read model. A name that is not one of its own fields is a column of its row."""
+    own = {field.name for field in dataclasses.fields(model)}
+    holder = "declaration" if isinstance(model, ConflictBrief) else "decision"
+    row = getattr(model, holder)
+    columns = {name: changes.pop(name) for name in list(changes) if name not in own}
+    if "announced" in columns:
+        columns["outcome"] = columns.pop("announced")
+    if "opened_as" in columns:
+        columns["money_class"] = columns.get("decision_class", row.judged_as)
+        columns["decision_class"] = columns.pop("opened_as")
+    return dataclasses.replace(model, **{holder: dataclasses.replace(row, **columns), **changes})
+
+
+def decision(**changes) -> Decision:
+    default = {
+        **dict.fromkeys(("terms", "text_sha", "electorate_sha"), "0" * 64),
+        "team": "T0",
+        "id": "D000000001",
+        "ref": "cluster-2026-3",
+        "body": "B0",
+        "title": "Wound-care clinic",
+        "text": "",
+        "decision_class": "financial",
+        "channel": Channel.REMOTE,
+        "amount_pence": 1_250_000,
+        "opened_by": "U0LEAD",
+        "opened_at": OPENED,
+        "closes_at": CLOSES,
+    }
+    return Decision(**default | changes)
+
+
 def conflict(**changes) -> ConflictBrief:
-    default = ConflictBrief(
+    declaration = Conflict(
+        team="T0",
         id="C000000001",
+        decision="D000000001",
         seat="dental",
         declared_by="U0DENTAL",
         kind="financial",
         nature="My practice would rent the room to the clinic.",
         declared_at=OPENED,
-        ruling=None,
-        ruled_by=None,
-        asked="U0LEAD",
-        asked_as="chair",
     )
-    return dataclasses.replace(default, **changes)
+    return vary(ConflictBrief(declaration=declaration, asked="U0LEAD", asked_as="chair"), **changes)
 
 
 def to_rule(**changes) -> ToRule:
     """Return the sample conflict as it awaits the Chair's ruling."""
-    declared = conflict(**changes)
-    facts = {name: getattr(declared, name) for name in ("id", "seat", "declared_by", "kind", "nature", "declared_at")}
-    stored = Conflict(team="T0", decision="D000000001", bars_seat=declared.of_member, **facts)
+    stored = conflict(**changes).declaration
     seat = terms().seat(stored.seat).title
     return ToRule(conflict=stored, name="Huw Bevan", seat=seat, channel=Channel.REMOTE, terms=terms(), final=False)
 

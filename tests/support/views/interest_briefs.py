@@ -22,6 +22,7 @@ from bot.views.people import yearly as confirming
 from bot.views.people.declaration_form import render_form
 from storage.facts import Conflict, Interest, Round
 from tests.support.views import briefs as b
+from tests.support.views.handed_in import decision, vary
 
 SAY = words()
 
@@ -101,9 +102,9 @@ def register(**changes) -> InterestsBrief:
 
 def open_vote(**changes) -> OpenVote:
     default = OpenVote(
-        id="D1", ref="cluster-2026-3", title="Clinic", committee="Cluster", own_ruling=False, declared=False
+        decision=decision(id="D1", body="", title="Clinic"), committee="Cluster", own_ruling=False, declared=False
     )
-    return dataclasses.replace(default, **changes)
+    return vary(default, **changes)
 
 
 def options(title: str = "Wound-care clinic", **changes) -> DeclarationOptions:

@@ -7,6 +7,7 @@ from types import SimpleNamespace
 
 from bot.rules.facts.findings import Result
 from bot.services.meetings.ratification_outcomes import Pending, PendingRatifications
+from bot.services.read_models.decision import RatifyingBrief
 from bot.text import words
 from bot.views.messages import RENDER
 from bot.views.votes.outcome_form import render_form
@@ -19,7 +20,7 @@ def messages(own: str):
     for ending in Result:
         brief = b.closed(title=own, outcome=replace(b.CARRIED, result=ending, waiting_for=frozenset(), findings=()))
         yield f"result ({ending})", RENDER["result"](brief, {}, SAY)
-    waiting = b.closed(title=own, text=own, body=b.body(name=own), asked_meeting=b.MEETING)
+    waiting = b.closed(title=own, text=own, body=b.body(name=own), ratifying=RatifyingBrief(asked_meeting=b.MEETING))
     yield "result (not yet final)", RENDER["result"](waiting, {}, SAY)
     yield "signature-request (asked)", RENDER["signature-request"](waiting, {}, SAY)
     refused = replace(waiting, ratification=b.ratification(ratified=False))

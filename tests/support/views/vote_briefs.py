@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.services.people.room import Room
+from bot.services.read_models.decision import RecordingBrief
 from bot.services.record.periods import Periods
 from bot.services.votes.my_votes import MyVote
 from bot.views.decisions.card import card
@@ -86,7 +87,9 @@ def views(own, words):
     for state in ("plain", "consensus", "at a meeting", "planned"):
         brief = in_state(state, title=own, text=own, reader=VOTER, presiding="U0LEAD")
         yield f"vote details ({state})", render_details(brief, words)
-    brief = b.opened(title=own, reader=b.reader(), decision_class="ordinary", recorded=(b.recorded(),))
+    brief = b.opened(
+        title=own, reader=b.reader(), decision_class="ordinary", recording=RecordingBrief(votes=(b.recorded(),))
+    )
     for form in ("concern", "against", "money", "record", "confirm_result"):
         yield f"{form} form", getattr(statement_forms, form)(brief, words)
     yield "record interest form", recorded_interests.render_form(brief, words)

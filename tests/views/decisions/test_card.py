@@ -84,7 +84,7 @@ def test_each_state(state, status, lines):
     assert read(drawn.blocks)[1:-1] == [status, f"> {b.TEXT}", *lines]
     assert lines[-1].partition("  ")[0] in drawn.text
     assert "U0" not in drawn.text + str(drawn.blocks), "people are named, not mentioned"
-    assert b.conflict().nature not in drawn.text + str(drawn.blocks)
+    assert b.conflict().declaration.nature not in drawn.text + str(drawn.blocks)
 
 
 def test_there_are_no_vote_buttons_during_the_discussion_period():

@@ -9,6 +9,7 @@ import pytest
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import Channel, Choice
 from bot.services.decisions.proposal import OpeningBrief
+from bot.services.read_models.decision import RecordingBrief
 from bot.services.votes.my_votes import MyVote
 from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.views.decisions import opening_form
@@ -21,6 +22,7 @@ from bot.views.votes.my_votes import my_votes
 from bot.views.votes.objection import render_objection
 from storage.facts import Said, StepKind
 from tests.support.views import briefs as b
+from tests.support.views.handed_in import vary
 from tests.support.views.reading import buttons, read
 from tests.views.decisions.private import as_read
 from tests.views.decisions.seeking import SAY, TIED, message, own_terms, seeking
@@ -60,7 +62,7 @@ def test_the_history_tells_who_gave_the_casting_vote_and_who_confirmed_the_resul
 
 
 def test_a_vote_taken_down_is_shown_without_its_choice_and_its_member_can_object():
-    brief = b.opened(recorded=(b.recorded(),), taken_down=frozenset({"7Q3F-2K"}))
+    brief = b.opened(recording=RecordingBrief(votes=(b.recorded(),), taken_down=frozenset({"7Q3F-2K"})))
     text, tapped = message("vote-recorded", brief, {"ballot": "7Q3F-2K"})
     assert "recorded a vote from Dental Collaborative Lead, received by phone: Wound-care clinic" in text
     assert tapped == []
@@ -74,7 +76,7 @@ def test_a_vote_taken_down_is_shown_without_its_choice_and_its_member_can_object
 
 
 def test_who_had_no_vote_taken_down_is_told_so_before_a_form_opens():
-    brief = b.opened(recorded=(b.recorded(),), reader=b.reader("gp"))
+    brief = b.opened(recording=RecordingBrief(votes=(b.recorded(),)), reader=b.reader("gp"))
     page = render_objection(brief, SAY)
     assert page["callback_id"] == "page.refusal"
     assert "No one has recorded a vote for you on this proposal" in read(page["blocks"])[0]
@@ -83,7 +85,7 @@ def test_who_had_no_vote_taken_down_is_told_so_before_a_form_opens():
 
 
 def test_after_an_objection_the_receipt_says_so_and_offers_the_vote():
-    brief = b.opened(recorded=(b.recorded(objected_at=b.OPENED, objection="Not me."),))
+    brief = b.opened(recording=RecordingBrief(votes=(b.recorded(objected_at=b.OPENED, objection="Not me."),)))
     text, tapped = message("recorded-receipt", brief, {"ballot": "7Q3F-2K", "voided": True})
     assert "That vote no longer counts." in text
     assert tapped == ["vote.for", "vote.against", "vote.abstain"]
@@ -135,13 +137,13 @@ def test_every_form_passes_and_asks_what_it_must():
         statement_forms.concern(seeking(terms=own_terms(), reader=b.reader()), SAY),
         statement_forms.concern(brief, SAY, block=True),
         statement_forms.record(brief, SAY),
-        render_objection(dataclasses.replace(brief, recorded=(b.recorded(),), reader=b.reader("dental")), SAY),
+        render_objection(vary(brief, recording=RecordingBrief(votes=(b.recorded(),)), reader=b.reader("dental")), SAY),
         statement_forms.confirm_result(brief, SAY),
         _position(("council",)),
         _position(("ccg", "council")),
     ):
         check_view(made, kind="modal")
-        assert made["private_metadata"] == brief.id
+        assert made["private_metadata"] == brief.decision.id
     asked = [block.get("block_id") for block in statement_forms.record(brief, SAY)["blocks"]]
     assert asked[1:5] == ["seat", "choice", "received", "evidence"]
 

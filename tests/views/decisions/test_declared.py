@@ -84,13 +84,13 @@ def test_the_card_and_whoever_rules_are_warned_when_more_than_a_third_may_not_vo
     ruled = b.conflict(ruling=Ruling.WITHDRAW)
     few = b.opened(outlook=b.outlook(findings=(MANY,)), seats=b.seats(recused=seats), conflicts=(ruled,))
     warning = "More than a third of members could not vote because of an interest: 5 of 12."
-    told = asking.conflict_ruling(few, {"conflict": ruled.id}, SAY).text
+    told = asking.conflict_ruling(few, {"conflict": ruled.declaration.id}, SAY).text
     assert warning in card(few, SAY).text
     assert f"{warning}\nIf too few are left to decide fairly, you can withdraw" in told
     enough = dataclasses.replace(few, outlook=b.outlook())
     assert (
         "third of the members"
-        not in card(enough, SAY).text + asking.conflict_ruling(enough, {"conflict": ruled.id}, SAY).text
+        not in card(enough, SAY).text + asking.conflict_ruling(enough, {"conflict": ruled.declaration.id}, SAY).text
     )
 
 

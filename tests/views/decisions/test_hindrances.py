@@ -9,6 +9,7 @@ import pytest
 from bot.rules.facts.record import Channel
 from bot.services.bodies.members import Held
 from bot.services.common.redaction import redact
+from bot.services.read_models.decision import RatifyingBrief, RecordingBrief, SigningBrief
 from bot.services.record.disputes import Dispute
 from bot.services.record.how_reached import HowReached
 from bot.services.record.signatories import Naming
@@ -26,6 +27,7 @@ from storage.facts import DecisionState, PlaceKind
 from tests.support.views import briefs as b
 from tests.support.views.body_briefs import membership
 from tests.support.views.every import line
+from tests.support.views.handed_in import vary
 from tests.support.views.meetings import meeting_briefs as meetings
 from tests.support.views.reading import buttons, read
 
@@ -42,7 +44,9 @@ def objected(*, stands, **changes):
 
 
 def unsigned(**changes):
-    return b.closed(unsigned=Naming(body="Planning Group", people=("U0CHAIR", "U0CLERK")), **changes)
+    return b.closed(
+        signing=SigningBrief(unsigned=Naming(body="Planning Group", people=("U0CHAIR", "U0CLERK"))), **changes
+    )
 
 
 def told(kind, brief, data=None):
@@ -62,7 +66,11 @@ def test_card_and_result_say_that_a_decision_is_disputed_and_how_it_was_announce
 
 def test_the_notice_of_an_objection_after_the_close_states_it_once():
     vote = b.recorded(objected_at=b.OPENED)
-    brief = b.closed(dispute=Dispute(seats=(vote.seat,), stands=True), recorded=(vote,), names={vote.person: "Huw"})
+    brief = b.closed(
+        dispute=Dispute(seats=(vote.seat,), stands=True),
+        recording=RecordingBrief(votes=(vote,)),
+        names={vote.person: "Huw"},
+    )
     notice = RENDER["vote-objected"](brief, {"ballot": vote.ballot}, SAY.naming({vote.seat: "Huw"}))
     text = "\n".join(read(notice.blocks))
     assert text.count("Huw says the vote recorded for them is incorrect.") == 1
@@ -130,7 +138,7 @@ def test_whoever_objected_after_the_close_can_withdraw_it_until_the_matter_is_op
 
     def offered(vote, **more):
         dispute = Dispute(seats=("dental",), stands=False, **more)
-        changes = {"recorded": (vote,), "taken_down": frozenset({vote.ballot}), "dispute": dispute}
+        changes = {"recording": RecordingBrief(votes=(vote,), taken_down=frozenset({vote.ballot})), "dispute": dispute}
         brief = b.closed(reader=b.reader("dental"), **changes)
         text, tapped = told("recorded-receipt", brief, {"ballot": vote.ballot, "choice": "for"})
         can_withdraw = "I withdraw my objection" in str(render_objection(brief, SAY))
@@ -156,9 +164,9 @@ def test_whoever_presides_and_whoever_opened_it_can_open_a_disputed_decision_aga
     assert offered(objected(stands=False, reader=b.reader("lead")))
     assert not offered(objected(stands=True, reader=b.reader("lead")))
     member = b.reader("gp")
-    started = dataclasses.replace(objected(stands=False, reader=member), opened_by=member.person.id)
+    started = vary(objected(stands=False, reader=member), opened_by=member.person.id)
     assert offered(started)
-    assert not offered(dataclasses.replace(started, channel=Channel.MEETING))
+    assert not offered(vary(started, channel=Channel.MEETING))
 
 
 @pytest.mark.parametrize("draw", [card, result])
@@ -231,5 +239,5 @@ def test_a_withdrawn_motion_is_not_said_to_be_withdrawn_by_a_vote():
 
 @pytest.mark.parametrize("is_announced", [True, False])
 def test_a_correction_reports_a_ratification_only_once_it_is_announced(is_announced):
-    brief = dataclasses.replace(b.closed(ratification=b.ratification()), is_ratification_unannounced=not is_announced)
+    brief = vary(b.closed(ratification=b.ratification()), ratifying=RatifyingBrief(is_unannounced=not is_announced))
     assert ("The meeting ratified it." in render_result(brief, {"stage": "stands"}, SAY).text) is is_announced

@@ -11,6 +11,7 @@ from bot.views.messages import AT_MEETINGS, RENDER, RENDER_EXPIRED, render
 from bot.views.votes import explanation as pages
 from storage.facts import DecisionState, Person
 from tests.support.views import briefs as b
+from tests.support.views.handed_in import vary
 from tests.support.views.reading import buttons, read
 from tests.views.decisions.helpers.messages import VOTING
 from tests.views.decisions.private import SAY, as_read
@@ -40,7 +41,7 @@ def test_whoever_presides_is_asked_with_buttons_that_carry_the_conflict():
         ("conflict.rule.speak", "C000000001"),
         ("conflict.rule.withdraw", "C000000001"),
         ("conflict.rule.send-alternate", "C000000001"),
-        ("decision.needed", brief.id),
+        ("decision.needed", brief.decision.id),
     ]
 
 
@@ -123,7 +124,7 @@ def test_a_proxy_request_says_who_asks_on_what_and_until_when():
         "Rhydfelin Cluster · Voting closes Tue 1 Dec 2026, 5pm",
         "You would decide how to cast Tomos’s vote.",
     ]
-    confidential = RENDER["proxy-offer"](replace(brief, confidential="Staff"), {"proxy": "P000000001"}, SAY)
+    confidential = RENDER["proxy-offer"](vary(brief, confidential="Staff"), {"proxy": "P000000001"}, SAY)
     assert "Wound-care" not in confidential.text + str(confidential.blocks[0])
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice
+from bot.services.read_models.decision import RecordingBrief
 from bot.text import words
 from bot.views.messages import RENDER, render
 from tests.support.views import briefs as b
@@ -24,7 +25,7 @@ def with_choices(choice: str, state: str):
         reader=b.reader(),
         proxies=tuple(given),
         chosen={"P2": (Choice(choice), "7Q3F-2K")},
-        recorded=(b.recorded(evidence=f"She said: {choice}"),),
+        recording=RecordingBrief(votes=(b.recorded(evidence=f"She said: {choice}"),)),
     )
 
 

@@ -70,7 +70,7 @@ def test_a_member_who_may_send_somebody_is_told_so_with_the_button():
 
 
 def test_nobody_is_let_in_instead_of_an_alternate_with_a_conflict():
-    brief = b.opened(conflicts=(b.conflict(of_member=False),))
+    brief = b.opened(conflicts=(b.conflict(bars_seat=False),))
     _, tapped = said("conflict-ruling", brief, {"conflict": "C000000001"})
     assert tapped == ["conflict.rule.take-part", "conflict.rule.speak", "conflict.rule.withdraw", "decision.needed"]
 

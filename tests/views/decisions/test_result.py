@@ -12,7 +12,7 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
 from bot.services.common.redaction import redact
-from bot.services.read_models.decision import Via
+from bot.services.read_models.decision import RatifyingBrief, SigningBrief, Via
 from bot.views.decisions.card import card
 from bot.views.decisions.result import choices, result, told_once
 from bot.views.decisions.ties import explain_tie
@@ -64,7 +64,9 @@ def test_what_was_not_met_is_the_first_reason_of_a_decision_that_was_lost():
 
 def test_the_meeting_that_has_come_is_said_to_have_been_asked_and_no_later_one():
     later = replace(b.MEETING, held_at=b.MEETING.held_at + timedelta(days=28))
-    brief = b.closed(outcome=carried(signed=True), asked_meeting=b.MEETING, next_meeting=later)
+    brief = b.closed(
+        outcome=carried(signed=True), ratifying=RatifyingBrief(asked_meeting=b.MEETING), next_meeting=later
+    )
     text = result(brief, SAY).text
     assert "subject to ratification on Thu 14 Jan 2027" in text
     assert "Feb" not in text
@@ -165,7 +167,7 @@ def ended(how, waits=(), **counts):
 
 STATES = {
     "unsigned": (
-        {"outcome": carried(), "signatories": ("U0SIGNATORY",)},
+        {"outcome": carried(), "signing": SigningBrief(signatories=("U0SIGNATORY",))},
         ["⏳ Carried, not yet final", FIGURES, "Do not spend until this is signed."],
         ["1. Alun Griffiths to sign by Tue 8 Dec", "2. Cluster to ratify on Thu 14 Jan"],
     ),

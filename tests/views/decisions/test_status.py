@@ -78,7 +78,7 @@ def test_a_status_says_whether_money_can_be_spent(standing, may_act, text, found
 
 
 class _Line:
-    corrected_as = None
+    decision = line("Clinic").decision
 
     def __init__(self, standing):
         self.status = standing

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import dataclasses
-
 import pytest
 
 from bot.rules.facts.findings import Outcome, Result, Waiting
 from bot.rules.facts.record import Channel
 from bot.views.messages import RENDER
 from tests.support.views import briefs as b
+from tests.support.views.handed_in import vary
 from tests.support.views.reading import read
 from tests.views.decisions.seeking import SAY, message
 
@@ -67,7 +66,7 @@ def test_members_read_that_they_were_voting_on_the_same_matter():
 
 def test_what_the_members_vote_on_keeps_its_card():
     assert "Closed 1 Dec 2026 · Carried" in "\n".join(read(RENDER["card"](b.closed(), {}, SAY).blocks))
-    withheld = dataclasses.replace(urgent(), withheld=True, confidential="A person is named.", text="", reason="")
+    withheld = vary(urgent(), withheld=True, confidential="A person is named.", text="", reason="")
     assert RENDER["matter-told"](withheld, {}, SAY) is None
     assert "A person is named" in message("card", withheld)[0]
 

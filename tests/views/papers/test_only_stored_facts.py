@@ -15,6 +15,7 @@ from bot.views.papers.minutes import minutes, note
 from bot.views.votes.decided import render_modal
 from storage.facts import InError, ItemState, MinutesState, SittingState
 from tests.support.views import briefs
+from tests.support.views.handed_in import vary
 from tests.support.views.meetings import meeting_briefs as at
 from tests.support.views.papers.reading import lines
 from tests.support.views.reading import read
@@ -85,6 +86,8 @@ def test_a_note_does_not_deny_decisions_that_its_reader_may_not_see():
 )
 def test_a_members_own_choice_is_not_a_ruling(ruling, in_error, expected):
     conflict = briefs.conflict(ruling=ruling)
-    text = explain(briefs.closed(conflicts=(replace(conflict, ruled_by=conflict.declared_by, in_error=in_error),)))
+    text = explain(
+        briefs.closed(conflicts=(vary(conflict, ruled_by=conflict.declaration.declared_by, in_error=in_error),))
+    )
     assert expected in text
     assert "ruled that" not in text

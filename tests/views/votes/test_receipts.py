@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.rules.facts.record import Ruling
+from bot.services.read_models.decision import RecordingBrief
 from bot.text import words
 from bot.views.votes.receipts import receipt, render_own_vote
 from tests.support.views import briefs as b
@@ -51,7 +52,9 @@ def test_check_my_vote_offers_the_buttons_only_to_someone_who_can_vote():
 
 
 def test_check_my_vote_says_who_recorded_it():
-    brief = b.opened(reader=VOTER, recorded=(b.recorded(),), taken_down=frozenset({CAST["ballot"]}))
+    brief = b.opened(
+        reader=VOTER, recording=RecordingBrief(votes=(b.recorded(),), taken_down=frozenset({CAST["ballot"]}))
+    )
     drawn = render_own_vote(brief, NOW)
     assert read(drawn.blocks)[1] == "@U0DEVELOPMENTMANAGER recorded your vote as For (by phone)."
     assert list_actions(drawn) == ["vote.object", "vote.change"]

@@ -79,7 +79,11 @@ def test_nobody_is_told_their_own_name():
     ],
 )
 def test_a_button_does_what_can_be_done_instead_and_stands_only_where_it_works(code, brief, tapped):
-    facts = {"ref": brief.ref, "closes_at": "2026-12-01T17:00:00+00:00", "closed_at": "2026-12-01T17:00:00+00:00"}
+    facts = {
+        "ref": brief.decision.ref,
+        "closes_at": "2026-12-01T17:00:00+00:00",
+        "closed_at": "2026-12-01T17:00:00+00:00",
+    }
     assert refusal(code, brief, **facts)[1] == tapped
 
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.facts.record import Channel
+from bot.services.read_models.decision import RatifyingBrief
 from bot.views.messages import RENDER
 from bot.views.votes import explanation as pages
 from tests.support.views import briefs as b
@@ -90,7 +91,9 @@ def test_no_one_is_asked_to_sign_what_a_meeting_has_ended(signature):
     ],
 )
 def test_the_prompts_at_and_after_the_meeting(data, opening, offered):
-    lines, actions, _ = as_read("ratification-prompt", b.closed(asked_meeting=b.MEETING), {**AFTER, **data})
+    lines, actions, _ = as_read(
+        "ratification-prompt", b.closed(ratifying=RatifyingBrief(asked_meeting=b.MEETING)), {**AFTER, **data}
+    )
     assert (lines, actions) == ([*opening, TITLE, REF], offered)
 
 

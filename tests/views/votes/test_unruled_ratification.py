@@ -7,6 +7,7 @@ import dataclasses
 import pytest
 
 from bot.rules.facts.findings import Finding
+from bot.services.read_models.decision import RatifyingBrief
 from bot.services.record.awaited_rulings import Answered
 from bot.text import words
 from bot.views.decisions.result import result
@@ -29,8 +30,9 @@ def answered(finding=NEEDED, at=b.MEETING) -> Answered:
     return Answered(answer=b.ratification(vote=VOTE), meeting=at, vote=VOTE, finding=finding, people={})
 
 
-def waiting(**changes):
-    return b.closed(**{"answered": answered(), "conflicts": (b.conflict(),), "asked_meeting": b.MEETING, **changes})
+def waiting(finding=NEEDED, asked=b.MEETING, **changes):
+    ratifying = RatifyingBrief(answered=answered(finding), asked_meeting=asked)
+    return b.closed(**{"ratifying": ratifying, "conflicts": (b.conflict(),), **changes})
 
 
 def told(kind, brief, **data):
@@ -57,12 +59,10 @@ def test_whoever_recorded_the_answer_is_asked_nothing_until_it_falls_short():
     text, acts = told("ratification-prompt", waiting(), meeting="M0")
     assert "It depends on a ruling" in text
     assert acts == []
-    text, acts = told("ratification-prompt", waiting(answered=answered(SHORT)), meeting="M0")
+    text, acts = told("ratification-prompt", waiting(SHORT), meeting="M0")
     assert "does not count. 5 took part" in text
     assert acts == ["ratification.record"]
-    text, acts = told(
-        "ratification-prompt", waiting(asked_meeting=dataclasses.replace(b.MEETING, id="M1")), meeting="M1"
-    )
+    text, acts = told("ratification-prompt", waiting(asked=dataclasses.replace(b.MEETING, id="M1")), meeting="M1")
     assert "go ahead?" in text
     assert len(acts) == 2
 

@@ -39,6 +39,6 @@ async def leave_waiting(world, who=PEOPLE["dental"], **changes):
     decision = await start(world, **BID, amount="6000", **changes)
     await world.votes(decision, (*EIGHT, "dental"))
     conflict = await declare(world, decision, who)
-    await world.close(decision, (await world.brief(decision)).closes_at)
+    await world.close(decision, (await world.brief(decision)).decision.closes_at)
     assert await get_state(world, decision) == "ruling"
     return decision, conflict

@@ -35,7 +35,7 @@ async def settle(world, decision, tmp_path, *, waits):
     await world.close(decision)
     assert (await get_result(world, decision) == WAITING) is waits
     if waits:
-        accepted(await answer(world, (await world.brief(decision)).confirmers[0], decision))
+        accepted(await answer(world, (await world.brief(decision)).confirming.confirmers[0], decision))
     assert await audit(world, tmp_path) == ""
     outcome = (await world.brief(decision)).outcome
     return outcome.result, outcome.votes_for, outcome.needed, outcome.base

@@ -22,7 +22,7 @@ async def start(world, **changes):
 
 async def finish(world, decision, choice=Choice.FOR, seats=SEATS):
     await world.votes(decision, seats, choice)
-    await world.close(decision, (await world.brief(decision)).closes_at)
+    await world.close(decision, (await world.brief(decision)).decision.closes_at)
     return decision
 
 

@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from bot.interview.documents.read import read_text
 from bot.rules.editing.edit import TOPICS, Written, edit_rule, list_questions
 from bot.rules.terms.reading import read_terms
+from bot.services.read_models.decision import UncheckedBrief
 from bot.services.record.unchecked_rules import HeldResult
 from bot.views.bodies import rule_clauses, rule_forms, your_rules
 from bot.views.decisions import unchecked_rules
-from storage.facts import Decision
 from tests.support.services.world import FILL
 from tests.support.views import briefs as b
 from tests.support.views.body_briefs import DATA, SAY, brief
+from tests.support.views.handed_in import vary
 
 
 def write_rules(own):
@@ -24,24 +23,8 @@ def write_rules(own):
 def hold(own):
     written = write_rules(own)
     closed = b.closed(title=own, terms=read_terms(written.data, written.fill))
-    names = (
-        "id",
-        "ref",
-        "title",
-        "text",
-        "amount_pence",
-        "decision_class",
-        "channel",
-        "opened_by",
-        "opened_at",
-        "zone",
-    )
-    decision = Decision(
-        **dict.fromkeys(("team", "body", "terms", "text_sha", "electorate_sha"), "X"),
-        **{name: getattr(closed, name) for name in names},
-    )
-    held = HeldResult(decision=decision, outcome=b.CARRIED, rules=closed.terms.unchecked)
-    return replace(closed, rules_to_confirm=(held,))
+    held = HeldResult(decision=closed.decision, outcome=b.CARRIED, rules=closed.terms.unchecked)
+    return vary(closed, unchecked=UncheckedBrief(to_confirm=(held,)))
 
 
 def messages(own):
