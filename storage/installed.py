@@ -10,44 +10,44 @@ from sqlalchemy import and_, bindparam, delete, insert, or_, select, update
 
 from storage import tables as t
 from storage.database.connection import DbConnection, Prepared
+from storage.facts.base import columns_of, table_of
 from storage.facts.installed import Installed
 from storage.queries import organisations
 from storage.queries.outbox import PENDING
 from storage.queries.outbox import TABLE as OUTBOX
-from storage.queries.row_mapper import RowMapper
+from storage.queries.scope import build_insert
 
 ABSENT = "not installed"
 """The reason recorded on an outbox message whose workspace has uninstalled the app."""
-INSTALLED = RowMapper(Installed, t.Installations, by="team")
-_installation = INSTALLED.table.c
-_states = t.table_of(t.InstallStates)
-_FIND = Prepared(select(*INSTALLED.columns).where(_installation.team == bindparam("team")))
+_installation = table_of(Installed).c
+_states = table_of(t.InstallStates)
+_FIND = Prepared(select(*columns_of(Installed)).where(_installation.team == bindparam("team")))
 _SELECT_ACTIVE = Prepared(
-    select(*INSTALLED.columns).where(_installation.ended_at.is_(None)).order_by(_installation.team)
+    select(*columns_of(Installed)).where(_installation.ended_at.is_(None)).order_by(_installation.team)
 )
-_DELETE = Prepared(delete(INSTALLED.table).where(_installation.team == bindparam("by_team")))
+_DELETE = Prepared(delete(table_of(Installed)).where(_installation.team == bindparam("by_team")))
 _shares_token = and_(_installation.organisation == bindparam("by_team"), _installation.sealed == "")
 _SELECT_SHARING = Prepared(select(_installation.team).where(_shares_token).order_by(_installation.team))
-_end = update(INSTALLED.table).where(_installation.ended_at.is_(None)).values(ended_at=bindparam("at"), sealed="")
+_end = update(table_of(Installed)).where(_installation.ended_at.is_(None)).values(ended_at=bindparam("at"), sealed="")
 _END = Prepared(_end.where(_installation.team == bindparam("by_team")))
 _END_IF_UNCHANGED = Prepared(
     _end.where(_installation.team == bindparam("by_team"), _installation.sealed == bindparam("by_sealed"))
 )
 _END_SHARING = Prepared(_end.where(_shares_token))
-_RESUME_SHARING = Prepared(update(INSTALLED.table).where(_shares_token).values(ended_at=None))
+_RESUME_SHARING = Prepared(update(table_of(Installed)).where(_shares_token).values(ended_at=None))
 _LEASE_TOKENS = Prepared(
-    update(INSTALLED.table)
+    update(table_of(Installed))
     .where(_installation.team == bindparam("by_team"), _installation.sealed == bindparam("by_sealed"))
     .where(or_(_installation.renewed_until.is_(None), _installation.renewed_until < bindparam("now")))
     .values(renewed_until=bindparam("until"))
 )
 _SAVE_TOKENS = Prepared(
-    update(INSTALLED.table)
+    update(table_of(Installed))
     .where(_installation.team == bindparam("by_team"), _installation.ended_at.is_(None))
     .values(sealed=bindparam("sealed"), expires_at=bindparam("expires_at"), renewed_until=None)
 )
 _REPLACE_ENCRYPTION = Prepared(
-    update(INSTALLED.table)
+    update(table_of(Installed))
     .where(_installation.team == bindparam("by_team"), _installation.sealed == bindparam("by_sealed"))
     .values(sealed=bindparam("sealed"))
 )
@@ -81,12 +81,12 @@ class Installations:
 
     async def find(self, team: str) -> Installed | None:
         """Return the installation for a workspace or organisation, even if it has been uninstalled."""
-        installation: Installed | None = await self._read(lambda link: INSTALLED.one(link, _FIND, team=team))
+        installation: Installed | None = await self._read(lambda link: link.fact(Installed, _FIND, team=team))
         return installation
 
     async def all(self) -> tuple[Installed, ...]:
         """Return all active installations."""
-        installations: tuple[Installed, ...] = await self._read(lambda link: INSTALLED.all(link, _SELECT_ACTIVE))
+        installations: tuple[Installed, ...] = await self._read(lambda link: link.facts(Installed, _SELECT_ACTIVE))
         return installations
 
     async def save(self, installed: Installed) -> None:
@@ -98,7 +98,7 @@ class Installations:
 
         def work(link: DbConnection) -> None:
             link.change(_DELETE, by_team=installed.team)
-            INSTALLED.add(link, installed)
+            link.run(build_insert(Installed), vars(installed))
             link.change(_RESUME_SHARING, by_team=installed.team)
             for (team,) in [(installed.team,), *link.rows(_SELECT_SHARING, by_team=installed.team)]:
                 link.change(_RELEASE_MESSAGES, by_team=team, now=installed.installed_at)

@@ -28,12 +28,10 @@ from storage.migrations import migrate, read_revisions
 from storage.queries import everywhere, inbox, limits, next_check, outbox
 from storage.queries.channels import PRACTICES_OVER
 from storage.queries.claiming import backlog, claim, list_retried_emails, next_message_at
-from storage.queries.decisions import DECISIONS
 from storage.queries.deliveries import is_timed_delivery, record_delivery
 from storage.queries.feeds import feed_of
 from storage.queries.heartbeat import record_heartbeat
 from storage.queries.log import lock_head
-from storage.queries.people import BODIES
 from storage.queries.redraws import SUMMARY, mark_announced, mark_linked
 from storage.queries.repeated_requests import retire_earlier_requests, retire_request
 from storage.queries.restoring import read_holds
@@ -247,7 +245,7 @@ class Store:
 
     async def bodies(self) -> tuple[Body, ...]:
         """Return the bodies of all tenants."""
-        return await self._read(lambda link: BODIES.all(link, everywhere.BODIES))
+        return await self._read(lambda link: link.facts(Body, everywhere.BODIES))
 
     async def busy_officers(self, bodies: int) -> list[tuple[str, str]]:
         """Return `(team, person)` for everyone who holds an office in more than this many bodies."""
@@ -434,7 +432,7 @@ class Store:
         return database_time + self._offset()
 
     async def _decisions(self, statement: Prepared, **values: datetime) -> tuple[Decision, ...]:
-        return await self._read(lambda link: DECISIONS.all(link, statement, **values))
+        return await self._read(lambda link: link.facts(Decision, statement, **values))
 
     async def _write(self, work: Work[R], *, repeatable: bool) -> R:
         self._require_running()

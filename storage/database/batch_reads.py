@@ -8,7 +8,7 @@ them, and the rest are answered from a cache. A read transaction sees one snapsh
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cache
 from typing import Any, TypeVar
@@ -32,8 +32,9 @@ from sqlalchemy.sql.operators import eq
 from sqlalchemy.sql.visitors import iterate, replacement_traverse
 
 from storage.database.connection import DbConnection, Driver, Prepared
+from storage.facts.base import Fact
 
-F = TypeVar("F")
+F = TypeVar("F", bound=Fact)
 _CacheKey = tuple[object, ...]
 ALIKE = "alike"
 """The bind parameter that holds a batch's IDs."""
@@ -121,13 +122,13 @@ class BatchReadConnection(DbConnection):
         rows = self.rows(statement, **values)
         return rows[0] if rows else None
 
-    def facts(self, statement: Prepared, make: Callable[[Sequence[Any]], F], **values: Any) -> tuple[F, ...]:
+    def facts(self, model: type[F], statement: Prepared, /, **values: Any) -> tuple[F, ...]:
         if not self._batches:
-            return super().facts(statement, make, **values)
-        key = (statement, make, *values.items())
+            return super().facts(model, statement, **values)
+        key = (statement, model, *values.items())
         facts: tuple[F, ...] | None = self._facts.get(key)
         if facts is None:
-            facts = self._facts[key] = tuple(map(make, self.rows(statement, **values)))
+            facts = self._facts[key] = tuple(map(model.from_row, self.rows(statement, **values)))
         return facts
 
     def _load(self, statement: Prepared, values: dict[str, Any]) -> None:

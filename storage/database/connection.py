@@ -18,8 +18,9 @@ from sqlalchemy.sql.visitors import iterate
 from sqlalchemy.types import TypeEngine
 
 from storage.columns import Instant, Words
+from storage.facts.base import Fact
 
-F = TypeVar("F")
+F = TypeVar("F", bound=Fact)
 Converter = Callable[[Any], Any]
 Place = tuple[str, ...]
 """Identifies a row that many transactions write, such as `("log", team, origin)`."""
@@ -251,9 +252,14 @@ class DbConnection:
         rows, ready = cursor.fetchall(), statement.ready(self.dialect)
         return ready.read_all(rows) if ready.results else rows
 
-    def facts(self, statement: Prepared, make: Callable[[Sequence[Any]], F], **values: Any) -> tuple[F, ...]:
-        """Run a query and convert each row with `make`."""
-        return tuple([make(row) for row in self.rows(statement, **values)])
+    def facts(self, model: type[F], statement: Prepared, /, **values: Any) -> tuple[F, ...]:
+        """Run a query and build a fact from each row."""
+        return tuple(map(model.from_row, self.rows(statement, **values)))
+
+    def fact(self, model: type[F], statement: Prepared, /, **values: Any) -> F | None:
+        """Return the first fact that a query finds, or None."""
+        facts = self.facts(model, statement, **values)
+        return facts[0] if facts else None
 
     def row(self, statement: Prepared, **values: Any) -> tuple[Any, ...] | None:
         """Return the first row of a query, or None."""

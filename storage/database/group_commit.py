@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
 from typing import Any, TypeVar
 
 from sqlalchemy import Dialect
 
 from storage.database.connection import DbConnection, Driver, Place, Prepared
+from storage.facts.base import Fact
 
-F = TypeVar("F")
+F = TypeVar("F", bound=Fact)
 _DeferredWrite = tuple[Prepared, dict[str, Any]]
 _CacheKey = tuple[Prepared, object, tuple[tuple[str, Any], ...]]
 MAX_CACHED = 4_096
@@ -88,15 +88,15 @@ class GroupCommitConnection(DbConnection):
             rows = cache[key] = super().rows(statement, **values)
         return rows
 
-    def facts(self, statement: Prepared, make: Callable[[Sequence[Any]], F], **values: Any) -> tuple[F, ...]:
+    def facts(self, model: type[F], statement: Prepared, /, **values: Any) -> tuple[F, ...]:
         ready = statement.ready(self.dialect)
         if ready.reads is None:
-            return super().facts(statement, make, **values)
+            return super().facts(model, statement, **values)
         cache = self._cache.for_table(ready.reads)
-        key = (statement, make, tuple(values.items()))
+        key = (statement, model, tuple(values.items()))
         facts: tuple[F, ...] | None = cache.get(key)
         if facts is None:
-            facts = cache[key] = tuple([make(row) for row in super().rows(statement, **values)])
+            facts = cache[key] = tuple(map(model.from_row, super().rows(statement, **values)))
         return facts
 
     def row(self, statement: Prepared, **values: Any) -> tuple[Any, ...] | None:

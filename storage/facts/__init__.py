@@ -1,6 +1,6 @@
-"""The dataclasses that queries return and accept. The most used are re-exported here.
+"""The stored rows, one module for each subject. The most used are re-exported here.
 
-They contain no SQL. Their table definitions belong in `storage.tables`.
+Each row is declared once, as a frozen SQLModel data model. Its `table=True` subclass adds the constraints and indexes.
 """
 
 from __future__ import annotations

@@ -2,32 +2,35 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import TYPE_CHECKING
+
+from sqlalchemy import Index, Text, UniqueConstraint
+
+from storage.columns import Instant, Words
+from storage.facts.base import Fact, Numbered, column, owned
 
 if TYPE_CHECKING:
     from storage.facts import Meeting
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Absence:
+class Absence(Fact):
     team: str
     id: str
     body: str
     person: str
-    begins_at: datetime
-    ends_at: datetime | None = None
+    begins_at: datetime = column(Instant())
+    ends_at: datetime | None = column(Instant(), default=None)
     """The exclusive end of the period. Without one, it lasts until the member is back."""
     recorded_by: str
     """The member, or the officer who recorded it for them."""
-    reason: str = ""
+    reason: str = column(Text(), default="")
     cover: str | None = None
     """The ID of the mandate that the member arranged with it. The absence outlasts its cover."""
     meetings: str = ""
     """The IDs of the meetings for which it sent apologies, separated by commas."""
-    ended_at: datetime | None = None
+    ended_at: datetime | None = column(Instant(), default=None)
     """When the member came back or left, if that cut it short."""
 
     @property
@@ -50,6 +53,10 @@ class Absence:
         return self.includes(meeting.held_at) and meeting.id not in self.meeting_ids
 
 
+class Absences(Absence, Numbered, table=True):
+    __table_args__ = (UniqueConstraint("team", "id"), owned("bodies", "body"), Index(None, "team", "body"))
+
+
 class CoverAnswer(StrEnum):
     AWAY = "away"
     """The absence, apologies or ruling was entered, so a named deputy may be called."""
@@ -68,8 +75,7 @@ class CoverAnswer(StrEnum):
     CLOSED = "closed"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class CoverChoice:
+class CoverChoice(Fact):
     """One entry about a member's cover. `subject` is the ID of an absence, meeting, vote, interest or committee."""
 
     team: str
@@ -77,8 +83,12 @@ class CoverChoice:
     body: str
     member: str
     subject: str
-    answer: CoverAnswer
+    answer: CoverAnswer = column(Words(CoverAnswer))
     deputy: str | None = None
     authority: bool | None = None
     said_by: str
-    at: datetime
+    at: datetime = column(Instant())
+
+
+class CoverChoices(CoverChoice, Numbered, table=True):
+    __table_args__ = (UniqueConstraint("team", "id"), owned("bodies", "body"), Index(None, "team", "subject"))

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
+from sqlalchemy import Index, UniqueConstraint
+
 from bot.rules.facts.record import Choice
+from storage.columns import Document, Instant, Words
+from storage.facts.base import Fact, Numbered, column, flag, holds, owned, where
 
 
 class OfferState(StrEnum):
@@ -26,8 +29,7 @@ class MandateKind(StrEnum):
     PROXY = "proxy"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Mandate:
+class Mandate(Fact):
     """A nomination or proxy that lasts for one meeting, for a period, or until it is ended (standing).
 
     Each decision that opens while it lasts gets its own nomination or proxy, which refers to this mandate.
@@ -36,38 +38,38 @@ class Mandate:
     team: str
     id: str
     body: str
-    kind: MandateKind
+    kind: MandateKind = column(Words(MandateKind))
     seat: str
     """The seat that the alternate acts in, or that gives the proxy."""
     person: str
     """The alternate, or the member who holds the proxy."""
     given_by: str
-    given_at: datetime
+    given_at: datetime = column(Instant())
     holder: str | None = None
     """The seat that holds the proxy. None for an alternate, and for lodged votes whose proxy has no holder now."""
-    instruction: Choice | None = None
+    instruction: Choice | None = column(Words(Choice), default=None)
     """How the proxy must vote. None for a free proxy or an alternate."""
     authority: bool | None = None
     """Whether the alternate has delegated authority, or None if the terms do not ask."""
     rank: int = 1
     """The order in which the seat's alternates are asked."""
     meeting: str | None = None
-    begins_at: datetime | None = None
-    ends_at: datetime | None = None
+    begins_at: datetime | None = column(Instant(), default=None)
+    ends_at: datetime | None = column(Instant(), default=None)
     """The exclusive end of the period. A period that has only `begins_at` lasts until the member is back."""
-    state: OfferState = OfferState.OFFERED
-    answered_at: datetime | None = None
-    ended_at: datetime | None = None
+    state: OfferState = column(Words(OfferState), default=OfferState.OFFERED)
+    answered_at: datetime | None = column(Instant(), default=None)
+    ended_at: datetime | None = column(Instant(), default=None)
     why: str = ""
     """Why it ended: `ended`, `replaced`, `returned`."""
-    return_asked_at: datetime | None = None
+    return_asked_at: datetime | None = column(Instant(), default=None)
     """When the member, back at the meeting, asked the chair's permission to take over again."""
     return_agreed_by: str | None = None
-    only_when_away: bool = False
+    only_when_away: bool = flag(default=False)
     """This only names the deputy, and covers nothing. Each absence has a mandate of its own."""
-    presumed: bool = False
+    presumed: bool = flag(default=False)
     """It took effect without an answer, as the deputy was named or the proxy has votes. It can still be declined."""
-    change_offered: bool = False
+    change_offered: bool = flag(default=False)
     """The member has been asked whether this standing deputy should act only when they are away."""
     recorded_by: str | None = None
     """The officer who recorded the absence, or lodged the proxy, for the member."""
@@ -102,8 +104,28 @@ class Mandate:
         return not (self.is_for_absence or self.only_when_away)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ProxyVote:
+class Mandates(Mandate, Numbered, table=True):
+    __table_args__ = (
+        UniqueConstraint("team", "id"),
+        owned("bodies", "body"),
+        owned("meetings", "meeting"),
+        Index(None, "team", "body", "kind"),
+        Index(None, "team", "person"),
+        holds("kind", "kind IN ('alternate', 'proxy')"),
+        holds("holder", "(kind = 'proxy') = (holder IS NOT NULL) AND (holder IS NULL OR holder <> seat)"),
+        holds(
+            "instruction", "instruction IS NULL OR (kind = 'proxy' AND instruction IN ('for', 'against', 'abstain'))"
+        ),
+        holds("rank", "rank >= 1"),
+        holds("scope", "meeting IS NULL OR (begins_at IS NULL AND ends_at IS NULL)"),
+        holds("period", "ends_at IS NULL OR begins_at IS NULL OR begins_at < ends_at"),
+        holds("state", "state IN ('offered', 'accepted', 'declined', 'ended')"),
+        holds("answered", "state IN ('offered', 'ended') OR answered_at IS NOT NULL"),
+        holds("ended", "(state = 'ended') = (ended_at IS NOT NULL) AND (state = 'ended') = (why <> '')"),
+    )
+
+
+class ProxyVote(Fact):
     """A vote cast by the holder of a free proxy. Only the `live` vote counts, but the others stay on record."""
 
     team: str
@@ -114,16 +136,27 @@ class ProxyVote:
     seat: str
     """The seat that gave the proxy."""
     cast_by: str
-    choice: Choice
-    cast_at: datetime
+    choice: Choice = column(Words(Choice))
+    cast_at: datetime = column(Instant())
     action_ts: str = ""
     live: bool = True
     ended: str = ""
     """Why the vote no longer counts: `superseded` or `recused`."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class LodgedProxy:
+class ProxyVotes(ProxyVote, Numbered, table=True):
+    __table_args__ = (
+        UniqueConstraint("team", "decision", "id"),
+        owned("decisions", "decision"),
+        owned("proxies", "proxy"),
+        holds("choice", "choice IN ('for', 'against', 'abstain')"),
+        holds("live", "live = (ended = '')"),
+        where("live", "uq_proxyvotes_live", "team", "proxy", unique=True),
+        Index(None, "team", "decision"),
+    )
+
+
+class LodgedProxy(Fact):
     """A proxy for one decision. It is void if the text changes, and the member's own ballot replaces it.
 
     Without an `instruction` it is a free proxy, which counts as a vote once its holder has chosen (`ProxyVote`).
@@ -137,11 +170,11 @@ class LodgedProxy:
     holder: str
     """The seat that holds the proxy. It is empty, with `holder_person`, if a lodged vote has no holder."""
     holder_person: str
-    instruction: Choice | None
+    instruction: Choice | None = column(Words(Choice))
     lodged_by: str
-    lodged_at: datetime
-    state: OfferState = OfferState.OFFERED
-    answered_at: datetime | None = None
+    lodged_at: datetime = column(Instant())
+    state: OfferState = column(Words(OfferState), default=OfferState.OFFERED)
+    answered_at: datetime | None = column(Instant(), default=None)
     mandate: str | None = None
     """The ID of the mandate that this proxy was derived from, if any."""
     set_aside_by: str | None = None
@@ -157,14 +190,27 @@ class LodgedProxy:
         return bool(self.is_binding and self.unconfirmed_from) and self.instruction is None
 
 
+class Proxies(LodgedProxy, Numbered, table=True):
+    __table_args__ = (
+        UniqueConstraint("team", "id"),
+        owned("decisions", "decision"),
+        Index(None, "team", "decision"),
+        Index(None, "team", "lodged_by"),
+        where("state = 'accepted'", "uq_proxies_accepted", "team", "decision", "grantor", unique=True),
+        holds("holder", "grantor <> holder"),
+        holds("instruction", "instruction IN ('for', 'against', 'abstain')"),
+        holds("state", "state IN ('offered', 'accepted', 'declined', 'ended')"),
+        holds("answered", "state IN ('offered', 'ended') OR answered_at IS NOT NULL"),
+    )
+
+
 FREE, NO_VOTE = "free", "none"
 """Besides a `Choice`, what a proxy can be on an agenda item: its holder decides, or it casts no vote."""
 ASSUMED = "assumed"
 """No vote stands without the member's word, because their For was not given on the business as it now is."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ProxyInstruction:
+class ProxyInstruction(Fact):
     """A member's vote on one agenda item. It outlasts its `mandate`. A change is a new row."""
 
     team: str
@@ -177,7 +223,7 @@ class ProxyInstruction:
     """The member who gives the proxy."""
     answer: str
     """A `Choice`, `FREE` or `NO_VOTE`. It is empty to take back the same author's earlier answer."""
-    at: datetime
+    at: datetime = column(Instant())
     recorded_by: str | None = None
     """The officer who lodged it for the member."""
     received: str | None = None
@@ -185,5 +231,9 @@ class ProxyInstruction:
     """How and when it reached that officer."""
     needs_confirmation: bool = False
     """A result that depends on it waits for the member."""
-    titles: Mapping[str, str] | None = None
+    titles: Mapping[str, str] | None = column(Document(), default=None)
     """The titles that the item and its parts had when it was lodged, by ID. None before 0.5.0."""
+
+
+class ProxyInstructions(ProxyInstruction, Numbered, table=True):
+    __table_args__ = (owned("meetings", "meeting"), UniqueConstraint("team", "id"), Index(None, "team", "meeting"))

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from sqlmodel import Field
+
+from storage.facts.base import Fact, owned
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class AnnouncedState:
+class AnnouncedState(Fact):
     """The state is kept only to notice a change that needs a new message. It never says how a decision stands."""
 
-    team: str
-    decision: str
+    team: str = Field(primary_key=True)
+    decision: str = Field(primary_key=True)
     version: int = 0
     """How many times it has been stored."""
     allows_spending: bool | None = None
@@ -19,3 +20,9 @@ class AnnouncedState:
     wants_casting_vote: bool = False
     wants_amount: bool = False
     """Whether the question of how much was already committed is open."""
+
+    id_field = "decision"
+
+
+class AnnouncedStates(AnnouncedState, table=True):
+    __table_args__ = (owned("decisions", "decision"),)

@@ -2,9 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
+
+from sqlalchemy import Index, Text, UniqueConstraint
+from sqlmodel import Field
+
+from storage.columns import Instant, Words
+from storage.facts.base import Fact, Numbered, column, flag, holds, owned
 
 
 class InvitationState(StrEnum):
@@ -38,26 +43,28 @@ class CopyWay(StrEnum):
     HAND = "hand"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Moving:
+class Moving(Fact):
     """A change to the date of a meeting or, if `was` equals `held`, only to its venue. Append-only."""
 
     team: str
     id: str
     meeting: str
-    was: datetime
-    held: datetime
+    was: datetime = column(Instant())
+    held: datetime = column(Instant())
     moved_by: str
-    reason: str
-    at: datetime
+    reason: str = column(Text())
+    at: datetime = column(Instant())
 
     @property
     def is_new_date(self) -> bool:
         return self.was != self.held
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Sending:
+class Movings(Moving, Numbered, table=True):
+    __table_args__ = (owned("meetings", "meeting"), UniqueConstraint("team", "id"), Index(None, "team", "meeting"))
+
+
+class Sending(Fact):
     """A statement of whether a member sent a deputy whom they had not nominated. Append-only."""
 
     team: str
@@ -69,13 +76,17 @@ class Sending:
     said_by: str
     sent: bool | None
     """The member's answer, or None if only the person running the meeting says that the deputy was sent."""
-    at: datetime
-    attends: bool = False
+    at: datetime = column(Instant())
+    attends: bool = flag(default=False)
     """Whether the deputy was sent only to attend, and not to vote."""
     stand_in: str | None = None
     """The person's own seat, if they are a member whom the Chair nominated. They then chair, and keep that seat."""
     is_withdrawn: bool | None = None
     """The nomination was recorded by mistake, and another took its place before the Chair had answered."""
+
+
+class Sendings(Sending, Numbered, table=True):
+    __table_args__ = (owned("meetings", "meeting"), UniqueConstraint("team", "id"), Index(None, "team", "meeting"))
 
 
 class Denies(StrEnum):
@@ -105,8 +116,7 @@ class Claim(StrEnum):
 VOTE_CLAIMS = (Claim.FOR, Claim.AGAINST, Claim.ABSTAIN, Claim.NONE)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Denial:
+class Denial(Fact):
     """A member's objection to how they were counted on a decision at a meeting. The latest row applies."""
 
     team: str
@@ -115,9 +125,9 @@ class Denial:
     decision: str
     seat: str
     person: str
-    said: Denies
-    words: str
-    at: datetime
+    said: Denies = column(Words(Denies))
+    words: str = column(Text())
+    at: datetime = column(Instant())
     recorded_by: str | None = None
     """The officer who said that the person was never there. None if it is the person's own word."""
     settled_by: str | None = None
@@ -137,8 +147,17 @@ class Denial:
         return "corrected" if self.recorded_by else self.said.value
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Chairing:
+class Denials(Denial, Numbered, table=True):
+    __table_args__ = (
+        owned("meetings", "meeting"),
+        owned("decisions", "decision"),
+        UniqueConstraint("team", "id"),
+        Index(None, "team", "decision"),
+        holds("said", "said IN ('absent', 'agreeing', 'nothing')"),
+    )
+
+
+class Chairing(Fact):
     """The seat whose occupant chairs a meeting from a given time. Append-only."""
 
     team: str
@@ -146,49 +165,73 @@ class Chairing:
     meeting: str
     seat: str
     said_by: str
-    at: datetime
+    at: datetime = column(Instant())
     item: str | None = None
     """The one agenda item for which the chair was handed over, or None if it is for the whole meeting."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class InvitationChange:
+class Chairings(Chairing, Numbered, table=True):
+    __table_args__ = (owned("meetings", "meeting"), UniqueConstraint("team", "id"), Index(None, "team", "meeting"))
+
+
+class InvitationChange(Fact):
     """The withdrawal or renewal of an invitation. The latest row applies."""
 
     team: str
     id: str
     meeting: str
     invitation: str
-    state: InvitationState
+    state: InvitationState = column(Words(InvitationState))
     person: str
     """The person who made the change."""
-    at: datetime
+    at: datetime = column(Instant())
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Pass:
+class InvitationChanges(InvitationChange, Numbered, table=True):
+    __table_args__ = (
+        owned("meetings", "meeting"),
+        owned("invitations", "invitation"),
+        UniqueConstraint("team", "id"),
+        Index(None, "team", "meeting"),
+        holds("state", "state IN ('taken-back', 'renewed')"),
+    )
+
+
+class Pass(Fact):
     """A guest's temporary access to a channel around the time of their agenda items.
 
     `wanted` is whether the guest should be in the channel now.
     """
 
-    team: str
-    id: str
+    team: str = Field(primary_key=True)
+    id: str = Field(primary_key=True)
     body: str
     meeting: str
     person: str
     channel: str
     wanted: bool
-    state: PassState
+    state: PassState = column(Words(PassState))
     why: str
     """Slack's error code if the change failed, otherwise empty."""
     turn: int
     """The number of requests to add or remove the guest, so that each request gets its own outbox message."""
-    changed_at: datetime
+    changed_at: datetime = column(Instant())
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class NothingDeclared:
+class Passes(Pass, table=True):
+    __table_args__ = (
+        owned("meetings", "meeting"),
+        owned("bodies", "body"),
+        UniqueConstraint("team", "meeting", "person"),
+        Index(None, "team", "body", "wanted"),
+        holds(
+            "state",
+            "state IN ('asked', 'entering', 'inside', 'there-before', 'barred', 'outside', 'stuck')",
+        ),
+    )
+
+
+class NothingDeclared(Fact):
     """A member's statement that they have no interests to declare at one meeting."""
 
     team: str
@@ -196,11 +239,14 @@ class NothingDeclared:
     meeting: str
     seat: str
     person: str
-    at: datetime
+    at: datetime = column(Instant())
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ViewShared:
+class NilReturns(NothingDeclared, Numbered, table=True):
+    __table_args__ = (owned("meetings", "meeting"), UniqueConstraint("team", "id"), Index(None, "team", "meeting"))
+
+
+class ViewShared(Fact):
     """A view that an absent member wants a meeting to hear. An empty `item` means the whole agenda."""
 
     team: str
@@ -209,19 +255,31 @@ class ViewShared:
     item: str
     seat: str
     person: str
-    words: str
-    at: datetime
+    words: str = column(Text())
+    at: datetime = column(Instant())
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class MinutesCopy:
+class ViewsShared(ViewShared, Numbered, table=True):
+    __table_args__ = (owned("meetings", "meeting"), UniqueConstraint("team", "id"), Index(None, "team", "meeting"))
+
+
+class MinutesCopy(Fact):
     """A record that a meeting's minutes were copied to a recipient, as the terms require."""
 
     team: str
     id: str
     meeting: str
-    recipient: str
+    recipient: str = column(Text())
     """A person in the workspace, or the stored name or address of an external contact."""
-    way: CopyWay
+    way: CopyWay = column(Words(CopyWay))
     copied_by: str
-    at: datetime
+    at: datetime = column(Instant())
+
+
+class MinutesCopies(MinutesCopy, Numbered, table=True):
+    __table_args__ = (
+        owned("meetings", "meeting"),
+        UniqueConstraint("team", "id"),
+        Index(None, "team", "meeting"),
+        holds("way", "way IN ('email', 'post', 'hand')"),
+    )

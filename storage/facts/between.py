@@ -2,9 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
+
+from sqlalchemy import Index, Text, UniqueConstraint
+from sqlmodel import Field
+
+from storage.columns import Instant, Words
+from storage.facts.base import Fact, Numbered, column, holds, owned
 
 
 class Asks(StrEnum):
@@ -27,8 +32,7 @@ class Became(StrEnum):
     REVIEWED = "reviewed"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ParentNamed:
+class ParentNamed(Fact):
     """A record that sets a body's parent. Rows are append-only, and the latest applies."""
 
     team: str
@@ -36,37 +40,56 @@ class ParentNamed:
     body: str
     parent: str
     """The ID of a body in this workspace. Empty for an external parent, which is known by `name`."""
-    name: str
-    email: str
+    name: str = column(Text())
+    email: str = column(Text())
     """The address of a contact at the parent, or empty if none is known."""
     named_by: str
-    at: datetime
+    at: datetime = column(Instant())
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class SentUp:
+class Parents(ParentNamed, Numbered, table=True):
+    __table_args__ = (
+        owned("bodies", "body"),
+        UniqueConstraint("team", "id"),
+        Index(None, "team", "body"),
+        holds("named", "parent <> '' OR name <> ''"),
+    )
+
+
+class SentUp(Fact):
     """A report, plan or set of minutes that a body sent to its parent."""
 
-    team: str
-    id: str
+    team: str = Field(primary_key=True)
+    id: str = Field(primary_key=True)
     body: str
     parent: str
     """Empty if the parent is outside the workspace."""
-    title: str
-    words: str
+    title: str = column(Text())
+    words: str = column(Text())
     """The full text that appears on the parent's agenda."""
-    asks: Asks
-    duty: str
+    asks: Asks = column(Words(Asks))
+    duty: str = column(Text())
     """The key of the duty that sending it completed, or empty."""
     sent_by: str
-    at: datetime
+    at: datetime = column(Instant())
     item: str = ""
     """The ID of its item on the parent's agenda. Empty until it is on an agenda."""
-    became: Became | None = None
-    became_at: datetime | None = None
-    own: str | None = None
+    became: Became | None = column(Words(Became), default=None)
+    became_at: datetime | None = column(Instant(), default=None)
+    own: str | None = column(Text(), default=None)
     """The part of `words` that the sender wrote. None in older rows, which did not store it separately."""
-    attention: str | None = None
+    attention: str | None = column(Text(), default=None)
     """The sender's description of what needs the parent's attention."""
-    concern: str | None = None
+    concern: str | None = column(Text(), default=None)
     """The sender's concerns about money or progress, and what is being done about them."""
+
+
+class SentUps(SentUp, table=True):
+    __table_args__ = (
+        owned("bodies", "body"),
+        Index(None, "team", "body"),
+        Index(None, "team", "parent"),
+        holds("asks", "asks IN ('approve', 'note', 'nothing', 'review')"),
+        holds("became", "became IN ('approved', 'not-approved', 'noted', 'discussed', 'reviewed')"),
+        holds("settled", "(became IS NULL) = (became_at IS NULL)"),
+    )

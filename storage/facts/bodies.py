@@ -3,9 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
+
+from sqlalchemy import ForeignKeyConstraint, Index, String, Text, UniqueConstraint
+from sqlmodel import Field
+
+from storage.columns import Document, Instant, Number, Words
+from storage.facts.base import Fact, Numbered, Row, column, holds, owned, where
 
 INTERVIEWED = ("document", "interview")
 """The sources of a draft whose terms are built by an interview."""
@@ -37,14 +42,13 @@ class AppointmentState(StrEnum):
     ENDED = "ended"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Draft:
+class Draft(Fact):
     """A body that is being set up or, if `body` is set, a new version of that body's terms."""
 
-    team: str
-    id: str
+    team: str = Field(primary_key=True)
+    id: str = Field(primary_key=True)
     started_by: str
-    started_at: datetime
+    started_at: datetime = column(Instant())
     body: str | None = None
     key: str = ""
     name: str = ""
@@ -55,47 +59,47 @@ class Draft:
     """Whether the channel is shared with another workspace."""
     source: str = ""
     """The name of the shipped terms that were chosen, or `own`."""
-    terms: Mapping[str, object] = field(default_factory=dict)
+    terms: Mapping[str, object] = column(Document(), default_factory=dict)
     """The terms as written, with their blanks unfilled. Empty until they are chosen."""
-    fill: Mapping[str, object] = field(default_factory=dict)
-    seats: Mapping[str, object] = field(default_factory=dict)
-    attendees: Mapping[str, object] = field(default_factory=dict)
-    officers: Mapping[str, object] = field(default_factory=dict)
+    fill: Mapping[str, object] = column(Document(), default_factory=dict)
+    seats: Mapping[str, object] = column(Document(), default_factory=dict)
+    attendees: Mapping[str, object] = column(Document(), default_factory=dict)
+    officers: Mapping[str, object] = column(Document(), default_factory=dict)
     """Maps each office to a list of people in this workspace."""
-    outside: Mapping[str, object] = field(default_factory=dict)
+    outside: Mapping[str, object] = column(Document(), default_factory=dict)
     """Maps each office to a list of external holders, each as [name, email address]."""
     holds_from: str = ""
     """For a change of terms, the first day on which it applies, as an ISO date in the terms' time zone."""
-    agreed: str = ""
-    language: str = ""
+    agreed: str = column(Text(), default="")
+    language: str = column(String(), default="", server_default="en")
     """The language of the body's channel: `en`, `cy` or `both`. Empty until it is chosen."""
-    since: Mapping[str, object] = field(default_factory=dict)
+    since: Mapping[str, object] = column(Document(), default_factory=dict, server_default="{}")
     """Maps each place to its holder's first day in post (ISO), with `all` as the default.
 
     Anyone not covered starts when the body is activated.
     """
-    above: Mapping[str, object] = field(default_factory=dict)
+    above: Mapping[str, object] = column(Document(), default_factory=dict, server_default="{}")
     """The parent body: either `body` (its ID), or the `name` and `email` of an external parent."""
-    listed: str | None = None
+    listed: str | None = column(Text(), default=None)
     """A pasted list of people, held until the user confirms how it was parsed."""
-    list_answers: Mapping[str, object] = field(default_factory=dict)
+    list_answers: Mapping[str, object] = column(Document(), default_factory=dict, server_default="{}")
     """The organisations that were named for its lists, and the answer about each person's vote."""
-    interview: Mapping[str, object] = field(default_factory=dict)
+    interview: Mapping[str, object] = column(Document(), default_factory=dict, server_default="{}")
     """The dumped `Interview` that the terms are built from. Empty if they come from elsewhere."""
     interview_digest: str | None = None
     """A hash of the finished interview together with the terms built from it. None while a step is open."""
-    first_attempts: Mapping[str, object] = field(default_factory=dict)
+    first_attempts: Mapping[str, object] = column(Document(), default_factory=dict, server_default="{}")
     """Maps each approver of this submission to the examples that they first answered differently.
 
     Each has the commitment to its `question`, the answer `given` and the answer `expected`.
     """
-    history: Mapping[str, object] = field(default_factory=dict)
+    history: Mapping[str, object] = column(Document(), default_factory=dict, server_default="{}")
     """The dumped `History` of the changes made in "Your rules". Empty until the first, and once the draft has ended."""
-    state: DraftState = DraftState.OPEN
+    state: DraftState = column(Words(DraftState), default=DraftState.OPEN)
     submitted_by: str | None = None
-    submitted_at: datetime | None = None
+    submitted_at: datetime | None = column(Instant(), default=None)
     answered_by: str | None = None
-    answered_at: datetime | None = None
+    answered_at: datetime | None = column(Instant(), default=None)
 
     @property
     def begun(self) -> bool:
@@ -113,62 +117,87 @@ class Draft:
         return self.source in INTERVIEWED
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Version:
+class Drafts(Draft, table=True):
+    __table_args__ = (
+        owned("bodies", "body"),
+        holds("state", "state IN ('open', 'submitted', 'activated', 'dropped')"),
+        holds("submitted", "state NOT IN ('submitted', 'activated') OR submitted_by IS NOT NULL"),
+        holds("two_people", "state <> 'activated' OR (answered_by IS NOT NULL AND answered_by <> submitted_by)"),
+        Index(None, "team", "state"),
+    )
+
+
+class Version(Fact):
     """One version of a body's terms. Append-only."""
 
-    team: str
-    body: str
-    version: int
+    team: str = Field(primary_key=True)
+    body: str = Field(primary_key=True)
+    version: int = column(Number, primary_key=True)
     """Versions are numbered from 1."""
     terms: str
     """SHA-256 of the terms (hex)."""
-    holds_from: datetime
-    agreed: str
+    holds_from: datetime = column(Instant())
+    agreed: str = column(Text())
     """Free text that says who agreed the version, and when."""
     entered_by: str
     confirmed_by: str
-    entered_at: datetime
+    entered_at: datetime = column(Instant())
     has_exact_reminders: bool | None = True
     """None if it was stored before 0.8.0, when the reminders of a task's last week were sent as one."""
 
+    id_field = "body"
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class AdoptedInterview:
+
+class Versions(Version, table=True):
+    __table_args__ = (
+        owned("bodies", "body"),
+        ForeignKeyConstraint(("team", "terms"), ("terms.team", "terms.sha")),
+        holds("version", "version >= 1"),
+    )
+
+
+class AdoptedInterview(Fact):
     """The interview that a version of a body's terms came from. Append-only.
 
     It is stored apart from the version, because it holds whole documents and versions are read all the time.
     """
 
-    team: str
-    body: str
-    version: int
-    interview: Mapping[str, object]
-    cases: Mapping[str, object]
+    team: str = Field(primary_key=True)
+    body: str = Field(primary_key=True)
+    version: int = column(Number, primary_key=True)
+    interview: Mapping[str, object] = column(Document())
+    cases: Mapping[str, object] = column(Document())
     """The answers to the worked examples, as a list under the key `cases`, like a file of cases."""
 
+    id_field = "body"
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Appointment:
+
+class Interviews(AdoptedInterview, table=True):
+    __table_args__ = (
+        ForeignKeyConstraint(("team", "body", "version"), ("versions.team", "versions.body", "versions.version")),
+    )
+
+
+class Appointment(Fact):
     """A person's appointment to a seat, an attendee's place or an office, between two inclusive dates."""
 
     team: str
     id: str
     body: str
-    kind: PlaceKind
+    kind: PlaceKind = column(Words(PlaceKind))
     place: str
     person: str
     since: str
     """The first day, as an ISO date in the terms' time zone. Empty if it was not recorded."""
     until: str
     """The last day, or empty if no end is set."""
-    agreed: str
+    agreed: str = column(Text())
     entered_by: str
-    entered_at: datetime
-    state: AppointmentState
+    entered_at: datetime = column(Instant())
+    state: AppointmentState = column(Words(AppointmentState))
     ended_by: str | None = None
-    ended_at: datetime | None = None
-    ended_why: str = ""
+    ended_at: datetime | None = column(Instant(), default=None)
+    ended_why: str = column(Text(), default="")
     decision: str | None = None
     """The motion that elected them, if the appointment was made from one."""
     outgoing: str | None = None
@@ -182,8 +211,26 @@ class Appointment:
 
     A backdated departure also sets it, to the last day that was given.
     """
-    began_at: datetime | None = None
+    began_at: datetime | None = column(Instant(), default=None)
     """When it took effect, if that was through a change of office. It never applies to anything earlier."""
+
+
+class Appointments(Appointment, Numbered, table=True):
+    __table_args__ = (
+        UniqueConstraint("team", "id"),
+        owned("bodies", "body"),
+        Index(None, "team", "body"),
+        where(
+            "state = 'current' AND kind <> 'office'",
+            "uq_appointments_current",
+            *("team", "body", "kind", "place"),
+            unique=True,
+        ),
+        holds("kind", "kind IN ('seat', 'attendee', 'office')"),
+        holds("state", "state IN ('coming', 'current', 'ended')"),
+        holds("days", "since = '' OR until = '' OR since <= until"),
+        holds("ended", "(state = 'ended') = (ended_at IS NOT NULL)"),
+    )
 
 
 class HandoverState(StrEnum):
@@ -192,42 +239,85 @@ class HandoverState(StrEnum):
     DECLINED = "declined"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Handover:
+class Handover(Fact):
     """A request to hand over a privileged position, which needs a second person's agreement.
 
     `leaves` means that the holder leaves and no successor is named yet.
     """
 
-    team: str
-    id: str
+    team: str = Field(primary_key=True)
+    id: str = Field(primary_key=True)
     body: str
     leaves: bool
     place: str
     person: str
     since: str
     until: str
-    agreed: str
+    agreed: str = column(Text())
     asked_by: str
-    asked_at: datetime
-    state: HandoverState = HandoverState.ASKED
+    asked_at: datetime = column(Instant())
+    state: HandoverState = column(Words(HandoverState), default=HandoverState.ASKED)
     answered_by: str | None = None
-    answered_at: datetime | None = None
+    answered_at: datetime | None = column(Instant(), default=None)
     decision: str | None = None
     outgoing: str | None = None
     """These two are as in `Appointment`."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Contact:
+class Handovers(Handover, table=True):
+    __table_args__ = (
+        owned("bodies", "body"),
+        Index(None, "team", "body"),
+        holds("state", "state IN ('asked', 'agreed', 'declined')"),
+        holds("answered", "(state = 'asked') = (answered_at IS NULL)"),
+    )
+
+
+class Contact(Fact):
     """An office holder outside the workspace, identified by an email address."""
 
-    team: str
-    id: str
+    team: str = Field(primary_key=True)
+    id: str = Field(primary_key=True)
     body: str
     office: str
     name: str
     email: str
     entered_by: str
-    entered_at: datetime
-    ended_at: datetime | None = None
+    entered_at: datetime = column(Instant())
+    ended_at: datetime | None = column(Instant(), default=None)
+
+
+class Contacts(Contact, table=True):
+    __table_args__ = (owned("bodies", "body"), Index(None, "team", "body"))
+
+
+class Terms(Row, table=True):
+    """Terms of reference, keyed by content hash. Identical terms in a workspace share one immutable row."""
+
+    team: str = Field(primary_key=True)
+    sha: str = Field(primary_key=True)
+    words: str = column(Text())
+
+
+class Seats(Row, table=True):
+    team: str = Field(primary_key=True)
+    body: str = Field(primary_key=True)
+    seat: str = Field(primary_key=True)
+    person: str | None
+    __table_args__ = (owned("bodies", "body"), Index(None, "team", "person"))
+
+
+class Attendances(Row, table=True):
+    team: str = Field(primary_key=True)
+    body: str = Field(primary_key=True)
+    attendee: str = Field(primary_key=True)
+    person: str
+    __table_args__ = (owned("bodies", "body"),)
+
+
+class Offices(Row, table=True):
+    team: str = Field(primary_key=True)
+    body: str = Field(primary_key=True)
+    office: str = Field(primary_key=True)
+    person: str = Field(primary_key=True)
+    __table_args__ = (owned("bodies", "body"), Index(None, "team", "person"))

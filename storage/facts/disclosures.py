@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
+
+from sqlalchemy import Index, UniqueConstraint
+
+from storage.columns import Instant, Words
+from storage.facts.base import Fact, Numbered, column, holds, owned
 
 
 class DisclosureKind(StrEnum):
@@ -14,8 +18,7 @@ class DisclosureKind(StrEnum):
     """The member no longer asks for the details to be withheld."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Disclosure:
+class Disclosure(Fact):
     """One step towards or away from publishing an interest. Rows are only added."""
 
     team: str
@@ -23,7 +26,17 @@ class Disclosure:
     body: str
     interest: str
     """The ID of a registered interest, or of the declaration of an interest in a matter."""
-    kind: DisclosureKind
-    at: datetime
+    kind: DisclosureKind = column(Words(DisclosureKind))
+    at: datetime = column(Instant())
     message: str = ""
     """The outbox key of the notice."""
+
+
+class Disclosures(Disclosure, Numbered, table=True):
+    __table_args__ = (
+        UniqueConstraint("team", "id"),
+        owned("bodies", "body"),
+        Index(None, "team", "body"),
+        Index(None, "team", "interest"),
+        holds("kind", "kind IN ('notified', 'withheld', 'allowed')"),
+    )

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import datetime
 
+from sqlalchemy import Index, Text, UniqueConstraint
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Guidance:
+from storage.columns import Instant
+from storage.facts.base import Fact, Numbered, column, owned
+
+
+class Guidance(Fact):
     """A piece of guidance, where `words` is a link or text.
 
     The newest row for a title applies, and empty `words` remove the guidance.
@@ -16,7 +19,11 @@ class Guidance:
     team: str
     id: str
     body: str
-    title: str
-    words: str
+    title: str = column(Text())
+    words: str = column(Text())
     entered_by: str
-    entered_at: datetime
+    entered_at: datetime = column(Instant())
+
+
+class Guidances(Guidance, Numbered, table=True):
+    __table_args__ = (UniqueConstraint("team", "id"), owned("bodies", "body"), Index(None, "team", "body"))

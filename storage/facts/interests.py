@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
+from typing import Any
+
+from sqlalchemy import ColumnElement, Index, Select, Table, Text, UniqueConstraint, literal_column
+from sqlmodel import Field
 
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import Confirms
+from storage.columns import Instant, Words
+from storage.facts.base import Fact, Numbered, Row, column, flag, holds, owned, table_of, where
 
 
 class InError(StrEnum):
@@ -32,8 +37,7 @@ class InterestEnd(StrEnum):
     OVERTAKEN = "overtaken"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Interest:
+class Interest(Fact):
     """A standing interest declared in one body. A declaration is never edited: a new one replaces it."""
 
     team: str
@@ -42,19 +46,19 @@ class Interest:
     person: str
     kind: str
     """`financial`, `professional`, `personal` or `indirect`, or `nothing` for a nil return (readings, 32)."""
-    nature: str
-    organisation: str
+    nature: str = column(Text())
+    organisation: str = column(Text())
     starts_on: date | None
     """The first day of the interest, if given."""
     ends_on: date | None
     """The last day of the interest, or None if it continues."""
-    declared_at: datetime
+    declared_at: datetime = column(Instant())
     replaces: str | None = None
     """The ID of the declaration that this one amends."""
     changed_on: date | None = None
     """The date on which the amendment took effect, if given."""
-    ended: InterestEnd = InterestEnd.STANDS
-    ended_at: datetime | None = None
+    ended: InterestEnd = column(Words(InterestEnd), default=InterestEnd.STANDS)
+    ended_at: datetime | None = column(Instant(), default=None)
     earlier: str | None = None
     """Identifies the imported row, if this was recorded before the body used Quorate."""
 
@@ -68,23 +72,41 @@ class Interest:
         return self.earlier is None or not (at.minute % 15 or at.second or at.microsecond)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Round:
+class Interests(Interest, Numbered, table=True):
+    __table_args__ = (
+        UniqueConstraint("team", "id"),
+        owned("bodies", "body"),
+        Index(None, "team", "body", "person"),
+        holds("kind", "kind IN ('financial', 'professional', 'personal', 'indirect', 'nothing')"),
+        holds("ended", "ended IN ('', 'ended', 'changed', 'overtaken') AND (ended = '') = (ended_at IS NULL)"),
+        where("kind = 'nothing' AND ended = ''", "uq_interests_nothing", "team", "body", "person", unique=True),
+    )
+
+
+class Round(Fact):
     """A request for a body's members to give an annual confirmation by the end of `due_on`."""
 
     team: str
     id: str
     body: str
-    confirms: Confirms
+    confirms: Confirms = column(Words(Confirms))
     due_on: date
     clause: str
-    asked_at: datetime
-    told_at: datetime | None = None
+    asked_at: datetime = column(Instant())
+    told_at: datetime | None = column(Instant(), default=None)
     """When the chair was told who had not responded by the due date."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Confirmation:
+class Rounds(Round, Numbered, table=True):
+    __table_args__ = (
+        UniqueConstraint("team", "id"),
+        UniqueConstraint("team", "body", "confirms", "due_on", name="uq_rounds_due"),
+        owned("bodies", "body"),
+        holds("confirms", "confirms IN ('declarations', 'membership')"),
+    )
+
+
+class Confirmation(Fact):
     """A member's response to a round, of which the latest counts.
 
     `confirmed` is False if the member is not continuing.
@@ -94,15 +116,25 @@ class Confirmation:
     id: str
     body: str
     person: str
-    confirms: Confirms
+    confirms: Confirms = column(Words(Confirms))
     confirmed: bool
-    at: datetime
+    at: datetime = column(Instant())
     round: str | None = None
     """The ID of the round, or None if the confirmation was not requested."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ItemConflict:
+class Confirmations(Confirmation, Numbered, table=True):
+    __table_args__ = (
+        UniqueConstraint("team", "id"),
+        owned("bodies", "body"),
+        owned("rounds", "round"),
+        Index(None, "team", "body", "person"),
+        holds("confirms", "confirms IN ('declarations', 'membership')"),
+        holds("yes", "confirmed OR confirms = 'membership'"),
+    )
+
+
+class ItemConflict(Fact):
     """An interest declared on one agenda item. Its ruling applies to every decision under that item."""
 
     team: str
@@ -113,24 +145,40 @@ class ItemConflict:
     seat: str
     declared_by: str
     kind: str
-    nature: str
-    declared_at: datetime
-    ruling: Ruling | None = None
+    nature: str = column(Text())
+    declared_at: datetime = column(Instant())
+    ruling: Ruling | None = column(Words(Ruling), default=None)
     ruled_by: str | None = None
-    ruled_at: datetime | None = None
+    ruled_at: datetime | None = column(Instant(), default=None)
     asked: str | None = None
     """The person who was asked to rule, and who keeps that right. None if no one was eligible."""
     raised_by: str | None = None
     """The person who asked the member to abstain, which counts as a ruling. None if the member declared it."""
     interest: str | None = None
     """The ID of the declaration, if that was made on another occasion of the same matter."""
-    in_error: InError | None = None
+    in_error: InError | None = column(Words(InError), default=None)
     recorded_by: str | None = None
     """The secretary who entered it for the member in a vote between meetings, and so never rules on it."""
 
+    @classmethod
+    def select(cls) -> Select[Any]:
+        return super().select().where(exclude_slips(table_of(cls)))
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Conflict:
+
+class ItemConflicts(ItemConflict, Numbered, table=True):
+    __tablename__ = "item_conflicts"
+    __table_args__ = (
+        UniqueConstraint("team", "id"),
+        owned("bodies", "body"),
+        owned("meetings", "meeting"),
+        Index(None, "team", "meeting"),
+        holds("kind", "kind IN ('financial', 'professional', 'personal', 'indirect', 'unstated')"),
+        holds("ruling", "ruling IN ('take-part', 'speak', 'withdraw', 'send-alternate')"),
+        holds("ruled", "(ruling IS NULL) = (ruled_at IS NULL) AND (ruling IS NULL) = (ruled_by IS NULL)"),
+    )
+
+
+class Conflict(Fact):
     """An interest declared on one decision. It bars no one until the chair has ruled on it."""
 
     team: str
@@ -140,14 +188,14 @@ class Conflict:
     declared_by: str
     kind: str
     """financial, professional, personal or indirect (readings, 32)."""
-    nature: str
-    declared_at: datetime
-    ruling: Ruling | None = None
+    nature: str = column(Text())
+    declared_at: datetime = column(Instant())
+    ruling: Ruling | None = column(Words(Ruling), default=None)
     ruled_by: str | None = None
-    ruled_at: datetime | None = None
-    bars_seat: bool = True
+    ruled_at: datetime | None = column(Instant(), default=None)
+    bars_seat: bool = flag(default=True)
     """Whether a ruling bars everyone who acts in the seat. False if an alternate declared it and is barred alone."""
-    bars_person: bool = True
+    bars_person: bool = flag(default=True)
     """Whether a ruling bars the declarer in every seat. False on decisions that ended before that rule existed."""
     asked: str | None = None
     """The person who was asked to rule, and who keeps that right. None if no one was eligible."""
@@ -155,7 +203,7 @@ class Conflict:
     """The person who asked the member to abstain, which counts as a ruling. None if the member declared it."""
     interest: str | None = None
     """The ID of the declaration, if that was made on another occasion of the same matter."""
-    in_error: InError | None = None
+    in_error: InError | None = column(Words(InError), default=None)
     recorded_by: str | None = None
     """The secretary who entered it for the member in a vote between meetings, and so never rules on it."""
     part: str | None = None
@@ -163,9 +211,22 @@ class Conflict:
     is_later: bool | None = None
     """A restore lost the later business in which it was declared. Only the matter lists it, and not this decision."""
 
+    @classmethod
+    def select(cls) -> Select[Any]:
+        return super().select().where(exclude_slips(table_of(cls)))
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class MatterRuling:
+
+class Conflicts(Conflict, Numbered, table=True):
+    __table_args__ = (
+        UniqueConstraint("team", "id"),
+        owned("decisions", "decision"),
+        Index(None, "team", "decision"),
+        holds("ruling", "ruling IN ('take-part', 'speak', 'withdraw', 'send-alternate')"),
+        holds("ruled", "(ruling IS NULL) = (ruled_at IS NULL) AND (ruling IS NULL) = (ruled_by IS NULL)"),
+    )
+
+
+class MatterRuling(Fact):
     """A ruling on an interest in a matter. The latest one applies on every occasion that is not over."""
 
     team: str
@@ -174,14 +235,38 @@ class MatterRuling:
     matter: str
     interest: str
     """The ID of the `Conflict` or `ItemConflict` in which the interest was declared."""
-    ruling: Ruling
+    ruling: Ruling = column(Words(Ruling))
     ruled_by: str
-    ruled_at: datetime
-    reason: str = ""
+    ruled_at: datetime = column(Instant())
+    reason: str = column(Text(), default="")
     """Why it changes an earlier ruling."""
     recorded_by: str | None = None
     """Who entered it as what happened, or as a correction. None if `ruled_by` gave it in Quorate."""
-    lifted: Ruling | None = None
+    lifted: Ruling | None = column(Words(Ruling), default=None)
     """The bar that it replaced, if only its recorder says that the member took part."""
     is_mistake: bool | None = None
     """It removes a recorder's entry or replaces its words, so the member withdrew nothing."""
+
+
+class MatterRulings(MatterRuling, Numbered, table=True):
+    __table_args__ = (
+        UniqueConstraint("team", "id"),
+        owned("bodies", "body"),
+        Index(None, "team", "matter"),
+        Index(None, "team", "interest"),
+        holds("ruling", "ruling IN ('take-part', 'speak', 'withdraw', 'send-alternate')"),
+    )
+
+
+class Asked(Row, table=True):
+    """The people who were asked in a round, who are the members in post on that day."""
+
+    team: str = Field(primary_key=True)
+    round: str = Field(primary_key=True)
+    person: str = Field(primary_key=True)
+    __table_args__ = (owned("rounds", "round"),)
+
+
+def exclude_slips(table: Table) -> ColumnElement[bool]:
+    """Leave out the interests that were only a recorder's slip. Their rows are never deleted."""
+    return table.c.in_error.is_distinct_from(literal_column(f"'{InError.SLIP}'"))

@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import datetime
 
+from sqlalchemy import Index
+from sqlmodel import Field
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Issued:
+from storage.columns import Instant, Number
+from storage.facts.base import Fact, column, owned
+
+
+class Issued(Fact):
     """A file that was issued to someone.
 
     `about` is a meeting's date, a decision's reference, or empty. `version` counts the distinct versions of the
@@ -15,33 +19,41 @@ class Issued:
     hash of its bytes in hex. `person` is the recipient, or empty if the file was written from the command line.
     """
 
-    team: str
-    id: str
+    team: str = Field(primary_key=True)
+    id: str = Field(primary_key=True)
     body: str
     document: str
     about: str
     language: str
-    version: int
+    version: int = column(Number)
     tree: str
     form: str
     sha256: str
     person: str
-    at: datetime
+    at: datetime = column(Instant())
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Letterhead:
+class IssuedFiles(Issued, table=True):
+    __tablename__ = "issued"
+    __table_args__ = (owned("bodies", "body"), Index("ix_issued_document", "team", "body", "document", "about"))
+
+
+class Letterhead(Fact):
     """A body's own Word template for its papers.
 
     `name` is the uploaded file's name. `given_by` is empty if it was added from the command line, and `ended_at` is
     when it was replaced or removed.
     """
 
-    team: str
-    id: str
+    team: str = Field(primary_key=True)
+    id: str = Field(primary_key=True)
     body: str
     name: str
     data: bytes
     given_by: str
-    given_at: datetime
-    ended_at: datetime | None = None
+    given_at: datetime = column(Instant())
+    ended_at: datetime | None = column(Instant(), default=None)
+
+
+class Letterheads(Letterhead, table=True):
+    __table_args__ = (owned("bodies", "body"), Index(None, "team", "body"))

@@ -3,6 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from datetime import datetime
+
+from sqlmodel import Field
+
+from storage.columns import Instant, Kept
+from storage.facts.base import Row, column, holds
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -26,3 +32,18 @@ class TokenBucket:
     size: float
     owed: int = 0
     """The tokens that the caller has used since its last claim, less those that it gave back."""
+
+
+class EditCounts(Row, table=True):
+    """One row for each workspace in which a message was ever edited."""
+
+    team: str = Field(primary_key=True)
+    recent: RecentEdits = column(Kept(RecentEdits))
+
+
+class SendRate(Row, table=True):
+    """The token bucket for sending messages, as the time when it will be full again. It has at most one row."""
+
+    id: int = Field(primary_key=True)
+    full_at: datetime = column(Instant())
+    __table_args__ = (holds("single", "id = 1"),)

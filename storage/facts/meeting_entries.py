@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
+from sqlalchemy import ForeignKeyConstraint, Index, Text, UniqueConstraint
+
 from bot.rules.facts.record import MeetingVote
+from storage.columns import Instant, Kept, Words
+from storage.facts.base import Fact, Numbered, column
 
 
 class EntryKind(StrEnum):
@@ -19,25 +22,24 @@ class EntryKind(StrEnum):
     """Someone was present as a member under an appointment that was entered after the meeting."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class MeetingEntry:
+class MeetingEntry(Fact):
     """Something that a meeting is said to have done. It takes effect only once it is confirmed."""
 
     team: str
     id: str
     meeting: str
-    kind: EntryKind
+    kind: EntryKind = column(Words(EntryKind))
     about: str
     """The ID of the decision to ratify, of the meeting whose minutes are approved, or of the person appointed."""
     recorded_by: str
-    at: datetime
-    note: str = ""
-    vote: MeetingVote | None = None
+    at: datetime = column(Instant())
+    note: str = column(Text(), default="")
+    vote: MeetingVote | None = column(Kept(MeetingVote), default=None)
     """This and `note` are as in a `Ratification`."""
     is_correct: bool | None = None
     """None until it is confirmed, refused or withdrawn."""
     answered_by: str | None = None
-    answered_at: datetime | None = None
+    answered_at: datetime | None = column(Instant(), default=None)
     nominee: str | None = None
     """The seat of the member whose nomination to chair it depends on, until the Chair confirms that."""
     deputy_seats: str | None = None
@@ -59,3 +61,11 @@ class MeetingEntry:
     @property
     def is_approval(self) -> bool:
         return self.kind in (EntryKind.MINUTES, EntryKind.OUTSIDE_MINUTES)
+
+
+class MeetingEntries(MeetingEntry, Numbered, table=True):
+    __table_args__ = (
+        UniqueConstraint("team", "id"),
+        ForeignKeyConstraint(("team", "meeting"), ("meetings.team", "meetings.id")),
+        Index(None, "team", "meeting"),
+    )

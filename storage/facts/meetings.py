@@ -3,9 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
+
+from sqlalchemy import ForeignKeyConstraint, Index, String, Text, UniqueConstraint
+from sqlmodel import Field
+
+from storage.columns import Document, Instant, Words
+from storage.facts.base import EMPTY, Fact, Numbered, column, holds, owned
 
 
 class SittingState(StrEnum):
@@ -88,44 +93,43 @@ class Consent(StrEnum):
     STAND_DOWN = "stand-down"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Sitting:
+class Sitting(Fact):
     """The state of a meeting. A meeting that has been entered but not called has no sitting yet."""
 
-    team: str
-    meeting: str
+    team: str = Field(primary_key=True)
+    meeting: str = Field(primary_key=True)
     body: str
     called_by: str
-    called_at: datetime
-    matters: str = ""
+    called_at: datetime = column(Instant())
+    matters: str = column(Text(), default="")
     """The business that the notice of the meeting lists."""
-    place: str = ""
+    place: str = column(Text(), default="")
     """A room or a link. For an imported meeting, the location of its minutes."""
-    state: SittingState = SittingState.CALLED
-    began_at: datetime | None = None
-    closed_at: datetime | None = None
+    state: SittingState = column(Words(SittingState), default=SittingState.CALLED)
+    began_at: datetime | None = column(Instant(), default=None)
+    closed_at: datetime | None = column(Instant(), default=None)
     presiding: str = ""
     """The seat of the person who is in the chair now."""
     item: str = ""
     """The current agenda item."""
-    agenda_agreed_at: datetime | None = None
-    papers_sent_at: datetime | None = None
+    agenda_agreed_at: datetime | None = column(Instant(), default=None)
+    papers_sent_at: datetime | None = column(Instant(), default=None)
     """When someone confirmed that the agenda and papers had been sent."""
-    financial_log: str | None = None
+    financial_log: str | None = column(Text(), default=None)
     """The text confirmed before the meeting closed. Empty if there is nothing to record, or None if unconfirmed."""
-    minutes: MinutesState = MinutesState.NONE
-    minutes_approved_at: datetime | None = None
-    minutes_sent_at: datetime | None = None
+    minutes: MinutesState = column(Words(MinutesState), default=MinutesState.NONE)
+    minutes_approved_at: datetime | None = column(Instant(), default=None)
+    minutes_sent_at: datetime | None = column(Instant(), default=None)
     """When the draft first went to the members."""
-    released_at: datetime | None = None
+    released_at: datetime | None = column(Instant(), default=None)
     """When the approved minutes were made available to the members."""
-    reason: str = ""
+    reason: str = column(Text(), default="")
     """Why the meeting was cancelled."""
     lasts: int | None = None
     """The planned length in minutes, if given."""
     agenda_posts: str | None = None
     """The times at which the agenda was posted, in ISO format and separated by spaces."""
-    agenda_edited_at: datetime | None = None
+    agenda_edited_at: datetime | None = column(Instant(), default=None)
     """When the agenda was last edited, if that change has not been sent to the members yet."""
     consent: str | None = None
     """The seats that consent to short notice, separated by spaces. None if the meeting had full notice."""
@@ -135,22 +139,24 @@ class Sitting:
     """Like `start_time`. If it is the earlier of the two, the meeting passed midnight."""
     taken_order: str | None = None
     """The IDs of the items in the order in which they were taken, separated by spaces, if that has been corrected."""
-    reopened_at: datetime | None = None
+    reopened_at: datetime | None = column(Instant(), default=None)
     """When the meeting was last reopened, having been closed too early."""
     named_votes: str | None = None
     """The IDs of the motions that are marked as recorded votes, separated by spaces."""
-    outside_notice: OutsideNotice | None = None
+    outside_notice: OutsideNotice | None = column(Words(OutsideNotice), default=None)
     """Set if the meeting was entered afterwards. `called_by` then entered it, and notice was given at `called_at`."""
-    approved_outside_at: datetime | None = None
+    approved_outside_at: datetime | None = column(Instant(), default=None)
     """When a meeting approved minutes that were kept outside Quorate. Quorate's own draft is then never approved."""
-    approving_meeting_at: datetime | None = None
+    approving_meeting_at: datetime | None = column(Instant(), default=None)
     """When the meeting that approved the minutes was held. Earlier releases stored it only for a write-up."""
     has_entries: bool | None = None
     """It has a `MeetingEntry`."""
-    name: str | None = None
+    name: str | None = column(Text(), default=None)
     """What the meeting is called in place of its type, such as "Annual meeting"."""
-    opening_words: str | None = None
+    opening_words: str | None = column(Text(), default=None)
     """Text for the top of its agenda and minutes, such as a summons."""
+
+    id_field = "meeting"
 
     @property
     def lacks_notice(self) -> bool:
@@ -168,65 +174,76 @@ class Sitting:
         return self.minutes is MinutesState.APPROVED or self.approved_outside_at is not None
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class AgendaItem:
+class Sittings(Sitting, table=True):
+    __table_args__ = (
+        owned("meetings", "meeting"),
+        owned("bodies", "body"),
+        Index(None, "team", "body", "state"),
+        holds("state", "state IN ('called', 'sitting', 'closed', 'stood-down')"),
+        holds("closed", "(state = 'closed') = (closed_at IS NOT NULL)"),
+        holds("minutes", "minutes IN ('none', 'draft', 'approved')"),
+        holds("approved", "(minutes = 'approved') = (minutes_approved_at IS NOT NULL)"),
+    )
+
+
+class AgendaItem(Fact):
     """An item on a meeting's agenda, ordered by `place`.
 
     `decision` is the decision to be ratified or noted. Motions put under the item are stored as `Tabled`.
     """
 
-    team: str
-    id: str
+    team: str = Field(primary_key=True)
+    id: str = Field(primary_key=True)
     body: str
     meeting: str
     place: int
-    kind: ItemKind
-    title: str
-    words: str
-    papers: str
+    kind: ItemKind = column(Words(ItemKind))
+    title: str = column(Text())
+    words: str = column(Text())
+    papers: str = column(Text())
     """Links to papers, one per line."""
     proposed_by: str
-    proposed_at: datetime
+    proposed_at: datetime = column(Instant())
     late: bool
-    state: ItemState
+    state: ItemState = column(Words(ItemState))
     decision: str = ""
-    note: str = ""
+    note: str = column(Text(), default="")
     """The note for the minutes."""
-    settled_at: datetime | None = None
-    notified_at: datetime | None = None
+    settled_at: datetime | None = column(Instant(), default=None)
+    notified_at: datetime | None = column(Instant(), default=None)
     """When the item first appeared on an agenda that was sent out."""
     left_off_by: str | None = None
     """The person who left it off the agenda. None for an item that moved to an earlier meeting."""
-    confidential: str | None = None
+    confidential: str | None = column(Text(), default=None)
     """The reason that it is confidential to the members, or None if it is not confidential."""
-    translated: Mapping[str, str] | None = None
+    translated: Mapping[str, str] | None = column(Document(), default=None)
     """The IDs of the note's translations, by language. Only storage uses this field."""
-    matter: str = field(default="", compare=False)
+    matter: str = Field(default="", nullable=True)
     """The ID of the matter that it belongs to. If it is stored without one, it starts a matter under its own ID."""
-    presenter: str = ""
+    presenter: str = column(String(), default="", server_default=EMPTY)
     """The ID of the person who presents it."""
     minutes_allowed: int | None = None
-    standing: str = ""
+    standing: str = column(String(), default="", server_default=EMPTY)
     """A `StandingItem` value if its kind is `standing`. Its title is then empty unless someone has renamed it."""
-    former_titles: str | None = None
+    former_titles: str | None = column(Text(), default=None)
     """The titles that it had before it was renamed, one per line."""
-    proposed_title: str | None = None
+    proposed_title: str | None = column(Text(), default=None)
     """A new title that awaits the agreement of those who set the agenda."""
-    renamed_at: datetime | None = None
+    renamed_at: datetime | None = column(Instant(), default=None)
     """When a new title was last typed."""
-    progress: str = ""
+    progress: str = column(String(), default="", server_default=EMPTY)
     """How far "Run meeting" has got where no other fact says so: "discussion", "motion" or "hands"."""
-    motion_text: str | None = None
+    motion_text: str | None = column(Text(), default=None)
     """A motion that is waiting for the choice of how to decide it. It is not part of the record until then."""
-    motion_cost: str | None = None
+    motion_cost: str | None = column(Text(), default=None)
     """That motion's cost, as typed."""
-    uploads: str = ""
+    uploads: str = column(String(), default="", server_default=EMPTY)
     """The IDs of its uploaded papers, separated by spaces."""
     link_dates: str | None = None
     """When each line of `papers` was added, in ISO format and separated by spaces. A hyphen means unknown."""
     papers_withdrawn: str | None = None
     """The time of each withdrawal of a paper after the agenda was sent, in ISO format and separated by spaces."""
-    first_settled_at: datetime | None = None
+    first_settled_at: datetime | None = column(Instant(), default=None)
     """The earliest `settled_at`, if the meeting has since gone back to the item."""
     deferred_until: str | None = None
     """The first day (ISO) on which a meeting may take it again, if it was deferred beyond the next."""
@@ -260,27 +277,48 @@ class AgendaItem:
     letter: str | None = None
     """What names it while it is confidential and has no number. Show it through `label_items`."""
 
+    uncompared = ("matter",)
+
     @property
     def titles(self) -> tuple[str, ...]:
         """Its title, followed by any that it had before it was renamed."""
         return (self.title, *(self.former_titles or "").splitlines())
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Agreement:
+class AgendaItems(AgendaItem, table=True):
+    __table_args__ = (
+        owned("meetings", "meeting"),
+        owned("bodies", "body"),
+        Index(None, "team", "meeting", "place"),
+        Index(None, "team", "matter"),
+        Index(None, "team", "body", "deferred_until"),
+        holds("kind", "kind IN ('declarations', 'minutes', 'ratification', 'noting', 'matter', 'standing')"),
+        holds("state", "state IN ('proposed', 'accepted', 'not-taken', 'done', 'deferred', 'referred')"),
+    )
+
+
+class Agreement(Fact):
     """One person's agreement to something that needs two or more people to agree."""
 
     team: str
     id: str
     meeting: str
-    about: Consent
+    about: Consent = column(Words(Consent))
     seat: str
     person: str
-    at: datetime
+    at: datetime = column(Instant())
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Presence:
+class Agreements(Agreement, Numbered, table=True):
+    __table_args__ = (
+        owned("meetings", "meeting"),
+        UniqueConstraint("team", "id"),
+        Index(None, "team", "meeting"),
+        holds("about", "about IN ('agenda', 'stand-down')"),
+    )
+
+
+class Presence(Fact):
     """An arrival, departure or apology. Rows are append-only, and the latest for a seat applies."""
 
     team: str
@@ -289,9 +327,9 @@ class Presence:
     seat: str
     """A seat or an attendee's place. Empty for a guest who is invited to one item."""
     person: str
-    state: PresenceState
+    state: PresenceState = column(Words(PresenceState))
     recorded_by: str
-    at: datetime
+    at: datetime = column(Instant())
     correction: str | None = None
     """The ID of the correction that added this row. Its rows replace all the seat's earlier ones.
 
@@ -299,8 +337,16 @@ class Presence:
     """
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Invitation:
+class Presences(Presence, Numbered, table=True):
+    __table_args__ = (
+        owned("meetings", "meeting"),
+        UniqueConstraint("team", "id"),
+        Index(None, "team", "meeting"),
+        holds("state", "state IN ('present', 'acting', 'attending', 'apologies', 'expected', 'left')"),
+    )
+
+
+class Invitation(Fact):
     """An invitation to one agenda item, for someone who is neither a member nor an attendee. Append-only."""
 
     team: str
@@ -309,27 +355,36 @@ class Invitation:
     item: str
     person: str
     invited_by: str
-    at: datetime
+    at: datetime = column(Instant())
     access: bool | None = None
     """Whether the guest may join the body's channel around the time of the item. None if that was not asked."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Tabled:
+class Invitations(Invitation, Numbered, table=True):
+    __table_args__ = (
+        owned("meetings", "meeting"),
+        owned("agendaitems", "item"),
+        UniqueConstraint("team", "id"),
+        UniqueConstraint("team", "item", "person"),
+        Index(None, "team", "meeting"),
+    )
+
+
+class Tabled(Fact):
     """A decision that was put to a meeting.
 
     `agreed` means that it passed by consensus, with no vote. `looked_at` is the information that the meeting
     considered.
     """
 
-    team: str
-    decision: str
+    team: str = Field(primary_key=True)
+    decision: str = Field(primary_key=True)
     meeting: str
     item: str
     agreed: bool
     presiding: str
-    looked_at: str | None = None
-    supported_by: str | None = None
+    looked_at: str | None = column(Text(), default=None)
+    supported_by: str | None = column(Text(), default=None)
     """The proposer and the seconder, separated by commas."""
     counted: bool | None = None
     """True for a show of hands, False for "Agreed" (which is stored as the same votes), or else None."""
@@ -338,49 +393,71 @@ class Tabled:
     covers_chosen: bool | None = None
     """The recorder chose those parts. Otherwise they only lend it their safeguards, and are still to be taken."""
 
+    id_field = "decision"
+
+
+class TabledDecisions(Tabled, table=True):
+    __table_args__ = (
+        owned("meetings", "meeting"),
+        owned("decisions", "decision"),
+        ForeignKeyConstraint(("team", "item"), ("agendaitems.team", "agendaitems.id")),
+        Index(None, "team", "meeting"),
+    )
+
 
 EVERYONE = "everyone"
 """The owner of an action for the whole committee."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ActionPoint:
+class ActionPoint(Fact):
     """An action agreed at a meeting. `owner` is a person, `EVERYONE` or empty. `due` is YYYY-MM-DD or empty."""
 
-    team: str
-    id: str
+    team: str = Field(primary_key=True)
+    id: str = Field(primary_key=True)
     body: str
     meeting: str
     item: str
-    words: str
+    words: str = column(Text())
     owner: str
     due: str
     entered_by: str
-    entered_at: datetime
-    done_at: datetime | None = None
+    entered_at: datetime = column(Instant())
+    done_at: datetime | None = column(Instant(), default=None)
     position: str | None = None
     """The ID of the absent partner's written position on which this commitment rests. None for other actions."""
     earlier: str | None = None
     """Identifies the imported row, if this was recorded before the body used Quorate."""
     done_meeting: str | None = None
     """The later meeting that closed it under matters arising, whenever that was entered."""
-    changed_at: datetime | None = None
+    changed_at: datetime | None = column(Instant(), default=None)
     """When its words, owner or due date were last changed in Quorate."""
-    removed_at: datetime | None = None
+    removed_at: datetime | None = column(Instant(), default=None)
     """When it was removed. The row stays, because its number may be in minutes that were sent."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Correction:
+class ActionPoints(ActionPoint, table=True):
+    __table_args__ = (
+        owned("meetings", "meeting"),
+        owned("bodies", "body"),
+        Index(None, "team", "body"),
+        Index(None, "team", "owner"),
+    )
+
+
+class Correction(Fact):
     """A member's correction to draft minutes, or the reply to a correction. Append-only."""
 
     team: str
     id: str
     meeting: str
     person: str
-    words: str
-    at: datetime
+    words: str = column(Text())
+    at: datetime = column(Instant())
     answers: str | None = None
     """The ID of the correction that this row replies to."""
     taken: bool | None = None
     """In a reply, whether the correction was accepted."""
+
+
+class Corrections(Correction, Numbered, table=True):
+    __table_args__ = (owned("meetings", "meeting"), UniqueConstraint("team", "id"), Index(None, "team", "meeting"))

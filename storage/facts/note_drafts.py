@@ -2,28 +2,32 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from sqlalchemy import Text
+from sqlmodel import Field
+
+from storage.facts.base import Fact, column
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class NoteDraft:
+class NoteDraft(Fact):
     """`shown` is the field's text when it was rendered, and `typed` is its text at the Slack timestamp `stamp`."""
 
-    team: str
-    person: str
-    meeting: str
-    item: str
+    team: str = Field(primary_key=True)
+    person: str = Field(primary_key=True)
+    meeting: str = Field(primary_key=True)
+    item: str = Field(primary_key=True)
     """Empty for notes typed before the meeting starts, which belong to its first item."""
     stamp: str
-    shown: str
-    typed: str
-    saved: str | None = None
+    shown: str = column(Text())
+    typed: str = column(Text())
+    saved: str | None = column(Text(), default=None)
     """What `typed` was when someone else's action last saved it. The author's screen still starts from `shown`."""
-    motion_text: str | None = None
+    motion_text: str | None = column(Text(), default=None)
     """The motion that is being typed under the item, or None if there is none."""
-    motion_cost: str | None = None
-    hands: str | None = None
+    motion_cost: str | None = column(Text(), default=None)
+    hands: str | None = column(Text(), default=None)
     """The numbers or names that are being entered for a show of hands, as JSON."""
+
+    id_field = "person"
 
     @property
     def base(self) -> str:
@@ -33,3 +37,7 @@ class NoteDraft:
     @property
     def has_notes(self) -> bool:
         return self.typed != self.shown or self.saved is not None
+
+
+class NoteDrafts(NoteDraft, table=True):
+    """One draft for each person and agenda item."""

@@ -3,9 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
+
+from sqlalchemy import Index, Text
+from sqlmodel import Field
+
+from storage.columns import Document, Instant, Words
+from storage.facts.base import Fact, column, holds, owned, where
 
 
 class Wanted(StrEnum):
@@ -18,37 +23,53 @@ class Wanted(StrEnum):
     """Stop an open vote."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Petition:
+class Petition(Fact):
     """A joint request by members.
 
     `decision` is the decision whose vote is to stop, and `form` is the proposer's form for a decision to be opened.
     `enough_at` is None until enough members back the request.
     """
 
-    team: str
-    id: str
+    team: str = Field(primary_key=True)
+    id: str = Field(primary_key=True)
     body: str
-    wants: Wanted
-    title: str
+    wants: Wanted = column(Words(Wanted))
+    title: str = column(Text())
     asked_by: str
-    asked_at: datetime
+    asked_at: datetime = column(Instant())
     decision: str | None = None
-    form: Mapping[str, object] | None = None
-    enough_at: datetime | None = None
-    answered_at: datetime | None = None
+    form: Mapping[str, object] | None = column(Document(), default=None)
+    enough_at: datetime | None = column(Instant(), default=None)
+    answered_at: datetime | None = column(Instant(), default=None)
     became: str = ""
     """The ID of the meeting or decision that resulted."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Backing:
+class Petitions(Petition, table=True):
+    __table_args__ = (
+        owned("bodies", "body"),
+        owned("decisions", "decision"),
+        Index(None, "team", "decision"),
+        where("answered_at IS NULL", "ix_petitions_open", "team", "body"),
+        holds("wants", "wants IN ('meeting', 'vote', 'stop')"),
+    )
+
+
+class Backing(Fact):
     """A member's support for a petition."""
 
-    team: str
-    id: str
+    team: str = Field(primary_key=True)
+    id: str = Field(primary_key=True)
     body: str
     petition: str
     seat: str
     person: str
-    at: datetime
+    at: datetime = column(Instant())
+
+
+class Backings(Backing, table=True):
+    __table_args__ = (
+        owned("bodies", "body"),
+        owned("petitions", "petition"),
+        Index("ix_backings_once", "team", "petition", "seat", unique=True),
+    )

@@ -3,18 +3,26 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
 from datetime import datetime
 
+from sqlalchemy import UniqueConstraint
+from sqlmodel import Field
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Practice:
+from storage.columns import Document, Instant
+from storage.facts.base import Fact, column, owned
+
+
+class Practice(Fact):
     """A practice vote in a body's channel. A body has at most one at a time."""
 
-    team: str
-    id: str
+    team: str = Field(primary_key=True)
+    id: str = Field(primary_key=True)
     body: str
     begun_by: str
-    ends_at: datetime
-    answers: Mapping[str, object] = field(default_factory=dict)
+    ends_at: datetime = column(Instant())
+    answers: Mapping[str, object] = column(Document(), default_factory=dict)
     """Each person's latest choice."""
+
+
+class Practices(Practice, table=True):
+    __table_args__ = (owned("bodies", "body"), UniqueConstraint("team", "body"))

@@ -7,8 +7,12 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Literal
 
+from sqlalchemy import Index, Text, UniqueConstraint
+
 from bot.rules.facts.findings import Outcome
 from bot.rules.facts.record import CastingReply, Choice, Ruling
+from storage.columns import Instant, Kept, Words
+from storage.facts.base import Fact, Numbered, column, holds, owned
 from storage.facts.departures import Departure
 from storage.facts.meetings import ItemState, PresenceState
 
@@ -278,8 +282,7 @@ class Preview:
     """Each seat, with a person who has it again because the entry that displaced them is corrected."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class RecordCorrection:
+class RecordCorrection(Fact):
     """One change to a meeting's record. An author's drafts form a set, and so do all those that are waiting."""
 
     team: str
@@ -287,16 +290,26 @@ class RecordCorrection:
     body: str
     meeting: str
     author: str
-    change: Change
-    state: CorrectionState
-    at: datetime
-    reason: str = ""
-    preview: Preview | None = None
+    change: Change = column(Kept(Change))
+    state: CorrectionState = column(Words(CorrectionState))
+    at: datetime = column(Instant())
+    reason: str = column(Text(), default="")
+    preview: Preview | None = column(Kept(Preview), default=None)
     """The preview of its set. Once it is applied, what that set did."""
     agreed_by: str = ""
     """The people who have confirmed or agreed to its set as it now stands, separated by spaces."""
     settled_by: str | None = None
     """The person who confirmed, refused or withdrew it."""
-    settled_at: datetime | None = None
+    settled_at: datetime | None = column(Instant(), default=None)
     is_slip: bool | None = None
     """True if it put its author's own slip right. It then has no reason and no preview."""
+
+
+class RecordCorrections(RecordCorrection, Numbered, table=True):
+    __table_args__ = (
+        owned("bodies", "body"),
+        owned("meetings", "meeting"),
+        UniqueConstraint("team", "id"),
+        Index(None, "team", "meeting"),
+        holds("state", "state IN ('draft', 'waiting', 'applying', 'applied', 'refused', 'withdrawn')"),
+    )

@@ -12,18 +12,18 @@ from sqlalchemy import bindparam, insert, literal_column, select
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import Checkpoint
+from storage.facts.acts import AuditEvent
+from storage.facts.base import table_of
 from storage.proof.phrases import phrase
-from storage.queries.log import EVENTS, AuditLogQueries
-from storage.queries.row_mapper import RowMapper
+from storage.queries.log import AuditLogQueries
 
-CHECKPOINTS = RowMapper(Checkpoint, t.Checkpoints, by="size")
-_c, _e = CHECKPOINTS.table.c, EVENTS.table.c
-_of_body = CHECKPOINTS.select().where(_c.body == bindparam("body"))
+_c, _e = table_of(Checkpoint).c, table_of(AuditEvent).c
+_of_body = Checkpoint.select().where(_c.body == bindparam("body"))
 _SELECT_ALL = Prepared(_of_body.order_by(_c.size))
 _SELECT_LATEST = Prepared(_of_body.order_by(_c.size.desc()).limit(literal_column("1")))
-_SELECT_BY_DECISION = Prepared(CHECKPOINTS.select().where(_c.closes == bindparam("closes")).order_by(_c.size))
+_SELECT_BY_DECISION = Prepared(Checkpoint.select().where(_c.closes == bindparam("closes")).order_by(_c.size))
 _SELECT_FIRST_AFTER = Prepared(_of_body.where(_c.at >= bindparam("after")).order_by(_c.size).limit(literal_column("1")))
-_witnesses = t.table_of(t.Witnesses)
+_witnesses = table_of(t.Witnesses)
 _SELECT_WITNESS = Prepared(
     select(_witnesses.c.at).where(
         *(_witnesses.c[name] == bindparam(name) for name in ("team", "body", "size", "person"))
@@ -38,8 +38,8 @@ _SELECT_LEAVES = Prepared(
 )
 _INSERT_CHECKPOINT = Prepared(
     lambda insert: (
-        insert(CHECKPOINTS.table)
-        .values({name: bindparam(name) for name in CHECKPOINTS.names})
+        insert(table_of(Checkpoint))
+        .values({name: bindparam(name) for name in Checkpoint.field_names})
         .inline()
         .on_conflict_do_nothing(index_elements=["team", "body", "size"])
     )
@@ -87,19 +87,19 @@ class CheckpointQueries(AuditLogQueries):
         self._to_check[body] = closes or self._to_check.get(body)
 
     def latest_checkpoint(self, body: str) -> Checkpoint | None:
-        return self._one(CHECKPOINTS, _SELECT_LATEST, body=body)
+        return self._one(Checkpoint, _SELECT_LATEST, body=body)
 
     def checkpoints(self, body: str) -> tuple[Checkpoint, ...]:
         """Return all of a body's checkpoints, oldest first."""
-        return self._all(CHECKPOINTS, _SELECT_ALL, body=body)
+        return self._all(Checkpoint, _SELECT_ALL, body=body)
 
     def checkpoint_closing(self, decision: str) -> Checkpoint | None:
         """Return the checkpoint taken when a decision closed, or None if it closed before checkpoints existed."""
-        return self._one(CHECKPOINTS, _SELECT_BY_DECISION, closes=decision)
+        return self._one(Checkpoint, _SELECT_BY_DECISION, closes=decision)
 
     def checkpoint_after(self, body: str, at: datetime) -> Checkpoint | None:
         """Return a body's first checkpoint that was taken at or after `at`."""
-        return self._one(CHECKPOINTS, _SELECT_FIRST_AFTER, body=body, after=at)
+        return self._one(Checkpoint, _SELECT_FIRST_AFTER, body=body, after=at)
 
     def witnessed(self, taken: Checkpoint, person: str) -> bool:
         """Return whether a person has confirmed that they noted a checkpoint's verification code."""

@@ -20,7 +20,7 @@ from storage.proof.searching import Cell, Plan, SearchQueries, Target
 from storage.proof.text_columns import COPIES, SEARCHED
 from storage.queries import outbox
 from storage.queries.addresses import DELETE_OF_PERSON
-from storage.tables.base import METADATA
+from storage.tables import METADATA
 
 OF_TEAM = {table: SEARCHED[table] for table in ("inbox", "translations")}
 """Like `TYPED`, for tables whose rows do not say which body they belong to."""

@@ -9,11 +9,12 @@ from sqlalchemy import bindparam, literal_column, select
 from storage import tables as t
 from storage.database.batch_reads import among, listed
 from storage.database.connection import Prepared
+from storage.facts.acts import AuditEvent
+from storage.facts.base import table_of
 from storage.proof.checkpoints import CheckpointQueries
-from storage.queries.log import EVENTS
 
 AT_A_TIME = 2000
-_e, _texts, _terms = EVENTS.table.c, t.table_of(t.Texts), t.table_of(t.Terms)
+_e, _texts, _terms = table_of(AuditEvent).c, table_of(t.Texts), table_of(t.Terms)
 _SELECT_EVENTS = Prepared(
     select(_e.seq, _e.type, _e.decision, _e.bytes)
     .where(_e.team == bindparam("team"), _e.origin == bindparam("origin"), _e.seq >= bindparam("start"))

@@ -6,114 +6,113 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import bindparam, delete, select, update
 
-from storage import tables as t
 from storage.database.connection import DbConnection, Prepared
 from storage.facts.addresses import AccountLink, Address, AddressChange, Browser, Code
-from storage.queries.row_mapper import RowMapper
+from storage.facts.base import table_of
 from storage.queries.scope import TransactionScope
 
 if TYPE_CHECKING:
     from datetime import datetime
 
-ADDRESSES, BROWSERS, CODES = RowMapper(Address, t.Addresses), RowMapper(Browser, t.Browsers), RowMapper(Code, t.Codes)
-_a, _b, _c = ADDRESSES.table.c, BROWSERS.table.c, CODES.table.c
+_a, _b, _c = table_of(Address).c, table_of(Browser).c, table_of(Code).c
 
-_in_force = ADDRESSES.select().where(_a.ended_at.is_(None))
+_in_force = Address.select().where(_a.ended_at.is_(None))
 _SELECT_IN_FORCE = Prepared(_in_force.order_by(_a.entered_at, _a.id))
 _SELECT_OF_PERSON = Prepared(_in_force.where(_a.person == bindparam("person")))
 _LOCK_OF_PERSON = Prepared(_in_force.where(_a.person == bindparam("person")).with_for_update(key_share=True))
 _SELECT_BY_EMAIL = Prepared(_in_force.where(_a.email == bindparam("email")))
-_SELECT_EVER = Prepared(ADDRESSES.select().where(_a.person == bindparam("person")))
+_SELECT_EVER = Prepared(Address.select().where(_a.person == bindparam("person")))
 _SELECT_ENTERED_BY = Prepared(
-    ADDRESSES.select().where(_a.entered_by == bindparam("person"), _a.entered_at > bindparam("since"))
+    Address.select().where(_a.entered_by == bindparam("person"), _a.entered_at > bindparam("since"))
 )
-_SELECT_BROWSER = Prepared(BROWSERS.select().where(_b.digest == bindparam("digest"), _b.ended_at.is_(None)))
-_SELECT_BROWSERS = Prepared(BROWSERS.select().where(_b.person == bindparam("person")).order_by(_b.made_at, _b.id))
-_LOCK_CODE = Prepared(CODES.select().where(_c.lookup == bindparam("lookup")).with_for_update(key_share=True))
-_SELECT_CODES = Prepared(CODES.select().where(_c.person == bindparam("person"), _c.made_at > bindparam("since")))
+_SELECT_BROWSER = Prepared(Browser.select().where(_b.digest == bindparam("digest"), _b.ended_at.is_(None)))
+_SELECT_BROWSERS = Prepared(Browser.select().where(_b.person == bindparam("person")).order_by(_b.made_at, _b.id))
+_LOCK_CODE = Prepared(Code.select().where(_c.lookup == bindparam("lookup")).with_for_update(key_share=True))
+_SELECT_CODES = Prepared(Code.select().where(_c.person == bindparam("person"), _c.made_at > bindparam("since")))
 _SELECT_SIGNED_IN = Prepared(select(_b.person).where(_b.team == bindparam("team"), _b.ended_at.is_(None)))
 
-CHANGES, LINKS = RowMapper(AddressChange, t.AddressChanges), RowMapper(AccountLink, t.AccountLinks)
-_SELECT_OPEN_CHANGES = Prepared(CHANGES.select().where(CHANGES.table.c.ended_at.is_(None)))
-_LOCK_CHANGE = Prepared(CHANGES.select().where(CHANGES.table.c.id == bindparam("id")).with_for_update(key_share=True))
-_SELECT_LINKS = Prepared(LINKS.select().where(LINKS.table.c.ended_at.is_(None)))
+_SELECT_OPEN_CHANGES = Prepared(AddressChange.select().where(table_of(AddressChange).c.ended_at.is_(None)))
+_LOCK_CHANGE = Prepared(
+    AddressChange.select().where(table_of(AddressChange).c.id == bindparam("id")).with_for_update(key_share=True)
+)
+_SELECT_LINKS = Prepared(AccountLink.select().where(table_of(AccountLink).c.ended_at.is_(None)))
 _END_ALL = [
     Prepared(
         update(table)
         .where(table.c.team == bindparam("by_team"), table.c.ended_at.is_(None))
         .values(ended_at=bindparam("ended_at"))
     )
-    for table in (BROWSERS.table, CODES.table, CHANGES.table)
+    for table in (table_of(Browser), table_of(Code), table_of(AddressChange))
 ]
 DELETE_OF_PERSON = [
     Prepared(delete(table).where(table.c.team == bindparam("by_team"), table.c.person == bindparam("by_person")))
-    for table in (ADDRESSES.table, BROWSERS.table, CODES.table, CHANGES.table, LINKS.table)
+    for table in (table_of(Address), table_of(Browser), table_of(Code), table_of(AddressChange), table_of(AccountLink))
 ]
 
 
 def read_links(link: DbConnection, team: str) -> dict[str, str]:
     """Return the Slack account of each linked person, by the person's ID."""
-    return {row.person: row.account for row in LINKS.all(link, _SELECT_LINKS, team=team)}
+    return {row.person: row.account for row in link.facts(AccountLink, _SELECT_LINKS, team=team)}
 
 
 class AddressQueries(TransactionScope):
     """Transaction methods for people who take part by email."""
 
     def add_address(self, address: Address) -> None:
-        self._add(ADDRESSES, address)
+        self._add(address)
 
     def update_address(self, address: str, **changes: Any) -> None:
-        ADDRESSES.update(self._link, self.team, address, changes)
+        self._update(Address, address, **changes)
 
     def addresses(self) -> tuple[Address, ...]:
         """Return every address that is in force in the workspace, oldest first."""
-        return self._all(ADDRESSES, _SELECT_IN_FORCE)
+        return self._all(Address, _SELECT_IN_FORCE)
 
     def address_of(self, person: str, *, lock: bool = False) -> Address | None:
         """Return the person's address that is in force."""
-        return self._one(ADDRESSES, _LOCK_OF_PERSON if lock else _SELECT_OF_PERSON, person=person)
+        return self._one(Address, _LOCK_OF_PERSON if lock else _SELECT_OF_PERSON, person=person)
 
     def addresses_ever(self, person: str) -> tuple[Address, ...]:
         """Return the person's addresses, including those that have ended."""
-        return self._all(ADDRESSES, _SELECT_EVER, person=person)
+        return self._all(Address, _SELECT_EVER, person=person)
 
     def address_by_email(self, email: str) -> Address | None:
-        return self._one(ADDRESSES, _SELECT_BY_EMAIL, email=email.lower())
+        return self._one(Address, _SELECT_BY_EMAIL, email=email.lower())
 
     def addresses_entered_by(self, person: str, since: datetime) -> tuple[Address, ...]:
         """Return the addresses that someone entered after a given time, including those that have ended."""
-        return self._all(ADDRESSES, _SELECT_ENTERED_BY, person=person, since=since)
+        return self._all(Address, _SELECT_ENTERED_BY, person=person, since=since)
 
     def add_browser(self, browser: Browser) -> None:
-        self._add(BROWSERS, browser)
+        self._add(browser)
 
     def update_browser(self, browser: str, **changes: Any) -> None:
-        BROWSERS.update(self._link, self.team, browser, changes)
+        self._update(Browser, browser, **changes)
 
     def browser_by_digest(self, digest: str) -> Browser | None:
         """Return the browser whose cookie has this hash, unless it was signed out. It may have expired."""
-        return self._one(BROWSERS, _SELECT_BROWSER, digest=digest)
+        return self._one(Browser, _SELECT_BROWSER, digest=digest)
 
     def browsers_of(self, person: str) -> tuple[Browser, ...]:
         """Return a person's browsers, oldest first, including those that have ended or expired."""
-        return self._all(BROWSERS, _SELECT_BROWSERS, person=person)
+        return self._all(Browser, _SELECT_BROWSERS, person=person)
 
     def add_code(self, code: Code) -> None:
-        self._add(CODES, code)
+        self._add(code)
 
     def update_code(self, code: str, **changes: Any) -> None:
-        CODES.update(self._link, self.team, code, changes)
+        self._update(Code, code, **changes)
 
     def lock_code(self, lookup: str) -> Code | None:
         """Return a code and lock it, so that guesses made at the same time are all counted."""
-        return self._one(CODES, _LOCK_CODE, lookup=lookup)
+        return self._one(Code, _LOCK_CODE, lookup=lookup)
 
     def codes_of(self, person: str, since: datetime) -> tuple[Code, ...]:
-        return self._all(CODES, _SELECT_CODES, person=person, since=since)
+        return self._all(Code, _SELECT_CODES, person=person, since=since)
 
     def address(self, address: str) -> Address | None:
         """Return an address by its ID, even if it has ended."""
-        return self._find(ADDRESSES, address)
+        return self._find(Address, address)
 
     def people_with_browsers(self) -> set[str]:
         """Return everyone who has a browser that was not signed out. It may have expired."""
@@ -125,24 +124,24 @@ class AddressQueries(TransactionScope):
             self._link.change(statement, by_team=self.team, ended_at=self.now())
 
     def add_address_change(self, change: AddressChange) -> None:
-        self._add(CHANGES, change)
+        self._add(change)
 
     def update_address_change(self, change: str, **changes: Any) -> None:
-        CHANGES.update(self._link, self.team, change, changes)
+        self._update(AddressChange, change, **changes)
 
     def address_changes(self) -> tuple[AddressChange, ...]:
         """Return the open requests."""
-        return self._all(CHANGES, _SELECT_OPEN_CHANGES)
+        return self._all(AddressChange, _SELECT_OPEN_CHANGES)
 
     def lock_address_change(self, change: str) -> AddressChange | None:
-        return self._one(CHANGES, _LOCK_CHANGE, id=change)
+        return self._one(AddressChange, _LOCK_CHANGE, id=change)
 
     def add_account_link(self, link: AccountLink) -> None:
-        self._add(LINKS, link)
+        self._add(link)
 
     def end_account_link(self, link: str, at: datetime) -> None:
-        LINKS.update(self._link, self.team, link, {"ended_at": at})
+        self._update(AccountLink, link, ended_at=at)
 
     def account_links(self) -> tuple[AccountLink, ...]:
         """Return the links that are in force."""
-        return self._all(LINKS, _SELECT_LINKS)
+        return self._all(AccountLink, _SELECT_LINKS)

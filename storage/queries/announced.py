@@ -10,19 +10,20 @@ from sqlalchemy import bindparam, select
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.announced import AnnouncedState
-from storage.queries.row_mapper import RowMapper
+from storage.facts.base import table_of
 from storage.queries.scope import TransactionScope
 
-STATES = RowMapper(AnnouncedState, t.AnnouncedStates, by="decision")
-_s, _d = STATES.table.c, t.table_of(t.Decisions).c
+_s, _d = table_of(AnnouncedState).c, table_of(t.Decisions).c
 
 
 def _build_upsert(insert: Any) -> Any:
-    row = insert(STATES.table).values({name: bindparam(name) for name in STATES.names}).inline()
+    row = (
+        insert(table_of(AnnouncedState)).values({name: bindparam(name) for name in AnnouncedState.field_names}).inline()
+    )
     return row.on_conflict_do_update(
         index_elements=["team", "decision"],
         where=_s.version < row.excluded.version,
-        set_={name: row.excluded[name] for name in STATES.names if name not in ("team", "decision")},
+        set_={name: row.excluded[name] for name in AnnouncedState.field_names if name not in ("team", "decision")},
     )
 
 
@@ -37,7 +38,7 @@ _SELECT_MISSING = Prepared(
 
 class AnnouncedStateQueries(TransactionScope):
     def announced_state(self, decision: str) -> AnnouncedState | None:
-        return self._one(STATES, STATES.find, by=decision)
+        return self._find(AnnouncedState, decision)
 
     def store_announced_state(self, state: AnnouncedState) -> bool:
         """Store the next version of a state. Return False if another transaction has done so since it was read."""

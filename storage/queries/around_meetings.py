@@ -7,7 +7,6 @@ from typing import Any
 
 from sqlalchemy import bindparam, select
 
-from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.around_meetings import (
     Chairing,
@@ -21,31 +20,24 @@ from storage.facts.around_meetings import (
     Sending,
     ViewShared,
 )
+from storage.facts.base import table_of
 from storage.facts.meetings import Invitation
-from storage.queries.meetings import INVITATIONS, MeetingQueries, of_meeting
-from storage.queries.outcomes import MEETINGS
-from storage.queries.row_mapper import RowMapper
+from storage.facts.outcomes import Meeting
+from storage.queries.meetings import MeetingQueries, of_meeting
 
-MOVINGS, CHANGES = RowMapper(Moving, t.Movings), RowMapper(InvitationChange, t.InvitationChanges)
-PASSES, NIL_RETURNS = RowMapper(Pass, t.Passes), RowMapper(NothingDeclared, t.NilReturns)
-VIEWS, COPIES = RowMapper(ViewShared, t.ViewsShared), RowMapper(MinutesCopy, t.MinutesCopies)
-SENDINGS, CHAIRINGS = RowMapper(Sending, t.Sendings), RowMapper(Chairing, t.Chairings)
-_SELECT_SENDINGS, _SELECT_CHAIRINGS = of_meeting(SENDINGS, "number"), of_meeting(CHAIRINGS, "number")
-_s, _m = SENDINGS.table.c, MEETINGS.table.c
+_SELECT_SENDINGS, _SELECT_CHAIRINGS = of_meeting(Sending, "number"), of_meeting(Chairing, "number")
+_s, _m = table_of(Sending).c, table_of(Meeting).c
 _of_body = select(_m.id).where(_m.team == bindparam("team"), _m.body == bindparam("body"))
-_SELECT_BODY_SENDINGS = Prepared(SENDINGS.select().where(_s.meeting.in_(_of_body)).order_by(_s.number))
-DENIALS = RowMapper(Denial, t.Denials)
-_d = DENIALS.table.c
-_SELECT_DENIALS = Prepared(DENIALS.select().where(_d.decision == bindparam("decision")).order_by(_d.number))
-_SELECT_MOVINGS, _SELECT_CHANGES = of_meeting(MOVINGS, "number"), of_meeting(CHANGES, "number")
-_SELECT_NIL_RETURNS, _SELECT_VIEWS = of_meeting(NIL_RETURNS, "number"), of_meeting(VIEWS, "number")
-_SELECT_COPIES, _SELECT_MEETING_DENIALS = of_meeting(COPIES, "number"), of_meeting(DENIALS, "number")
-_p = PASSES.table.c
-_SELECT_WANTED_PASSES = Prepared(
-    PASSES.select().where(_p.body == bindparam("body"), _p.wanted.is_(True)).order_by(_p.id)
-)
+_SELECT_BODY_SENDINGS = Prepared(Sending.select().where(_s.meeting.in_(_of_body)).order_by(_s.number))
+_d = table_of(Denial).c
+_SELECT_DENIALS = Prepared(Denial.select().where(_d.decision == bindparam("decision")).order_by(_d.number))
+_SELECT_MOVINGS, _SELECT_CHANGES = of_meeting(Moving, "number"), of_meeting(InvitationChange, "number")
+_SELECT_NIL_RETURNS, _SELECT_VIEWS = of_meeting(NothingDeclared, "number"), of_meeting(ViewShared, "number")
+_SELECT_COPIES, _SELECT_MEETING_DENIALS = of_meeting(MinutesCopy, "number"), of_meeting(Denial, "number")
+_p = table_of(Pass).c
+_SELECT_WANTED_PASSES = Prepared(Pass.select().where(_p.body == bindparam("body"), _p.wanted.is_(True)).order_by(_p.id))
 _SELECT_GUEST_PASS = Prepared(
-    PASSES.select().where(_p.meeting == bindparam("meeting"), _p.person == bindparam("person")).order_by(_p.id)
+    Pass.select().where(_p.meeting == bindparam("meeting"), _p.person == bindparam("person")).order_by(_p.id)
 )
 
 
@@ -60,10 +52,10 @@ class MeetingDetailQueries(MeetingQueries):
     """Transaction methods for a meeting's supporting records."""
 
     def move_meeting(self, meeting: str, held: datetime) -> None:
-        MEETINGS.update(self._link, self.team, meeting, {"held_at": held})
+        self._update(Meeting, meeting, held_at=held)
 
     def add_moving(self, moving: Moving) -> None:
-        self._add(MOVINGS, moving)
+        self._add(moving)
 
     def movings(self, meeting: str) -> tuple[Moving, ...]:
         """Return a meeting's changes of date, oldest first."""
@@ -71,56 +63,56 @@ class MeetingDetailQueries(MeetingQueries):
 
     def date_and_venue_changes(self, meeting: str) -> tuple[Moving, ...]:
         """Return a meeting's changes of date or venue, oldest first."""
-        return self._all(MOVINGS, _SELECT_MOVINGS, meeting=meeting)
+        return self._all(Moving, _SELECT_MOVINGS, meeting=meeting)
 
     def add_sending(self, sending: Sending) -> None:
         """Store whether a deputy was sent, and mark what the meeting decided or ratified for rechecking."""
-        self._add(SENDINGS, sending)
+        self._add(sending)
         decided = {entry.decision for entry in self.tabled_at(sending.meeting)}
         for decision in sorted(decided | {entry.decision for entry in self.answered_by(sending.meeting)}):
             self.unsettle(decision)
 
     def sending(self, sending: str) -> Sending | None:
-        return self._find(SENDINGS, sending)
+        return self._find(Sending, sending)
 
     def sendings(self, meeting: str) -> tuple[Sending, ...]:
         """Return the statements about which deputies were sent to a meeting, oldest first."""
-        return self._all(SENDINGS, _SELECT_SENDINGS, meeting=meeting)
+        return self._all(Sending, _SELECT_SENDINGS, meeting=meeting)
 
     def sendings_in(self, body: str) -> tuple[Sending, ...]:
         """Return the sendings of all of a body's meetings, oldest first."""
-        return self._all(SENDINGS, _SELECT_BODY_SENDINGS, body=body)
+        return self._all(Sending, _SELECT_BODY_SENDINGS, body=body)
 
     def add_denial(self, denial: Denial) -> None:
-        self._add(DENIALS, denial)
+        self._add(denial)
 
     def denials(self, decision: str) -> tuple[Denial, ...]:
         """Return members' objections to how they were counted on a decision: the latest per seat and meeting."""
-        rows = _drop_settled(self._all(DENIALS, _SELECT_DENIALS, decision=decision))
+        rows = _drop_settled(self._all(Denial, _SELECT_DENIALS, decision=decision))
         return tuple({(row.meeting, row.seat): row for row in rows}.values())
 
     def ended_denials(self, decision: str) -> tuple[Denial, ...]:
         """Return the rows that ended objections to a decision, unless the seat has objected again since."""
-        latest = {(row.meeting, row.seat): row for row in self._all(DENIALS, _SELECT_DENIALS, decision=decision)}
+        latest = {(row.meeting, row.seat): row for row in self._all(Denial, _SELECT_DENIALS, decision=decision)}
         return tuple(row for row in latest.values() if row.settled_by)
 
     def denials_at(self, meeting: str) -> tuple[Denial, ...]:
         """Return every objection to how someone was counted at a meeting, oldest first, until it is settled."""
-        return _drop_settled(self._all(DENIALS, _SELECT_MEETING_DENIALS, meeting=meeting))
+        return _drop_settled(self._all(Denial, _SELECT_MEETING_DENIALS, meeting=meeting))
 
     def settled_denials(self, meeting: str) -> tuple[Denial, ...]:
         """Return the rows that ended objections about a meeting."""
-        return tuple(row for row in self._all(DENIALS, _SELECT_MEETING_DENIALS, meeting=meeting) if row.settled_by)
+        return tuple(row for row in self._all(Denial, _SELECT_MEETING_DENIALS, meeting=meeting) if row.settled_by)
 
     def add_chairing(self, chairing: Chairing) -> None:
-        self._add(CHAIRINGS, chairing)
+        self._add(chairing)
 
     def last_noted(self, meeting: str) -> tuple[datetime, ...]:
         """Return the times of a meeting's latest attendance, deputy and chairing records, where it has any."""
         noted = (
             self.presences(meeting),
             self.sendings(meeting),
-            self._all(CHAIRINGS, _SELECT_CHAIRINGS, meeting=meeting),
+            self._all(Chairing, _SELECT_CHAIRINGS, meeting=meeting),
         )
         return tuple(max(fact.at for fact in facts) for facts in noted if facts)
 
@@ -130,14 +122,14 @@ class MeetingDetailQueries(MeetingQueries):
         A correction is dated at the meeting's start, and so replaces every earlier entry with a later time.
         """
         entries: list[Chairing] = []
-        for entry in self._all(CHAIRINGS, _SELECT_CHAIRINGS, meeting=meeting):
+        for entry in self._all(Chairing, _SELECT_CHAIRINGS, meeting=meeting):
             if entry.item is None:
                 entries = [*(earlier for earlier in entries if earlier.at <= entry.at), entry]
         return tuple(entries)
 
     def item_chairs(self, meeting: str, until: datetime | None = None) -> dict[str, Chairing]:
         """Return the latest hand-over of the chair for each agenda item that has had one, up to `until`."""
-        entries = self._all(CHAIRINGS, _SELECT_CHAIRINGS, meeting=meeting)
+        entries = self._all(Chairing, _SELECT_CHAIRINGS, meeting=meeting)
         return {entry.item: entry for entry in entries if entry.item and (until is None or entry.at <= until)}
 
     def presided(self, meeting: str, at: datetime) -> str:
@@ -149,55 +141,57 @@ class MeetingDetailQueries(MeetingQueries):
         invitations = super().invitations(meeting)
         if not invitations:
             return invitations
-        states = {change.invitation: change.state for change in self._all(CHANGES, _SELECT_CHANGES, meeting=meeting)}
+        states = {
+            change.invitation: change.state for change in self._all(InvitationChange, _SELECT_CHANGES, meeting=meeting)
+        }
         return tuple(
             invitation for invitation in invitations if states.get(invitation.id) is not InvitationState.TAKEN_BACK
         )
 
     def invitation(self, invitation: str) -> Invitation | None:
-        return self._find(INVITATIONS, invitation)
+        return self._find(Invitation, invitation)
 
     def invitations_ever(self, meeting: str) -> tuple[Invitation, ...]:
         """Return all of a meeting's invitations, including those that are withdrawn."""
         return super().invitations(meeting)
 
     def add_invitation_change(self, change: InvitationChange) -> None:
-        self._add(CHANGES, change)
+        self._add(change)
 
     def add_pass(self, one: Pass) -> None:
-        self._add(PASSES, one)
+        self._add(one)
 
     def pass_(self, ident: str) -> Pass | None:
-        return self._find(PASSES, ident)
+        return self._find(Pass, ident)
 
     def pass_of(self, meeting: str, person: str) -> Pass | None:
         """Return the record of a guest's channel access for a meeting."""
-        return self._one(PASSES, _SELECT_GUEST_PASS, meeting=meeting, person=person)
+        return self._one(Pass, _SELECT_GUEST_PASS, meeting=meeting, person=person)
 
     def passes_wanted(self, body: str) -> tuple[Pass, ...]:
         """Return the passes of the guests who should be in a body's channel now."""
-        return self._all(PASSES, _SELECT_WANTED_PASSES, body=body)
+        return self._all(Pass, _SELECT_WANTED_PASSES, body=body)
 
     def update_pass(self, ident: str, **changes: Any) -> None:
-        PASSES.update(self._link, self.team, ident, changes)
+        self._update(Pass, ident, **changes)
 
     def add_nothing_declared(self, fact: NothingDeclared) -> None:
-        self._add(NIL_RETURNS, fact)
+        self._add(fact)
 
     def nothing_declared(self, meeting: str) -> tuple[NothingDeclared, ...]:
         """Return members' statements that they have nothing to declare at a meeting."""
-        return self._all(NIL_RETURNS, _SELECT_NIL_RETURNS, meeting=meeting)
+        return self._all(NothingDeclared, _SELECT_NIL_RETURNS, meeting=meeting)
 
     def add_view(self, view: ViewShared) -> None:
-        self._add(VIEWS, view)
+        self._add(view)
 
     def views_shared(self, meeting: str) -> tuple[ViewShared, ...]:
         """Return the views that absent members shared for a meeting, oldest first."""
-        return self._all(VIEWS, _SELECT_VIEWS, meeting=meeting)
+        return self._all(ViewShared, _SELECT_VIEWS, meeting=meeting)
 
     def add_copy(self, copy: MinutesCopy) -> None:
-        self._add(COPIES, copy)
+        self._add(copy)
 
     def copies(self, meeting: str) -> tuple[MinutesCopy, ...]:
         """Return the records of who was sent a copy of a meeting's minutes, and when."""
-        return self._all(COPIES, _SELECT_COPIES, meeting=meeting)
+        return self._all(MinutesCopy, _SELECT_COPIES, meeting=meeting)

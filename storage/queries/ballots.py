@@ -10,15 +10,14 @@ from sqlalchemy import bindparam, text, union_all, update
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import CastBallotFact
+from storage.facts.base import table_of
 from storage.queries.decisions import DecisionQueries
-from storage.queries.row_mapper import RowMapper
 
-BALLOTS = RowMapper(CastBallotFact, t.Ballots)
-_table = t.table_of(t.Ballots)
+_table = table_of(t.Ballots)
 
 _live = text("live")
 """Must match the condition of the partial index on live ballots, or SQLite will not use the index."""
-_of_decision = BALLOTS.select().where(_table.c.decision == bindparam("decision"))
+_of_decision = CastBallotFact.select().where(_table.c.decision == bindparam("decision"))
 _SELECT_LIVE = Prepared(_of_decision.where(_table.c.seat == bindparam("seat"), _live))
 _own = _of_decision.where(_table.c.cast_by == bindparam("person"), _table.c.seat != bindparam("seat"))
 _SELECT_FOR_SEAT_OR_VOTER = Prepared(
@@ -31,7 +30,9 @@ _SELECT_ALL = Prepared(_of_decision.order_by(_table.c.number))
 _SELECT_ALL_LIVE = Prepared(_of_decision.where(_live).order_by(_table.c.number))
 _SELECT_ANY = Prepared(_of_decision.limit(1))
 _SELECT_ANY_BY_VOTER = Prepared(_of_decision.where(_table.c.cast_by == bindparam("person")).limit(1))
-_SELECT_BY_VOTER = Prepared(BALLOTS.select().where(_table.c.cast_by == bindparam("person")).order_by(_table.c.number))
+_SELECT_BY_VOTER = Prepared(
+    CastBallotFact.select().where(_table.c.cast_by == bindparam("person")).order_by(_table.c.number)
+)
 _END_BALLOT = Prepared(
     update(_table)
     .where(_table.c.team == bindparam("by_team"), _table.c.decision == bindparam("by_decision"))
@@ -65,7 +66,7 @@ class BallotQueries(DecisionQueries):
         """
         key = (decision, seat)
         if key not in self._live:
-            self._live[key] = self._one(BALLOTS, _SELECT_LIVE, decision=decision, seat=seat)
+            self._live[key] = self._one(CastBallotFact, _SELECT_LIVE, decision=decision, seat=seat)
         return self._live[key]
 
     def live_ballots_for(
@@ -78,7 +79,7 @@ class BallotQueries(DecisionQueries):
         """
         params = {"decision": decision, "seat": seat, "person": person}
         by_same_seat = {
-            ballot.seat == seat: ballot for ballot in self._all(BALLOTS, _SELECT_FOR_SEAT_OR_VOTER, **params)
+            ballot.seat == seat: ballot for ballot in self._all(CastBallotFact, _SELECT_FOR_SEAT_OR_VOTER, **params)
         }
         self._live[decision, seat] = by_same_seat.get(True)
         return by_same_seat.get(True), by_same_seat.get(False)
@@ -100,24 +101,24 @@ class BallotQueries(DecisionQueries):
             ballot = replace(ballot, live=False, ended=ballot.ended or "superseded")
         elif previous is not None:
             self._end_ballot(previous, "superseded")
-        BALLOTS.add(self._link, ballot)
+        self._add(ballot)
         if ballot.live:
             self._live[ballot.decision, ballot.seat] = ballot
         return ballot
 
     def ballots(self, decision: str, *, live_only: bool = True) -> tuple[CastBallotFact, ...]:
         """Return a decision's ballots in the order in which they were stored."""
-        return self._all(BALLOTS, _SELECT_ALL_LIVE if live_only else _SELECT_ALL, decision=decision)
+        return self._all(CastBallotFact, _SELECT_ALL_LIVE if live_only else _SELECT_ALL, decision=decision)
 
     def has_ballot(self, decision: str, person: str | None = None) -> bool:
         """Return whether anyone, or this person, has ever cast a ballot on a decision, without reading them all."""
         if person is None:
-            return self._one(BALLOTS, _SELECT_ANY, decision=decision) is not None
-        return self._one(BALLOTS, _SELECT_ANY_BY_VOTER, decision=decision, person=person) is not None
+            return self._one(CastBallotFact, _SELECT_ANY, decision=decision) is not None
+        return self._one(CastBallotFact, _SELECT_ANY_BY_VOTER, decision=decision, person=person) is not None
 
     def ballots_by(self, person: str) -> tuple[CastBallotFact, ...]:
         """Return every ballot cast by a person or recorded for them, in the order in which they were stored."""
-        return self._all(BALLOTS, _SELECT_BY_VOTER, person=person)
+        return self._all(CastBallotFact, _SELECT_BY_VOTER, person=person)
 
     def void_ballots(self, decision: str, seat: str, why: str) -> tuple[CastBallotFact, ...]:
         """End the seat's live ballot, if any, and return it as updated. `why` is `superseded`, `recused` and so on."""

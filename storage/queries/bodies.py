@@ -10,6 +10,7 @@ from sqlalchemy import bindparam, delete, or_
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import Body, Person
+from storage.facts.base import table_of
 from storage.facts.between import ParentNamed, SentUp
 from storage.facts.bodies import (
     NEVER_BEGAN,
@@ -23,56 +24,46 @@ from storage.facts.bodies import (
     HandoverState,
     Version,
 )
-from storage.queries.people import BODIES, PEOPLE, PeopleQueries
-from storage.queries.row_mapper import RowMapper
+from storage.queries.people import PeopleQueries
 
-DRAFTS, VERSIONS, APPOINTMENTS, CONTACTS = (
-    RowMapper(Draft, t.Drafts),
-    RowMapper(Version, t.Versions, by="body"),
-    RowMapper(Appointment, t.Appointments),
-    RowMapper(Contact, t.Contacts),
-)
-_d, _v, _a, _c = DRAFTS.table.c, VERSIONS.table.c, APPOINTMENTS.table.c, CONTACTS.table.c
-_seats, _attendances = t.table_of(t.Seats), t.table_of(t.Attendances)
+_d, _v, _a, _c = table_of(Draft).c, table_of(Version).c, table_of(Appointment).c, table_of(Contact).c
+_seats, _attendances = table_of(t.Seats), table_of(t.Attendances)
 
 _is_active = or_(_d.state == DraftState.OPEN, _d.state == DraftState.SUBMITTED)
-_SELECT_ACTIVE_DRAFTS = Prepared(DRAFTS.select().where(_is_active).order_by(_d.started_at, _d.id))
-_LOCK_DRAFT = Prepared(DRAFTS.select().where(_d.id == bindparam("by")).with_for_update())
-_LOCK_BODY = Prepared(BODIES.select().where(BODIES.table.c.id == bindparam("by")).with_for_update())
-_SELECT_VERSIONS = Prepared(VERSIONS.select().where(_v.body == bindparam("body")).order_by(_v.version))
+_SELECT_ACTIVE_DRAFTS = Prepared(Draft.select().where(_is_active).order_by(_d.started_at, _d.id))
+_LOCK_DRAFT = Prepared(Draft.select().where(_d.id == bindparam("by")).with_for_update())
+_LOCK_BODY = Prepared(Body.select().where(table_of(Body).c.id == bindparam("by")).with_for_update())
+_SELECT_VERSIONS = Prepared(Version.select().where(_v.body == bindparam("body")).order_by(_v.version))
 _SELECT_APPOINTMENTS = Prepared(
-    APPOINTMENTS.select().where(_a.body == bindparam("body"), _a.ended_why != NEVER_BEGAN).order_by(_a.number)
+    Appointment.select().where(_a.body == bindparam("body"), _a.ended_why != NEVER_BEGAN).order_by(_a.number)
 )
 _SELECT_CONTACTS = Prepared(
-    CONTACTS.select().where(_c.body == bindparam("body"), _c.ended_at.is_(None)).order_by(_c.entered_at, _c.id)
+    Contact.select().where(_c.body == bindparam("body"), _c.ended_at.is_(None)).order_by(_c.entered_at, _c.id)
 )
 
-INTERVIEWS = RowMapper(AdoptedInterview, t.Interviews, by="body")
-_i = INTERVIEWS.table.c
+_i = table_of(AdoptedInterview).c
 _SELECT_INTERVIEW = Prepared(
-    INTERVIEWS.select()
+    AdoptedInterview.select()
     .where(_i.body == bindparam("body"), _i.version <= bindparam("version"))
     .order_by(_i.version.desc())
     .limit(1)
 )
 
-PARENTS, SENT = RowMapper(ParentNamed, t.Parents), RowMapper(SentUp, t.SentUps)
-_p, _s = PARENTS.table.c, SENT.table.c
-_SELECT_PARENTS = Prepared(PARENTS.select().where(_p.body == bindparam("body")).order_by(_p.number))
-_SELECT_SENT = Prepared(SENT.select().where(_s.body == bindparam("body")).order_by(_s.at, _s.id))
-_SELECT_RECEIVED = Prepared(SENT.select().where(_s.parent == bindparam("body")).order_by(_s.at, _s.id))
+_p, _s = table_of(ParentNamed).c, table_of(SentUp).c
+_SELECT_PARENTS = Prepared(ParentNamed.select().where(_p.body == bindparam("body")).order_by(_p.number))
+_SELECT_SENT = Prepared(SentUp.select().where(_s.body == bindparam("body")).order_by(_s.at, _s.id))
+_SELECT_RECEIVED = Prepared(SentUp.select().where(_s.parent == bindparam("body")).order_by(_s.at, _s.id))
 
-HANDOVERS = RowMapper(Handover, t.Handovers)
-_h = HANDOVERS.table.c
+_h = table_of(Handover).c
 _SELECT_PENDING_HANDOVERS = Prepared(
-    HANDOVERS.select().where(_h.body == bindparam("body"), _h.state == HandoverState.ASKED).order_by(_h.asked_at, _h.id)
+    Handover.select().where(_h.body == bindparam("body"), _h.state == HandoverState.ASKED).order_by(_h.asked_at, _h.id)
 )
 
 _SELECT_AGREED_HANDOVERS = Prepared(
-    HANDOVERS.select().where(_h.body == bindparam("body"), _h.state == HandoverState.AGREED)
+    Handover.select().where(_h.body == bindparam("body"), _h.state == HandoverState.AGREED)
 )
 
-_SELECT_PEOPLE = Prepared(PEOPLE.select().order_by(PEOPLE.table.c.name, PEOPLE.table.c.id))
+_SELECT_PEOPLE = Prepared(Person.select().order_by(table_of(Person).c.name, table_of(Person).c.id))
 
 
 def _prepare_delete(table: Any, place: str) -> Prepared:
@@ -88,66 +79,66 @@ class BodyQueries(PeopleQueries):
     """Transaction methods for setting up and changing bodies."""
 
     def add_draft(self, draft: Draft) -> None:
-        self._add(DRAFTS, draft)
+        self._add(draft)
 
     def draft(self, draft: str) -> Draft | None:
-        return self._find(DRAFTS, draft)
+        return self._find(Draft, draft)
 
     def lock_draft(self, draft: str) -> Draft | None:
         """Return a draft, locking it against concurrent changes until this transaction commits."""
         if not (self._writing and self._link.locks_rows):
             return self.draft(draft)
-        return self._one(DRAFTS, _LOCK_DRAFT, by=draft)
+        return self._one(Draft, _LOCK_DRAFT, by=draft)
 
     def lock_body(self, body: str) -> Body | None:
         """Return a body, locking it so that no one else changes its people or terms until this transaction commits."""
         if not (self._writing and self._link.locks_rows):
             return self.body(body)
-        return self._one(BODIES, _LOCK_BODY, by=body)
+        return self._one(Body, _LOCK_BODY, by=body)
 
     def drafts(self) -> tuple[Draft, ...]:
         """Return the drafts that are open or await a second person, oldest first."""
-        return self._all(DRAFTS, _SELECT_ACTIVE_DRAFTS)
+        return self._all(Draft, _SELECT_ACTIVE_DRAFTS)
 
     def update_draft(self, draft: str, **changes: Any) -> None:
-        DRAFTS.update(self._link, self.team, draft, changes)
+        self._update(Draft, draft, **changes)
 
     def add_version(self, version: Version) -> None:
         """Store the next version of a body's terms. The terms themselves must already be stored."""
-        self._add(VERSIONS, version)
+        self._add(version)
 
     def versions(self, body: str) -> tuple[Version, ...]:
         """Return every version of a body's terms, oldest first."""
-        return self._all(VERSIONS, _SELECT_VERSIONS, body=body)
+        return self._all(Version, _SELECT_VERSIONS, body=body)
 
     def add_interview(self, interview: AdoptedInterview) -> None:
-        self._add(INTERVIEWS, interview)
+        self._add(interview)
 
     def latest_interview(self, body: str, version: int) -> AdoptedInterview | None:
         """Return the interview for this version of a body's terms, or else for the nearest earlier one."""
-        return next(iter(self._all(INTERVIEWS, _SELECT_INTERVIEW, body=body, version=version)), None)
+        return next(iter(self._all(AdoptedInterview, _SELECT_INTERVIEW, body=body, version=version)), None)
 
     def add_appointment(self, appointment: Appointment) -> None:
-        self._add(APPOINTMENTS, appointment)
+        self._add(appointment)
 
     def appointments(self, body: str) -> tuple[Appointment, ...]:
         """Return a body's past, current and future appointments in order of entry, but no cancelled one."""
-        return self._all(APPOINTMENTS, _SELECT_APPOINTMENTS, body=body)
+        return self._all(Appointment, _SELECT_APPOINTMENTS, body=body)
 
     def update_appointment(self, appointment: str, **changes: Any) -> None:
-        APPOINTMENTS.update(self._link, self.team, appointment, changes)
+        self._update(Appointment, appointment, **changes)
 
     def begin_appointment(self, appointment: str) -> None:
         """Mark an appointment as current, once its first day has arrived."""
-        APPOINTMENTS.update(self._link, self.team, appointment, {"state": AppointmentState.CURRENT})
+        self._update(Appointment, appointment, state=AppointmentState.CURRENT)
 
     def limit_appointment(self, appointment: str, until: str, why: str, by: str) -> None:
         """Set an appointment's last day, as an ISO date. The appointment ends after that day."""
-        APPOINTMENTS.update(self._link, self.team, appointment, {"until": until, "ended_why": why, "ended_by": by})
+        self._update(Appointment, appointment, until=until, ended_why=why, ended_by=by)
 
     def end_appointment(self, appointment: str, *, by: str, at: datetime, why: str) -> None:
         ended = {"state": AppointmentState.ENDED, "ended_by": by, "ended_at": at, "ended_why": why}
-        APPOINTMENTS.update(self._link, self.team, appointment, ended)
+        self._update(Appointment, appointment, **ended)
 
     def remove_seat(self, body: str, seat: str) -> None:
         """Delete a seat that the terms no longer have. Its past holders remain in the appointments."""
@@ -158,55 +149,55 @@ class BodyQueries(PeopleQueries):
         self._link.change(_REMOVE_ATTENDEE, team=self.team, body=body, place=attendee)
 
     def add_handover(self, handover: Handover) -> None:
-        self._add(HANDOVERS, handover)
+        self._add(handover)
 
     def handover(self, handover: str) -> Handover | None:
-        return self._find(HANDOVERS, handover)
+        return self._find(Handover, handover)
 
     def handovers(self, body: str) -> tuple[Handover, ...]:
         """Return a body's handovers that await a second person, oldest first."""
-        return self._all(HANDOVERS, _SELECT_PENDING_HANDOVERS, body=body)
+        return self._all(Handover, _SELECT_PENDING_HANDOVERS, body=body)
 
     def agreed_handovers(self, body: str) -> tuple[Handover, ...]:
-        return self._all(HANDOVERS, _SELECT_AGREED_HANDOVERS, body=body)
+        return self._all(Handover, _SELECT_AGREED_HANDOVERS, body=body)
 
     def answer_handover(self, handover: str, state: HandoverState, by: str, at: datetime) -> None:
-        HANDOVERS.update(self._link, self.team, handover, {"state": state, "answered_by": by, "answered_at": at})
+        self._update(Handover, handover, state=state, answered_by=by, answered_at=at)
 
     def add_contact(self, contact: Contact) -> None:
-        self._add(CONTACTS, contact)
+        self._add(contact)
 
     def contacts(self, body: str, office: str = "") -> tuple[Contact, ...]:
         """Return a body's current external office holders, optionally for one office only."""
         return tuple(
-            contact for contact in self._all(CONTACTS, _SELECT_CONTACTS, body=body) if office in ("", contact.office)
+            contact for contact in self._all(Contact, _SELECT_CONTACTS, body=body) if office in ("", contact.office)
         )
 
     def end_contact(self, contact: str, at: datetime) -> None:
-        CONTACTS.update(self._link, self.team, contact, {"ended_at": at})
+        self._update(Contact, contact, ended_at=at)
 
     def everybody(self) -> tuple[Person, ...]:
         """Return every known person in the workspace, sorted by name."""
-        return self._all(PEOPLE, _SELECT_PEOPLE)
+        return self._all(Person, _SELECT_PEOPLE)
 
     def name_parent(self, named: ParentNamed) -> None:
-        self._add(PARENTS, named)
+        self._add(named)
 
     def parent_named(self, body: str) -> ParentNamed | None:
         """Return the latest record of a body's parent, or None if no parent has been named."""
-        named = self._all(PARENTS, _SELECT_PARENTS, body=body)
+        named = self._all(ParentNamed, _SELECT_PARENTS, body=body)
         return named[-1] if named else None
 
     def add_sent_up(self, sent: SentUp) -> None:
-        self._add(SENT, sent)
+        self._add(sent)
 
     def sent_up(self, body: str) -> tuple[SentUp, ...]:
         """Return the papers that a body sent to its parent, oldest first."""
-        return self._all(SENT, _SELECT_SENT, body=body)
+        return self._all(SentUp, _SELECT_SENT, body=body)
 
     def sent_here(self, body: str) -> tuple[SentUp, ...]:
         """Return the papers that other bodies sent to this body, oldest first."""
-        return self._all(SENT, _SELECT_RECEIVED, body=body)
+        return self._all(SentUp, _SELECT_RECEIVED, body=body)
 
     def update_sent_up(self, sent: str, **changes: Any) -> None:
-        SENT.update(self._link, self.team, sent, changes)
+        self._update(SentUp, sent, **changes)

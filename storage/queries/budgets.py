@@ -9,39 +9,37 @@ from sqlalchemy import String, bindparam, exists, func, literal_column, or_, sel
 
 from storage import tables as t
 from storage.database.connection import Prepared
+from storage.facts.base import table_of
+from storage.facts.decisions import Decision
 from storage.facts.money import Budget, BudgetMove, Funding
-from storage.queries.decisions import DECISIONS
-from storage.queries.row_mapper import RowMapper
 from storage.queries.scope import TransactionScope
 
 if TYPE_CHECKING:
     from datetime import datetime
 
-    from storage.facts.decisions import Decision
 
-BUDGETS, FUNDINGS = RowMapper(Budget, t.Budgets), RowMapper(Funding, t.Fundings, by="decision")
-_b = BUDGETS.table.c
-_SELECT_BUDGETS = Prepared(BUDGETS.select().where(_b.body == bindparam("body")).order_by(_b.number))
+_b = table_of(Budget).c
+_SELECT_BUDGETS = Prepared(Budget.select().where(_b.body == bindparam("body")).order_by(_b.number))
 _SELECT_FUNDINGS = Prepared(
-    FUNDINGS.select().where(FUNDINGS.table.c.budget == bindparam("budget")).order_by(FUNDINGS.table.c.decision)
+    Funding.select().where(table_of(Funding).c.budget == bindparam("budget")).order_by(table_of(Funding).c.decision)
 )
 _SELECT_RECLASSIFIED = Prepared(
-    select(DECISIONS.table.c.id).where(
-        DECISIONS.table.c.team == bindparam("team"),
-        DECISIONS.table.c.body == bindparam("body"),
-        DECISIONS.table.c.money_class.is_not(None),
+    select(table_of(Decision).c.id).where(
+        table_of(Decision).c.team == bindparam("team"),
+        table_of(Decision).c.body == bindparam("body"),
+        table_of(Decision).c.money_class.is_not(None),
     )
 )
-_d = DECISIONS.table.c
+_d = table_of(Decision).c
 _SELECT_CONFIDENTIAL = Prepared(
-    DECISIONS.select()
+    Decision.select()
     .where(_d.body == bindparam("body"), _d.confidential.is_not(None))
     .where(_d.closed_at.is_not(None) | _d.correction.is_not(None))
     .order_by(func.coalesce(_d.closed_at, _d.opened_at), _d.ref)
 )
-_f = FUNDINGS.table.c
+_f = table_of(Funding).c
 _SELECT_UNFUNDED = Prepared(
-    DECISIONS.select().where(
+    Decision.select().where(
         _d.body == bindparam("body"),
         _d.amount_pence > 0,
         # Without statistics, PostgreSQL would answer NOT EXISTS by reading every funding for each decision.
@@ -49,9 +47,9 @@ _SELECT_UNFUNDED = Prepared(
     )
 )
 _SELECT_FIRST_OPENED = Prepared(
-    DECISIONS.select().where(_d.body == bindparam("body")).order_by(_d.opened_at).limit(literal_column("1"))
+    Decision.select().where(_d.body == bindparam("body")).order_by(_d.opened_at).limit(literal_column("1"))
 )
-_earlier, _reports, _proposals = (t.table_of(table).c for table in (t.EarlierDecisions, t.MoneyWords, t.Proposals))
+_earlier, _reports, _proposals = (table_of(table).c for table in (t.EarlierDecisions, t.MoneyWords, t.Proposals))
 _team, _body = bindparam("team", type_=String), bindparam("body", type_=String)
 _HAS_AMOUNTS = Prepared(
     select(
@@ -72,25 +70,24 @@ _HAS_AMOUNTS = Prepared(
         )
     )
 )
-MOVES = RowMapper(BudgetMove, t.BudgetMoves)
-_m = MOVES.table.c
-_SELECT_MOVES = Prepared(MOVES.select().where(_m.decision == bindparam("decision")).order_by(_m.number))
-_SELECT_BODY_MOVES = Prepared(MOVES.select().where(_m.body == bindparam("body")).order_by(_m.number))
+_m = table_of(BudgetMove).c
+_SELECT_MOVES = Prepared(BudgetMove.select().where(_m.decision == bindparam("decision")).order_by(_m.number))
+_SELECT_BODY_MOVES = Prepared(BudgetMove.select().where(_m.body == bindparam("body")).order_by(_m.number))
 
 
 class BudgetQueries(TransactionScope):
     """Transaction methods for budgets and the funding of decisions."""
 
     def add_budget(self, budget: Budget) -> None:
-        self._add(BUDGETS, budget)
+        self._add(budget)
 
     def budgets(self, body: str) -> tuple[Budget, ...]:
         """Return a body's budgets and their later adjustments, in the order they were entered."""
-        rows = self._all(BUDGETS, _SELECT_BUDGETS, body=body)
+        rows = self._all(Budget, _SELECT_BUDGETS, body=body)
         return _apply_corrections(rows) if any(row.corrects for row in rows) else rows
 
     def budget(self, budget: str) -> Budget | None:
-        row = self._find(BUDGETS, budget)
+        row = self._find(Budget, budget)
         if row is None or not row.earlier:
             return row
         return next((corrected for corrected in self.budgets(row.body) if corrected.id == budget), None)
@@ -100,22 +97,22 @@ class BudgetQueries(TransactionScope):
         return any(found for (found,) in self._link.rows(_HAS_AMOUNTS, team=self.team, body=body))
 
     def add_funding(self, funding: Funding) -> None:
-        self._add(FUNDINGS, funding)
+        self._add(funding)
 
     def funding(self, decision: Decision) -> Funding | None:
         """Return how a decision is funded. A decision without an amount needs no query."""
-        return self._find(FUNDINGS, decision.id) if decision.amount_pence else None
+        return self._find(Funding, decision.id) if decision.amount_pence else None
 
     def add_budget_move(self, move: BudgetMove) -> None:
-        self._add(MOVES, move)
+        self._add(move)
 
     def budget_moves(self, decision: str) -> tuple[BudgetMove, ...]:
         """Return the moves of a decision's spending between budgets, oldest first."""
-        return self._all(MOVES, _SELECT_MOVES, decision=decision)
+        return self._all(BudgetMove, _SELECT_MOVES, decision=decision)
 
     def body_budget_moves(self, body: str) -> tuple[BudgetMove, ...]:
         """Return every move between a body's budgets, oldest first."""
-        return self._all(MOVES, _SELECT_BODY_MOVES, body=body)
+        return self._all(BudgetMove, _SELECT_BODY_MOVES, body=body)
 
     def reclassified_decisions(self, body: str) -> tuple[str, ...]:
         """Return the IDs of a body's decisions of which a member has said that they involve spending."""
@@ -123,20 +120,20 @@ class BudgetQueries(TransactionScope):
 
     def confidential_decisions(self, body: str) -> tuple[Decision, ...]:
         """Return a body's closed confidential decisions, and any that a correction struck out, oldest first."""
-        return self._all(DECISIONS, _SELECT_CONFIDENTIAL, body=body)
+        return self._all(Decision, _SELECT_CONFIDENTIAL, body=body)
 
     def first_decision_at(self, body: str) -> datetime | None:
         """Return when a body's first decision was opened, or None if it has none."""
-        first = self._one(DECISIONS, _SELECT_FIRST_OPENED, body=body)
+        first = self._one(Decision, _SELECT_FIRST_OPENED, body=body)
         return first.opened_at if first else None
 
     def unfunded_decisions(self, body: str) -> tuple[Decision, ...]:
         """Return a body's decisions that have an amount and name no budget."""
-        return self._all(DECISIONS, _SELECT_UNFUNDED, body=body)
+        return self._all(Decision, _SELECT_UNFUNDED, body=body)
 
     def fundings(self, budget: str) -> tuple[Funding, ...]:
         """Return the funding of every decision that names this budget."""
-        return self._remember(FUNDINGS, self._all(FUNDINGS, _SELECT_FUNDINGS, budget=budget))
+        return self._remember(self._all(Funding, _SELECT_FUNDINGS, budget=budget))
 
 
 def _apply_corrections(rows: tuple[Budget, ...]) -> tuple[Budget, ...]:

@@ -11,13 +11,15 @@ from sqlalchemy import and_, bindparam, case, delete, func, literal_column, or_,
 
 from storage import tables as t
 from storage.database.connection import Prepared
+from storage.facts.acts import AuditEvent
+from storage.facts.base import table_of
 from storage.facts.practices import Practice
 from storage.message_keys import make_key
-from storage.queries.log import EVENTS, AuditLogQueries
+from storage.queries.log import AuditLogQueries
 from storage.queries.outbox import FORGOTTEN_HASH
-from storage.queries.row_mapper import RowMapper
+from storage.queries.scope import build_find
 
-_events, _outbox = EVENTS.table.c, t.table_of(t.Outbox)
+_events, _outbox = table_of(AuditEvent).c, table_of(t.Outbox)
 _SELECT_LAST_EVENT = Prepared(
     select(_events.seq, _events.bytes)
     .where(
@@ -36,7 +38,7 @@ def _prepare_rename(table: Any, name: str) -> Prepared:
     return Prepared(update(table).where(*conditions).values({name: bindparam("after")}))
 
 
-_RENAME_REFERENCES = [_prepare_rename(t.table_of(table), "channel") for table in (t.Bodies, t.Drafts, t.Passes)]
+_RENAME_REFERENCES = [_prepare_rename(table_of(table), "channel") for table in (t.Bodies, t.Drafts, t.Passes)]
 _o = _outbox.c
 _is_not_found = and_(_o.state == literal_column("'buried'"), _o.why.like(literal_column("'channel_not_found%'")))
 _MOVE_MESSAGES = Prepared(
@@ -71,11 +73,12 @@ _FORGET_HASH = Prepared(
 )
 
 
-PRACTICES = RowMapper(Practice, t.Practices)
-_p = PRACTICES.table.c
-_SELECT_PRACTICE = Prepared(PRACTICES.select().where(_p.body == bindparam("body")))
-_LOCK_PRACTICE = Prepared(PRACTICES.select().where(_p.id == bindparam("by")).with_for_update())
-_DELETE_PRACTICE = Prepared(delete(PRACTICES.table).where(_p.team == bindparam("by_team"), _p.id == bindparam("by_id")))
+_p = table_of(Practice).c
+_SELECT_PRACTICE = Prepared(Practice.select().where(_p.body == bindparam("body")))
+_LOCK_PRACTICE = Prepared(Practice.select().where(_p.id == bindparam("by")).with_for_update())
+_DELETE_PRACTICE = Prepared(
+    delete(table_of(Practice)).where(_p.team == bindparam("by_team"), _p.id == bindparam("by_id"))
+)
 PRACTICES_OVER = Prepared(
     select(_p.team, _p.id).where(_p.ends_at <= bindparam("now", type_=_p.ends_at.type)).order_by(_p.ends_at, _p.id)
 )
@@ -131,18 +134,18 @@ class ChannelQueries(AuditLogQueries):
         return 0 if row is None else int(row[0])
 
     def add_practice(self, practice: Practice) -> None:
-        self._add(PRACTICES, practice)
+        self._add(practice)
 
     def practice_in(self, body: str) -> Practice | None:
         """Return a body's current practice vote, if any."""
-        return self._one(PRACTICES, _SELECT_PRACTICE, body=body)
+        return self._one(Practice, _SELECT_PRACTICE, body=body)
 
     def lock_practice(self, practice: str) -> Practice | None:
         """Return a practice vote and lock it until this transaction commits. Return None if it has been deleted."""
-        return self._one(PRACTICES, _LOCK_PRACTICE if self._link.locks_rows else PRACTICES.find, by=practice)
+        return self._one(Practice, _LOCK_PRACTICE if self._link.locks_rows else build_find(Practice), by=practice)
 
     def update_practice(self, practice: str, answers: Mapping[str, object]) -> None:
-        PRACTICES.update(self._link, self.team, practice, {"answers": answers})
+        self._update(Practice, practice, answers=answers)
 
     def drop_practice(self, practice: str) -> None:
         """Delete a finished practice vote, leaving no record of it."""

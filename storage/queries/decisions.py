@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from typing import Any
 
-from sqlalchemy import Select, Text, bindparam, func, insert, literal_column, select, text, update
+from sqlalchemy import bindparam, func, insert, select, text, update
 
-from bot.rules.parsing.motion_titles import MotionTitle
 from bot.rules.terms.bands import at_cost
 from bot.rules.terms.by_class import as_for
 from bot.rules.terms.parts import Terms
@@ -19,79 +18,23 @@ from storage.database.batch_reads import among, listed
 from storage.database.connection import Prepared
 from storage.database.newest import newest
 from storage.facts import Decision, DecisionState, Elector
-from storage.facts.decisions import reseat_electors
+from storage.facts.base import table_of
+from storage.facts.decisions import IS_ON_RECORD, ITEM_TITLES, reseat_electors
 from storage.facts.departures import Departure, map_reseated
 from storage.queries.people import PeopleQueries
-from storage.queries.row_mapper import RowMapper
 
-_MIN_CUT_LENGTH = 140
-_table, _electors, _counters = map(t.table_of, (t.Decisions, t.Electors, t.Counters))
-_tabled, _item = t.table_of(t.TabledDecisions).alias().c, t.table_of(t.AgendaItems).alias().c
-_titles_of_item = (
-    select(_item.title + literal_column("'\n'", Text) + func.coalesce(_item.former_titles, literal_column("''", Text)))
-    .where(_item.team == _tabled.team, _item.id == _tabled.item)
-    .scalar_subquery()
-)
-_ITEM_TITLES = (
-    select(_titles_of_item)
-    .where(_tabled.team == _table.c.team, _tabled.decision == _table.c.id)
-    .correlate(_table)
-    .label("item_titles")
-)
-"""Every title that a motion's agenda item has had, one per line. It is null for any other decision.
+_table, _electors, _counters = map(table_of, (t.Decisions, t.Electors, t.Counters))
 
-It is not a join, because PostgreSQL would read every item for each decision until it had statistics on the tables.
-"""
-
-
-IS_ON_RECORD = _table.c.is_removed.is_(None)
-
-
-class _DecisionMapper(RowMapper[Decision]):
-    def __init__(self) -> None:
-        super().__init__(Decision, t.Decisions)
-        self.find = Prepared(self.select_with_removed().where(_table.c.id == bindparam("by")))
-
-    def select(self) -> Select[Any]:
-        return self.select_with_removed().where(IS_ON_RECORD)
-
-    def select_with_removed(self) -> Select[Any]:
-        return super().select().add_columns(_ITEM_TITLES)
-
-    def read(self, row: Sequence[Any]) -> Decision:
-        """Give a decision the title by which it is shown, so that everything that names it agrees.
-
-        That is its latest title. A motion that is stored under its item's name has none, and is shown by its wording.
-        """
-        size = len(self.names)
-        decision = super().read(row[:size])
-        if decision.title_history:
-            return replace(decision, title=decision.titles[-1])
-        if len(row) > size and row[size] and _is_named_after_item(decision, row[size]):
-            return replace(decision, title=MotionTitle(decision.text, decision.title, decision.ref))
-        return decision
-
-
-def _is_named_after_item(motion: Decision, item_titles: str) -> bool:
-    """An item's title can be longer than a decision's, and is then cut short."""
-    start = motion.title.removesuffix("…").rstrip()
-    is_cut = len(motion.title) >= _MIN_CUT_LENGTH
-    is_same = any(title == motion.title or (is_cut and title.startswith(start)) for title in item_titles.split("\n"))
-    return is_same and bool(motion.text.strip()) and not motion.translated
-
-
-DECISIONS = _DecisionMapper()
-
-_SELECT_BY_REF = Prepared(DECISIONS.select().where(_table.c.ref == bindparam("ref")))
+_SELECT_BY_REF = Prepared(Decision.select().where(_table.c.ref == bindparam("ref")))
 _SELECT_REOPENINGS = Prepared(
-    DECISIONS.select().where(_table.c.again_of == bindparam("earlier")).order_by(_table.c.opened_at, _table.c.id)
+    Decision.select().where(_table.c.again_of == bindparam("earlier")).order_by(_table.c.opened_at, _table.c.id)
 )
-_one = DECISIONS.select_with_removed().where(_table.c.id == bindparam("by"))
+_one = Decision.select_by_id()
 _LOCK_SHARED = Prepared(_one.with_for_update(read=True))
 _LOCK_EXCLUSIVE = Prepared(_one.with_for_update())
 _SELECT_DECISIONS = {
     (body, state): Prepared(
-        DECISIONS.select()
+        Decision.select()
         .where(*([_table.c.body == bindparam("body")] if body else []))
         .where(*([_table.c.state == bindparam("state")] if state else []))
         .order_by(_table.c.opened_at.desc(), _table.c.id.desc())
@@ -104,7 +47,7 @@ _newest_first = (_table.c.opened_at.desc(), _table.c.id.desc())
 _ids_in = select(_table.c.id).where(_table.c.team == bindparam("team"), among(_table.c.body)).order_by(*_newest_first)
 _SELECT_IDS = Prepared(_ids_in.where(IS_ON_RECORD))
 _SELECT_REMOVED = Prepared(
-    DECISIONS.select_with_removed()
+    Decision.select_with_removed()
     .where(_table.c.body == bindparam("body"), text("state = 'withdrawn'"), ~IS_ON_RECORD)
     .order_by(*_newest_first)
 )
@@ -115,7 +58,7 @@ _SELECT_TEXTS = Prepared(
     .order_by(_table.c.opened_at.desc(), _table.c.id.desc())
 )
 _SELECT_UNSETTLED = Prepared(
-    DECISIONS.select()
+    Decision.select()
     .where(_table.c.body == bindparam("body"), text("unsettled"))
     .order_by(_table.c.opened_at.desc(), _table.c.id.desc())
 )
@@ -159,7 +102,7 @@ WORKSPACE_RESTORED = "terminal:restore:workspace"
 """The event in a workspace's log that reserves the references of the bodies that a restore lost."""
 ANY_KEY = "*"
 """In that event, stands for any body that is set up later, when no one can tell which were lost."""
-_events, _heads = t.table_of(t.Events).c, t.table_of(t.Heads).c
+_events, _heads = table_of(t.Events).c, table_of(t.Heads).c
 _workspace_log = select(_heads.origin).where(_heads.team == bindparam("team"), _heads.body.is_(None))
 _SELECT_RESTORES = Prepared(
     select(_events.bytes).where(
@@ -206,21 +149,21 @@ class DecisionQueries(PeopleQueries):
         ids_by_field = {name: self._translate(getattr(decision, name)) for name in _TRANSLATED_FIELDS}
         translated = {name: ids for name, ids in ids_by_field.items() if ids} or None
         decision = replace(decision, matter=decision.matter or decision.id)
-        self._add(DECISIONS, replace(decision, translated=translated) if translated else decision)
+        self._add(replace(decision, translated=translated) if translated else decision)
         for elector in electorate:
             row = {"seat": elector.seat, "person": elector.person}
             self._link.change(_ADD_ELECTOR, team=self.team, decision=decision.id, **row)
 
     def decision(self, decision: str) -> Decision | None:
         """Read a decision without locking it. Use `lock_decision` before acting on it."""
-        return self._seen(self._find(DECISIONS, decision))
+        return self._seen(self._find(Decision, decision))
 
     def decision_by_ref(self, ref: str) -> Decision | None:
-        return self._seen(self._one(DECISIONS, _SELECT_BY_REF, ref=ref))
+        return self._seen(self._one(Decision, _SELECT_BY_REF, ref=ref))
 
     def opened_again(self, decision: str) -> tuple[Decision, ...]:
         """Return the decisions that reopen this one, earliest first."""
-        return self._in_languages(self._all(DECISIONS, _SELECT_REOPENINGS, earlier=decision))
+        return self._in_languages(self._all(Decision, _SELECT_REOPENINGS, earlier=decision))
 
     def lock_decision(self, decision: str, *, exclusive: bool = False) -> Decision | None:
         """Read a decision and lock it until the commit.
@@ -229,19 +172,19 @@ class DecisionQueries(PeopleQueries):
         """
         if not (self._writing and self._link.locks_rows):
             return self.decision(decision)
-        return self._seen(self._one(DECISIONS, _LOCK_EXCLUSIVE if exclusive else _LOCK_SHARED, by=decision))
+        return self._seen(self._one(Decision, _LOCK_EXCLUSIVE if exclusive else _LOCK_SHARED, by=decision))
 
     def decisions(
         self, body: str | None = None, state: DecisionState | None = None, limit: int = 50
     ) -> tuple[Decision, ...]:
         """List decisions, newest first."""
         statement = _SELECT_DECISIONS[body is not None, state is not None]
-        return self._in_languages(self._all(DECISIONS, statement, body=body, state=state, most=limit))
+        return self._in_languages(self._all(Decision, statement, body=body, state=state, most=limit))
 
     def latest(self, bodies: Iterable[str], state: DecisionState | None = None, *, limit: int) -> tuple[Decision, ...]:
         """List the newest decisions across several bodies, newest first."""
-        query = newest(DECISIONS.names, self._link.dialect.name, of_state=state is not None, extra=(_ITEM_TITLES,))
-        decisions = self._all(DECISIONS, query, alike=listed(bodies), state=state, most=limit)
+        query = newest(Decision.field_names, self._link.dialect.name, of_state=state is not None, extra=(ITEM_TITLES,))
+        decisions = self._all(Decision, query, alike=listed(bodies), state=state, most=limit)
         return self._in_languages(decisions)
 
     def decision_ids(self, body: str) -> list[str]:
@@ -250,7 +193,7 @@ class DecisionQueries(PeopleQueries):
 
     def removed_motions(self, body: str) -> tuple[Decision, ...]:
         """List the motions that were slips. They are shown only in the audit log."""
-        return self._in_languages(self._all(DECISIONS, _SELECT_REMOVED, body=body))
+        return self._in_languages(self._all(Decision, _SELECT_REMOVED, body=body))
 
     def decision_texts(self, bodies: Iterable[str]) -> list[tuple[str, ...]]:
         """Return `(id, ref, titles, text, *translations)` for all decisions of these bodies, newest first."""
@@ -263,7 +206,7 @@ class DecisionQueries(PeopleQueries):
 
     def unsettled(self, body: str) -> tuple[Decision, ...]:
         """List a body's decisions that may still need follow-up, however old they are, newest first."""
-        return self._in_languages(self._remember(DECISIONS, self._all(DECISIONS, _SELECT_UNSETTLED, body=body)))
+        return self._in_languages(self._remember(self._all(Decision, _SELECT_UNSETTLED, body=body)))
 
     def settle(self, decision: str) -> None:
         """Mark a decision as needing no follow-up. It is left out of `unsettled` until something happens to it."""
@@ -273,7 +216,7 @@ class DecisionQueries(PeopleQueries):
         """Mark a decision as possibly needing follow-up, along with the chain of earlier decisions that it reopened."""
         while decision is not None:
             self._link.change(_SET_UNSETTLED, by_team=self.team, by_id=decision, unsettled=True)
-            current = self._find(DECISIONS, decision)
+            current = self._find(Decision, decision)
             decision = None if current is None else current.again_of
 
     def terms_on(self, decision: Decision) -> Terms:
@@ -285,8 +228,8 @@ class DecisionQueries(PeopleQueries):
 
     def update_decision(self, decision: str, **changes: Any) -> None:
         """Update fields of a decision. The database rejects changes to frozen fields or an announced result."""
-        DECISIONS.update(self._link, self.team, decision, changes)
-        if "state" in changes and (updated := self._find(DECISIONS, decision)) is not None:
+        self._update(Decision, decision, **changes)
+        if "state" in changes and (updated := self._find(Decision, decision)) is not None:
             self.unsettle(updated.again_of)
 
     def departures(self, decision: str) -> tuple[Departure, ...]:

@@ -9,26 +9,24 @@ from sqlalchemy import bindparam, or_, select, text
 
 from storage import tables as t
 from storage.database.connection import Prepared
+from storage.facts.acts import ASKING, REQUESTS
+from storage.facts.base import table_of
 from storage.facts.digests import Reminder, Shown, Standing, ToldLine
 from storage.queries.next_check import NextCheckQueries
-from storage.queries.row_mapper import RowMapper
-from storage.tables.digests import Reminders, ToldLines
-from storage.tables.ledger import ASKING, REQUESTS
 
-REMINDERS, LINES = RowMapper(Reminder, Reminders, by="number"), RowMapper(ToldLine, ToldLines, by="number")
-_line_columns = tuple(name for name in LINES.names if name != "number")
-_r, _l, _outbox = REMINDERS.table.c, LINES.table.c, t.table_of(t.Outbox).c
+_line_columns = tuple(name for name in ToldLine.field_names if name != "number")
+_r, _l, _outbox = table_of(Reminder).c, table_of(ToldLine).c, table_of(t.Outbox).c
 
 _INSERT_REMINDER = Prepared(
     lambda insert: (
-        insert(REMINDERS.table)
-        .values({name: bindparam(name) for name in REMINDERS.names})
+        insert(table_of(Reminder))
+        .values({name: bindparam(name) for name in Reminder.field_names})
         .inline()
         .on_conflict_do_nothing(index_elements=["team", "body", "duty", "kind", "rung_on", "person"])
     )
 )
 _SELECT_REMINDERS = Prepared(
-    REMINDERS.select()
+    Reminder.select()
     .where(_r.person == bindparam("person"), _r.day >= bindparam("first"), _r.day <= bindparam("last"))
     .order_by(_r.number)
 )
@@ -40,20 +38,20 @@ _LOCK_MESSAGE = Prepared(
 _PENDING = "pending"
 _INSERT_LINE = Prepared(
     lambda insert: (
-        insert(LINES.table)
+        insert(table_of(ToldLine))
         .values({name: bindparam(name) for name in _line_columns})
         .inline()
         .on_conflict_do_nothing(index_elements=["team", "person", "day", "body", "duty", "kind"])
     )
 )
 _SELECT_BODY_LINES = Prepared(
-    LINES.select()
+    ToldLine.select()
     .where(_l.body == bindparam("body"), _l.day >= bindparam("owed_since"))
     .where(or_(_l.day >= bindparam("first"), _l.shown == Shown.OWED))
     .order_by(_l.day, _l.number)
 )
 _SELECT_SETTLED_LINES = Prepared(
-    LINES.select()
+    ToldLine.select()
     .where(_l.person == bindparam("person"), _l.day >= bindparam("first"), _l.day <= bindparam("last"))
     .where(_l.shown == Shown.SETTLED)
     .order_by(_l.due, _l.number)
@@ -86,12 +84,12 @@ class DigestQueries(NextCheckQueries):
     def enter_reminder(self, reminder: Reminder) -> bool:
         """Add a reminder to a person's digest. Return False, and write nothing, if it has been added before."""
         self._own(reminder.team)
-        values = {name: getattr(reminder, name) for name in REMINDERS.names}
+        values = {name: getattr(reminder, name) for name in Reminder.field_names}
         return self._link.change(_INSERT_REMINDER, **values) == 1
 
     def reminders(self, person: str, first: date, last: date) -> tuple[Reminder, ...]:
         """Return the reminders in a person's digests from day `first` to day `last`, in the order they were added."""
-        return self._all(REMINDERS, _SELECT_REMINDERS, person=person, first=first, last=last)
+        return self._all(Reminder, _SELECT_REMINDERS, person=person, first=first, last=last)
 
     def waiting_parcel(self, key: str) -> tuple[bool, Mapping[str, object]]:
         """Return whether the outbox message with this key can be added to (it is pending or absent), and its data.
@@ -127,16 +125,16 @@ class DigestQueries(NextCheckQueries):
 
         With `owed_since`, also return the lines from that earlier day on that are still shown as outstanding.
         """
-        return self._all(LINES, _SELECT_BODY_LINES, body=body, first=first, owed_since=owed_since or first)
+        return self._all(ToldLine, _SELECT_BODY_LINES, body=body, first=first, owed_since=owed_since or first)
 
     def settled_lines(self, person: str, first: date, last: date) -> tuple[ToldLine, ...]:
         """Return the lines of a person's digests for these days that were settled after sending, by due time."""
-        return self._all(LINES, _SELECT_SETTLED_LINES, person=person, first=first, last=last)
+        return self._all(ToldLine, _SELECT_SETTLED_LINES, person=person, first=first, last=last)
 
     def show_line(self, number: int, shown: Shown) -> None:
         """Set how a digest line is shown."""
         changes = {"shown": shown}
-        LINES.update(self._link, self.team, number, changes)  # type: ignore[arg-type]  # its column is a number
+        self._update(ToldLine, number, **changes)  # type: ignore[arg-type]  # its column is a number
 
     def standing(self, key: str) -> Standing | None:
         """Return whether a message has been sent and whether it is being sent now, or None if there is no message.

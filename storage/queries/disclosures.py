@@ -4,28 +4,26 @@ from __future__ import annotations
 
 from sqlalchemy import bindparam
 
-from storage import tables as t
 from storage.database.connection import Prepared
+from storage.facts.base import table_of
 from storage.facts.disclosures import Disclosure
-from storage.queries.row_mapper import RowMapper
 from storage.queries.scope import TransactionScope
 
-DISCLOSURES = RowMapper(Disclosure, t.Disclosures)
-_columns = DISCLOSURES.table.c
-_SELECT_BY_BODY = Prepared(DISCLOSURES.select().where(_columns.body == bindparam("body")).order_by(_columns.number))
+_columns = table_of(Disclosure).c
+_SELECT_BY_BODY = Prepared(Disclosure.select().where(_columns.body == bindparam("body")).order_by(_columns.number))
 _SELECT_BY_INTEREST = Prepared(
-    DISCLOSURES.select().where(_columns.interest == bindparam("interest")).order_by(_columns.number)
+    Disclosure.select().where(_columns.interest == bindparam("interest")).order_by(_columns.number)
 )
 
 
 class DisclosureQueries(TransactionScope):
     def add_disclosure(self, disclosure: Disclosure) -> None:
-        self._add(DISCLOSURES, disclosure)
+        self._add(disclosure)
 
     def disclosures_in(self, body: str) -> tuple[Disclosure, ...]:
         """Return the disclosures of all of a body's interests, oldest first."""
-        return self._all(DISCLOSURES, _SELECT_BY_BODY, body=body)
+        return self._all(Disclosure, _SELECT_BY_BODY, body=body)
 
     def disclosures(self, interest: str) -> tuple[Disclosure, ...]:
         """Return the disclosures of one interest, oldest first."""
-        return self._all(DISCLOSURES, _SELECT_BY_INTEREST, interest=interest)
+        return self._all(Disclosure, _SELECT_BY_INTEREST, interest=interest)

@@ -4,55 +4,52 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from sqlalchemy import bindparam, select
 
-from storage import tables as t
 from storage.database.batch_reads import among, listed
 from storage.database.connection import DbConnection, Prepared
 from storage.facts import Consent, OutboxMessage
+from storage.facts.around_meetings import Moving
+from storage.facts.base import Fact, columns_of, table_of
 from storage.facts.feeds import Feed
 from storage.facts.issued import Issued, Letterhead
+from storage.facts.meetings import Agreement
 from storage.facts.outcomes import Meeting
 from storage.queries import outbox
-from storage.queries.around_meetings import MOVINGS, MeetingDetailQueries
+from storage.queries.around_meetings import MeetingDetailQueries
 from storage.queries.claiming import find_message
-from storage.queries.meetings import AGREEMENTS
-from storage.queries.outcomes import MEETINGS, OutcomeQueries
-from storage.queries.row_mapper import RowMapper
+from storage.queries.outcomes import OutcomeQueries
 
-FEEDS = RowMapper(Feed, t.Feeds)
-_f = FEEDS.table.c
+_f = table_of(Feed).c
 _SELECT_ACTIVE_FEEDS = Prepared(
-    FEEDS.select().where(_f.person == bindparam("person"), _f.ended_at.is_(None)).order_by(_f.made_at, _f.id)
+    Feed.select().where(_f.person == bindparam("person"), _f.ended_at.is_(None)).order_by(_f.made_at, _f.id)
 )
-ISSUED = RowMapper(Issued, t.IssuedFiles)
-_i = ISSUED.table.c
+_i = table_of(Issued).c
 _SELECT_ISSUED = Prepared(
-    ISSUED.select()
+    Issued.select()
     .where(_i.body == bindparam("body"), _i.document == bindparam("document"), _i.about == bindparam("about"))
     .order_by(_i.at, _i.id)
 )
-_SELECT_ALL_ISSUED = Prepared(ISSUED.select().where(_i.body == bindparam("body")).order_by(_i.at, _i.id))
+_SELECT_ALL_ISSUED = Prepared(Issued.select().where(_i.body == bindparam("body")).order_by(_i.at, _i.id))
 _SELECT_TREES = Prepared(
     select(_i.tree).distinct().where(_i.team == bindparam("team"), _i.body == bindparam("body")).order_by(_i.tree)
 )
-LETTERHEADS = RowMapper(Letterhead, t.Letterheads)
-_l = LETTERHEADS.table.c
-_SELECT_LETTERHEAD = Prepared(LETTERHEADS.select().where(_l.body == bindparam("body"), _l.ended_at.is_(None)))
-_m = MEETINGS.table.c
+_l = table_of(Letterhead).c
+_SELECT_LETTERHEAD = Prepared(Letterhead.select().where(_l.body == bindparam("body"), _l.ended_at.is_(None)))
+_m = table_of(Meeting).c
 
 
-def _select_for_body(mapper: RowMapper[Any]) -> Prepared:
+def _select_for_body(model: type[Fact]) -> Prepared:
     """Build a query for the rows that belong to any meeting of a body."""
-    c = mapper.table.c
+    c = table_of(model).c
     return Prepared(
-        mapper.select().where(c.meeting.in_(select(_m.id).where(_m.team == c.team, _m.body == bindparam("body"))))
+        model.select().where(c.meeting.in_(select(_m.id).where(_m.team == c.team, _m.body == bindparam("body"))))
     )
 
 
-_SELECT_MOVINGS, _SELECT_AGREEMENTS = _select_for_body(MOVINGS), _select_for_body(AGREEMENTS)
+_SELECT_MOVINGS, _SELECT_AGREEMENTS = _select_for_body(Moving), _select_for_body(Agreement)
 _o = outbox.TABLE.c
 _SELECT_PENDING = Prepared(
     select(_o.id).where(_o.team == bindparam("team"), _o.key == bindparam("key"), _o.state == outbox.PENDING)
@@ -62,7 +59,7 @@ _SELECT_SUMMARIES = Prepared(
     .where(_o.team == bindparam("team"), _o.body == bindparam("body"), among(_o.to, "people"), among(_o.kind, "kinds"))
     .order_by(_o.number)
 )
-_SELECT_ANY_FEED = Prepared(select(*FEEDS.columns).where(_f.id == bindparam("feed")))
+_SELECT_ANY_FEED = Prepared(select(*columns_of(Feed)).where(_f.id == bindparam("feed")))
 
 
 class MessageSummary(NamedTuple):
@@ -78,32 +75,32 @@ class MessageSummary(NamedTuple):
 
 def feed_of(link: DbConnection, feed: str) -> Feed | None:
     """Find a calendar feed by ID in any workspace, even if it has been revoked."""
-    return FEEDS.one(link, _SELECT_ANY_FEED, feed=feed)
+    return link.fact(Feed, _SELECT_ANY_FEED, feed=feed)
 
 
 class FeedQueries(MeetingDetailQueries):
     """Transaction methods for calendar feeds and issued files."""
 
     def add_feed(self, feed: Feed) -> None:
-        self._add(FEEDS, feed)
+        self._add(feed)
 
     def feeds_of(self, person: str) -> tuple[Feed, ...]:
         """Return a person's active calendar feeds."""
-        return self._all(FEEDS, _SELECT_ACTIVE_FEEDS, person=person)
+        return self._all(Feed, _SELECT_ACTIVE_FEEDS, person=person)
 
     def end_feed(self, feed: str, at: datetime) -> None:
         """Revoke a calendar feed, so that its URL stops working."""
-        FEEDS.update(self._link, self.team, feed, {"ended_at": at})
+        self._update(Feed, feed, ended_at=at)
 
     def add_issued(self, file: Issued) -> None:
-        self._add(ISSUED, file)
+        self._add(file)
 
     def issued(self, body: str, document: str, about: str) -> tuple[Issued, ...]:
         """Return every issued file of a document, in any language and format, oldest first."""
-        return self._all(ISSUED, _SELECT_ISSUED, body=body, document=document, about=about)
+        return self._all(Issued, _SELECT_ISSUED, body=body, document=document, about=about)
 
     def all_issued(self, body: str) -> tuple[Issued, ...]:
-        return self._all(ISSUED, _SELECT_ALL_ISSUED, body=body)
+        return self._all(Issued, _SELECT_ALL_ISSUED, body=body)
 
     def papers_kept(self, body: str) -> tuple[str, ...]:
         """Return the distinct references (`Issued.tree`) to the stored text of a body's issued documents."""
@@ -111,14 +108,14 @@ class FeedQueries(MeetingDetailQueries):
 
     def letterhead(self, body: str) -> Letterhead | None:
         """Return the current Word template for a body's papers, if any."""
-        return self._one(LETTERHEADS, _SELECT_LETTERHEAD, body=body)
+        return self._one(Letterhead, _SELECT_LETTERHEAD, body=body)
 
     def add_letterhead(self, letterhead: Letterhead) -> None:
-        self._add(LETTERHEADS, letterhead)
+        self._add(letterhead)
 
     def end_letterhead(self, ident: str, at: datetime) -> None:
         """Retire a letterhead and delete its file."""
-        LETTERHEADS.update(self._link, self.team, ident, {"ended_at": at, "data": b""})
+        self._update(Letterhead, ident, ended_at=at, data=b"")
 
     def keep_with(self, parcel: OutboxMessage, data: Mapping[str, object]) -> bool:
         """Replace a leased message's data, for its next attempt. Return False if another sender has claimed it."""
@@ -147,10 +144,10 @@ class FeedQueries(MeetingDetailQueries):
 
     def rescheduled(self, body: str) -> tuple[datetime, ...]:
         """Return the times at which a body's meetings were moved or cancelled, which can shift other deadlines."""
-        moved = [moving.at for moving in self._all(MOVINGS, _SELECT_MOVINGS, body=body) if moving.is_new_date]
+        moved = [moving.at for moving in self._all(Moving, _SELECT_MOVINGS, body=body) if moving.is_new_date]
         cancelled = [
             consent.at
-            for consent in self._all(AGREEMENTS, _SELECT_AGREEMENTS, body=body)
+            for consent in self._all(Agreement, _SELECT_AGREEMENTS, body=body)
             if consent.about is Consent.STAND_DOWN
         ]
         return (*moved, *cancelled)

@@ -12,14 +12,16 @@ from sqlalchemy import bindparam, select, update
 from storage import tables as t
 from storage.database.connection import DbConnection, Prepared
 from storage.facts import PersonKind
+from storage.facts.base import table_of
+from storage.facts.decisions import Decision
 from storage.queries import everywhere
-from storage.queries.decisions import DECISIONS
 from storage.queries.deliveries import add_downtime
+from storage.queries.scope import update_row
 
 MIN_DOWNTIME = timedelta(minutes=5)
 """Anything shorter is a restart, a reconnection or a busy server."""
 
-_instance, _electors, _people = map(t.table_of, (t.Instance, t.Electors, t.People))
+_instance, _electors, _people = map(table_of, (t.Instance, t.Electors, t.People))
 _LOCK_HEARTBEAT = Prepared(select(_instance.c.heartbeat_at, _instance.c.disconnected_at).with_for_update())
 _STORE_HEARTBEAT = Prepared(update(_instance).values(heartbeat_at=bindparam("at"), disconnected_at=bindparam("since")))
 _SELECT_ELECTOR_KINDS = Prepared(
@@ -45,9 +47,9 @@ def record_heartbeat(link: DbConnection, now: datetime, offset: timedelta, *, ca
     if slack_down_from >= now:
         return
     outage = {"slack_from": slack_down_from + offset, "web_from": web_down_from + offset}
-    for decision in DECISIONS.all(link, everywhere.AWAITING_VETO):
+    for decision in link.facts(Decision, everywhere.AWAITING_VETO):
         add_downtime(link, decision, **outage, until=now + offset)
-    for decision in DECISIONS.all(link, everywhere.OPEN):
+    for decision in link.facts(Decision, everywhere.OPEN):
         kinds = {kind for (kind,) in link.rows(_SELECT_ELECTOR_KINDS, team=decision.team, decision=decision.id)}
         down_from = web_down_from if kinds == {PersonKind.OUTSIDE} else slack_down_from
         start = max(down_from + offset, decision.votes_from or decision.opened_at)
@@ -55,4 +57,4 @@ def record_heartbeat(link: DbConnection, now: datetime, offset: timedelta, *, ca
         add_downtime(link, decision, **outage, until=end)
         if start < end:
             seconds = (decision.downtime_seconds or 0) + round((end - start).total_seconds())
-            DECISIONS.update(link, decision.team, decision.id, {"downtime_seconds": seconds})
+            update_row(link, Decision, decision.team, decision.id, {"downtime_seconds": seconds})

@@ -11,44 +11,37 @@ from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import Confirms
 from storage import tables as t
 from storage.database.connection import Prepared
+from storage.facts.base import table_of
 from storage.facts.interests import Confirmation, Interest, InterestEnd, ItemConflict, Round
-from storage.queries.conflict_mapper import ConflictMapper
 from storage.queries.log import AuditLogQueries
-from storage.queries.row_mapper import RowMapper
 
-INTERESTS, ROUNDS, CONFIRMATIONS, ITEM_CONFLICTS = (
-    RowMapper(Interest, t.Interests),
-    RowMapper(Round, t.Rounds),
-    RowMapper(Confirmation, t.Confirmations),
-    ConflictMapper(ItemConflict, t.ItemConflicts),
-)
 ADOPTED = "setup:body:adopted"
-_i, _r, _c = INTERESTS.table.c, ROUNDS.table.c, CONFIRMATIONS.table.c
-_asked, _events, _heads = map(t.table_of, (t.Asked, t.Events, t.Heads))
+_i, _r, _c = table_of(Interest).c, table_of(Round).c, table_of(Confirmation).c
+_asked, _events, _heads = map(table_of, (t.Asked, t.Events, t.Heads))
 
-_one = INTERESTS.select().where(_i.id == bindparam("by"))
+_one = Interest.select().where(_i.id == bindparam("by"))
 _LOCK_INTEREST = Prepared(_one.with_for_update())
 _is_current = (_i.body == bindparam("body"), _i.ended == InterestEnd.STANDS)
 _SELECT_CURRENT = {
     person: Prepared(
-        INTERESTS.select()
+        Interest.select()
         .where(*_is_current)
         .where(*([_i.person == bindparam("person")] if person else []))
         .order_by(_i.number)
     )
     for person in (False, True)
 }
-_SELECT_ALL = Prepared(INTERESTS.select().where(_i.body == bindparam("body")).order_by(_i.number))
+_SELECT_ALL = Prepared(Interest.select().where(_i.body == bindparam("body")).order_by(_i.number))
 _SELECT_ENDED = Prepared(
-    INTERESTS.select().where(_i.body == bindparam("body"), _i.ended == InterestEnd.ENDED).order_by(_i.number)
+    Interest.select().where(_i.body == bindparam("body"), _i.ended == InterestEnd.ENDED).order_by(_i.number)
 )
 _SELECT_LATEST_ROUND = Prepared(
-    ROUNDS.select().where(_r.body == bindparam("body"), _r.confirms == bindparam("confirms")).order_by(_r.due_on.desc())
+    Round.select().where(_r.body == bindparam("body"), _r.confirms == bindparam("confirms")).order_by(_r.due_on.desc())
 )
 _ADD_ROUND = Prepared(
     lambda insert: (
-        insert(ROUNDS.table)
-        .values({n: bindparam(n) for n in ROUNDS.names})
+        insert(table_of(Round))
+        .values({n: bindparam(n) for n in Round.field_names})
         .inline()
         .on_conflict_do_nothing(index_elements=["team", "body", "confirms", "due_on"])
     )
@@ -60,18 +53,18 @@ _SELECT_ASKED = Prepared(
     .order_by(_asked.c.person)
 )
 _SELECT_MEETING_CONFLICTS = Prepared(
-    ITEM_CONFLICTS.select()
-    .where(ITEM_CONFLICTS.table.c.meeting == bindparam("meeting"))
-    .order_by(ITEM_CONFLICTS.table.c.number)
+    ItemConflict.select()
+    .where(table_of(ItemConflict).c.meeting == bindparam("meeting"))
+    .order_by(table_of(ItemConflict).c.number)
 )
 _SELECT_BODY_CONFLICTS = Prepared(
-    ITEM_CONFLICTS.select()
-    .where(ITEM_CONFLICTS.table.c.body == bindparam("body"))
-    .order_by(ITEM_CONFLICTS.table.c.number)
+    ItemConflict.select()
+    .where(table_of(ItemConflict).c.body == bindparam("body"))
+    .order_by(table_of(ItemConflict).c.number)
 )
 _SELECT_CONFIRMATIONS = {
     asked: Prepared(
-        CONFIRMATIONS.select()
+        Confirmation.select()
         .where(_c.body == bindparam("body"))
         .where(*([_c.round == bindparam("asked")] if asked else []))
         .order_by(_c.number)
@@ -99,49 +92,49 @@ class InterestQueries(AuditLogQueries):
     """Transaction methods for interests and annual confirmations."""
 
     def add_interest(self, interest: Interest) -> None:
-        self._add(INTERESTS, interest)
+        self._add(interest)
 
     def interest(self, interest: str) -> Interest | None:
-        return self._find(INTERESTS, interest)
+        return self._find(Interest, interest)
 
     def lock_interest(self, interest: str) -> Interest | None:
         """Return an interest, locking it against concurrent changes until this transaction commits."""
         if not (self._writing and self._link.locks_rows):
             return self.interest(interest)
-        return self._one(INTERESTS, _LOCK_INTEREST, by=interest)
+        return self._one(Interest, _LOCK_INTEREST, by=interest)
 
     def interests(self, body: str, person: str | None = None) -> tuple[Interest, ...]:
         """Return the current declarations in a body, optionally for one person, oldest first."""
-        return self._all(INTERESTS, _SELECT_CURRENT[person is not None], body=body, person=person)
+        return self._all(Interest, _SELECT_CURRENT[person is not None], body=body, person=person)
 
     def all_interests(self, body: str) -> tuple[Interest, ...]:
         """Return every declaration in a body, including those that have ended or been replaced."""
-        return self._all(INTERESTS, _SELECT_ALL, body=body)
+        return self._all(Interest, _SELECT_ALL, body=body)
 
     def interests_ended(self, body: str) -> tuple[Interest, ...]:
         """Return the interests that a body's members declared and later reported as ended."""
-        return self._all(INTERESTS, _SELECT_ENDED, body=body)
+        return self._all(Interest, _SELECT_ENDED, body=body)
 
     def end_interest(self, interest: str, why: InterestEnd, at: datetime, on: date | None) -> None:
         """Mark a declaration as no longer current. `on` is the interest's last day."""
         ended = {"ended": why, "ended_at": at, "ends_on": on}
-        INTERESTS.update(self._link, self.team, interest, ended)
+        self._update(Interest, interest, **ended)
 
     def add_round(self, made: Round, people: Iterable[str]) -> bool:
         """Store a round of annual confirmations and the people asked. Return False if the round already exists."""
         self._own(made.team)
-        if not self._link.change(_ADD_ROUND, **{n: getattr(made, n) for n in ROUNDS.names}):
+        if not self._link.change(_ADD_ROUND, **{n: getattr(made, n) for n in Round.field_names}):
             return False
         for person in people:
             self._link.change(_INSERT_ASKED, team=self.team, round=made.id, person=person)
         return True
 
     def round(self, made: str) -> Round | None:
-        return self._find(ROUNDS, made)
+        return self._find(Round, made)
 
     def latest_round(self, body: str, confirms: Confirms) -> Round | None:
         """Return a body's latest round of one kind of confirmation, or None if there has been none."""
-        return self._one(ROUNDS, _SELECT_LATEST_ROUND, body=body, confirms=confirms)
+        return self._one(Round, _SELECT_LATEST_ROUND, body=body, confirms=confirms)
 
     def asked(self, made: str) -> tuple[str, ...]:
         """Return the people who were asked in the round with this ID."""
@@ -149,34 +142,34 @@ class InterestQueries(AuditLogQueries):
 
     def told_of_round(self, made: str, at: datetime) -> None:
         """Record that the chair has been told who missed a round's deadline."""
-        ROUNDS.update(self._link, self.team, made, {"told_at": at})
+        self._update(Round, made, told_at=at)
 
     def add_confirmation(self, confirmation: Confirmation) -> None:
-        self._add(CONFIRMATIONS, confirmation)
+        self._add(confirmation)
 
     def confirmations(self, body: str, asked: str | None = None) -> tuple[Confirmation, ...]:
         """Return a body's confirmations, oldest first. `asked` limits them to the round with that ID."""
-        return self._all(CONFIRMATIONS, _SELECT_CONFIRMATIONS[asked is not None], body=body, asked=asked)
+        return self._all(Confirmation, _SELECT_CONFIRMATIONS[asked is not None], body=body, asked=asked)
 
     def add_item_conflict(self, conflict: ItemConflict) -> None:
-        self._add(ITEM_CONFLICTS, conflict)
+        self._add(conflict)
 
     def item_conflict(self, conflict: str) -> ItemConflict | None:
-        return self._find(ITEM_CONFLICTS, conflict)
+        return self._find(ItemConflict, conflict)
 
     def item_conflicts(self, meeting: str, item: str | None = None) -> tuple[ItemConflict, ...]:
         """Return the interests declared on a meeting's agenda items, or on one item, oldest first."""
-        conflicts = self._all(ITEM_CONFLICTS, _SELECT_MEETING_CONFLICTS, meeting=meeting)
+        conflicts = self._all(ItemConflict, _SELECT_MEETING_CONFLICTS, meeting=meeting)
         return tuple(conflict for conflict in conflicts if item in (None, conflict.item))
 
     def item_conflicts_of(self, body: str) -> tuple[ItemConflict, ...]:
         """Return every interest ever declared on a body's agenda items."""
-        return self._all(ITEM_CONFLICTS, _SELECT_BODY_CONFLICTS, body=body)
+        return self._all(ItemConflict, _SELECT_BODY_CONFLICTS, body=body)
 
     def rule_item_conflict(self, conflict: str, ruling: Ruling, by: str, at: datetime) -> None:
         """Record the ruling on an interest in an agenda item, replacing any earlier ruling."""
         ruled = {"ruling": ruling, "ruled_by": by, "ruled_at": at}
-        ITEM_CONFLICTS.update(self._link, self.team, conflict, ruled)
+        self._update(ItemConflict, conflict, **ruled)
 
     def adopted_at(self, body: str) -> datetime | None:
         """Return when a body first adopted its terms, according to its audit log. None if the log does not say."""

@@ -18,11 +18,11 @@ from storage.canonical import encode, moment, plain
 from storage.database.connection import DbConnection, Prepared
 from storage.database.failures import FrozenError
 from storage.facts import AuditEvent
+from storage.facts.acts import STORES_MINUTES
+from storage.facts.base import table_of
 from storage.queries.audit import VERSION, genesis, leaf_hash
 from storage.queries.fingerprints import RowTracker
 from storage.queries.outcomes import OutcomeQueries
-from storage.queries.row_mapper import RowMapper
-from storage.tables.ledger import STORES_MINUTES
 
 REFUSED = ":refused"
 """The suffix of event types that record a refusal."""
@@ -43,8 +43,7 @@ _PASSES_HOLD = (
     ":restore:protection-kept",
 )
 """The endings of event types that a frozen log still takes: protecting someone, or reporting a failed delivery."""
-EVENTS = RowMapper(AuditEvent, t.Events, by="seq")
-_events, _heads, _texts, _instance = map(t.table_of, (t.Events, t.Heads, t.Texts, t.Instance))
+_events, _heads, _texts, _instance = map(table_of, (t.Events, t.Heads, t.Texts, t.Instance))
 
 _of_log = (_heads.c.team == bindparam("team"), _heads.c.origin == bindparam("origin"))
 _READ_HEAD = Prepared(select(_heads.c.size, _heads.c.leaf).where(*_of_log))
@@ -74,13 +73,13 @@ _APPEND = Prepared(insert(_events).values({c.name: bindparam(c.name) for c in _e
 PAGE_SIZE = 1_000
 """Events or texts per query, so that a log of any length is read in constant memory."""
 _SELECT_EVENTS = Prepared(
-    EVENTS.select()
+    AuditEvent.select()
     .where(_events.c.origin == bindparam("origin"), _events.c.seq > bindparam("after"))
     .order_by(_events.c.seq)
     .limit(bindparam("most"))
 )
 _SELECT_BY_TYPE = Prepared(
-    EVENTS.select()
+    AuditEvent.select()
     .where(_events.c.origin == bindparam("origin"), _events.c.type == bindparam("type"))
     .order_by(_events.c.seq)
 )
@@ -101,13 +100,13 @@ _LAST_EARLIER = (
     .scalar_subquery()
 )
 _SELECT_BY_TYPE_SINCE = Prepared(
-    EVENTS.select()
+    AuditEvent.select()
     .where(_events.c.team == bindparam("team"), _events.c.origin == bindparam("origin"))
     .where(_events.c.seq > func.coalesce(_LAST_EARLIER, -1), _events.c.type == bindparam("type"))
     .order_by(_events.c.seq)
 )
 _SELECT_STORED_MINUTES = Prepared(
-    EVENTS.select().where(_events.c.origin == bindparam("origin"), text(STORES_MINUTES)).order_by(_events.c.seq)
+    AuditEvent.select().where(_events.c.origin == bindparam("origin"), text(STORES_MINUTES)).order_by(_events.c.seq)
 )
 _SELECT_SALTED_TEXT = Prepared(
     select(_texts.c.salt, _texts.c.words).where(
@@ -237,15 +236,15 @@ class AuditLogQueries(OutcomeQueries):
 
     def audit_page(self, body: str, after: int, most: int) -> tuple[AuditEvent, ...]:
         """Return up to `most` events with sequence numbers greater than `after`."""
-        return self._all(EVENTS, _SELECT_EVENTS, origin=self.origin(body), after=after, most=most)
+        return self._all(AuditEvent, _SELECT_EVENTS, origin=self.origin(body), after=after, most=most)
 
     def entries_of(self, body: str, type: str) -> tuple[AuditEvent, ...]:  # noqa: A002 - the event's field name
         """Return the body's events of one type, earliest first."""
-        return self._all(EVENTS, _SELECT_BY_TYPE, origin=self.origin(body), type=type)
+        return self._all(AuditEvent, _SELECT_BY_TYPE, origin=self.origin(body), type=type)
 
     def entries_since(self, body: str, kind: str, since: datetime) -> tuple[AuditEvent, ...]:
         """Return the body's events of one type from `since` onwards, earliest first. Older events are not searched."""
-        return self._all(EVENTS, _SELECT_BY_TYPE_SINCE, origin=self.origin(body), type=kind, since=since)
+        return self._all(AuditEvent, _SELECT_BY_TYPE_SINCE, origin=self.origin(body), type=kind, since=since)
 
     def pending_data(self, body: str, types: Collection[str]) -> list[Mapping[str, Any]]:
         """Return the data of the events of these types that this transaction has logged. `entries_of` lacks them."""
@@ -258,7 +257,7 @@ class AuditLogQueries(OutcomeQueries):
 
     def stored_minutes_events(self, body: str) -> tuple[AuditEvent, ...]:
         """Return the events that stored the body's minutes, earliest first. Unlike `entries_of`, it has an index."""
-        return self._all(EVENTS, _SELECT_STORED_MINUTES, origin=self.origin(body))
+        return self._all(AuditEvent, _SELECT_STORED_MINUTES, origin=self.origin(body))
 
     def audit_head(self, body: str) -> tuple[int, str]:
         """Return the number of events that the log should have, and the hash it should end with, in hex."""

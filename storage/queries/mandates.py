@@ -10,27 +10,25 @@ from sqlalchemy import bindparam, select, text, update
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts.acting import Mandate, MandateKind, OfferState, ProxyInstruction, ProxyVote
+from storage.facts.base import table_of
 from storage.queries.ballots import parse_action_ts
 from storage.queries.offers import OfferQueries
-from storage.queries.row_mapper import RowMapper
 
-MANDATES, PROXY_VOTES = RowMapper(Mandate, t.Mandates), RowMapper(ProxyVote, t.ProxyVotes)
-INSTRUCTIONS = RowMapper(ProxyInstruction, t.ProxyInstructions)
-_i = INSTRUCTIONS.table.c
-_m, _v, _bodies = MANDATES.table.c, PROXY_VOTES.table.c, t.table_of(t.Bodies)
+_i = table_of(ProxyInstruction).c
+_m, _v, _bodies = table_of(Mandate).c, table_of(ProxyVote).c, table_of(t.Bodies)
 
 _is_active = text("state IN ('offered', 'accepted')")
 _SELECT_ACTIVE = Prepared(
-    MANDATES.select().where(_m.body == bindparam("body"), _is_active).order_by(_m.seat, _m.rank, _m.number)
+    Mandate.select().where(_m.body == bindparam("body"), _is_active).order_by(_m.seat, _m.rank, _m.number)
 )
-_SELECT_ALL = Prepared(MANDATES.select().where(_m.body == bindparam("body")).order_by(_m.number))
+_SELECT_ALL = Prepared(Mandate.select().where(_m.body == bindparam("body")).order_by(_m.number))
 _SELECT_MEETING_PROXIES = Prepared(
-    MANDATES.select()
+    Mandate.select()
     .where(_m.body == bindparam("body"), text("kind = 'proxy'"), _m.meeting == bindparam("meeting"))
     .order_by(_m.number)
 )
 _SELECT_BY_PERSON = Prepared(
-    MANDATES.select()
+    Mandate.select()
     .where((_m.person == bindparam("person")) | (_m.given_by == bindparam("person")), _is_active)
     .order_by(_m.body, _m.seat, _m.rank, _m.number)
 )
@@ -40,17 +38,17 @@ _LOCK_BODY = Prepared(
     .with_for_update(key_share=True)
 )
 _SELECT_LIVE_VOTES = Prepared(
-    PROXY_VOTES.select().where(_v.decision == bindparam("decision"), text("live")).order_by(_v.number)
+    ProxyVote.select().where(_v.decision == bindparam("decision"), text("live")).order_by(_v.number)
 )
-_SELECT_ALL_VOTES = Prepared(PROXY_VOTES.select().where(_v.decision == bindparam("decision")).order_by(_v.number))
-_SELECT_INSTRUCTIONS = Prepared(INSTRUCTIONS.select().where(_i.meeting == bindparam("meeting")).order_by(_i.number))
+_SELECT_ALL_VOTES = Prepared(ProxyVote.select().where(_v.decision == bindparam("decision")).order_by(_v.number))
+_SELECT_INSTRUCTIONS = Prepared(ProxyInstruction.select().where(_i.meeting == bindparam("meeting")).order_by(_i.number))
 _END_VOTES = Prepared(
-    update(PROXY_VOTES.table)
+    update(table_of(ProxyVote))
     .where(_v.team == bindparam("by_team"), _v.proxy == bindparam("by_proxy"), text("live"))
     .values(live=False, ended=bindparam("why"))
 )
 _MARK_VOTE = Prepared(
-    update(PROXY_VOTES.table)
+    update(table_of(ProxyVote))
     .where(_v.team == bindparam("by_team"), _v.decision == bindparam("by_decision"), _v.id == bindparam("by_id"))
     .values(live=bindparam("live"), ended=bindparam("ended"))
 )
@@ -70,43 +68,43 @@ class MandateQueries(OfferQueries):
             self._link.row(_LOCK_BODY, team=self.team, body=body)
 
     def add_mandate(self, mandate: Mandate) -> None:
-        self._add(MANDATES, mandate)
+        self._add(mandate)
 
     def mandate(self, mandate: str) -> Mandate | None:
-        stored = self._find(MANDATES, mandate)
+        stored = self._find(Mandate, mandate)
         return None if stored is None else _follow_move(stored)
 
     def mandates(self, body: str, kind: MandateKind | None = None) -> tuple[Mandate, ...]:
         """Return a body's offered and accepted mandates, ordered by seat and then by rank."""
-        mandates = self._all(MANDATES, _SELECT_ACTIVE, body=body)
+        mandates = self._all(Mandate, _SELECT_ACTIVE, body=body)
         if any(mandate.moved_seat for mandate in mandates):
             mandates = tuple(sorted(map(_follow_move, mandates), key=lambda mandate: (mandate.seat, mandate.rank)))
         return mandates if kind is None else tuple(mandate for mandate in mandates if mandate.kind is kind)
 
     def mandates_ever(self, body: str) -> tuple[Mandate, ...]:
         """Return all of a body's mandates, including declined and ended ones, oldest first."""
-        return tuple(map(_follow_move, self._all(MANDATES, _SELECT_ALL, body=body)))
+        return tuple(map(_follow_move, self._all(Mandate, _SELECT_ALL, body=body)))
 
     def meeting_proxies(self, body: str, meeting: str) -> tuple[Mandate, ...]:
         """Return every proxy that was given for one meeting, including declined and ended ones, oldest first."""
-        return tuple(map(_follow_move, self._all(MANDATES, _SELECT_MEETING_PROXIES, body=body, meeting=meeting)))
+        return tuple(map(_follow_move, self._all(Mandate, _SELECT_MEETING_PROXIES, body=body, meeting=meeting)))
 
     def mandates_of(self, person: str) -> tuple[Mandate, ...]:
         """Return the offered and accepted mandates that a person has given or received, in every body."""
-        return tuple(map(_follow_move, self._all(MANDATES, _SELECT_BY_PERSON, person=person)))
+        return tuple(map(_follow_move, self._all(Mandate, _SELECT_BY_PERSON, person=person)))
 
     def update_mandate(self, mandate: str, **changes: Any) -> None:
         """Update fields of a mandate. The database rejects changes to what was given and to whom."""
         if changes.get("state") in (OfferState.ENDED, OfferState.DECLINED):
             changes["keeps_votes"] = True
-        MANDATES.update(self._link, self.team, mandate, changes)
+        self._update(Mandate, mandate, **changes)
 
     def add_proxy_instruction(self, instruction: ProxyInstruction) -> None:
-        self._add(INSTRUCTIONS, instruction)
+        self._add(instruction)
 
     def proxy_instructions(self, meeting: str) -> tuple[ProxyInstruction, ...]:
         """Return every instruction that was given to a proxy for a meeting, oldest first."""
-        return self._all(INSTRUCTIONS, _SELECT_INSTRUCTIONS, meeting=meeting)
+        return self._all(ProxyInstruction, _SELECT_INSTRUCTIONS, meeting=meeting)
 
     def add_proxy_vote(self, vote: ProxyVote) -> ProxyVote:
         """Store a free proxy's vote, superseding its previous vote, and return it as stored.
@@ -118,16 +116,16 @@ class MandateQueries(OfferQueries):
             vote = replace(vote, live=False, ended="superseded")
         elif previous is not None:
             self.end_proxy_votes(vote.proxy, "superseded")
-        self._add(PROXY_VOTES, vote)
+        self._add(vote)
         return vote
 
     def proxy_votes(self, decision: str) -> tuple[ProxyVote, ...]:
         """Return the live votes of free proxies on a decision, in the order they were cast."""
-        return self._all(PROXY_VOTES, _SELECT_LIVE_VOTES, decision=decision)
+        return self._all(ProxyVote, _SELECT_LIVE_VOTES, decision=decision)
 
     def proxy_votes_ever(self, decision: str) -> tuple[ProxyVote, ...]:
         """Return the same with those that were replaced or set aside."""
-        return self._all(PROXY_VOTES, _SELECT_ALL_VOTES, decision=decision)
+        return self._all(ProxyVote, _SELECT_ALL_VOTES, decision=decision)
 
     def mark_proxy_vote(self, vote: ProxyVote, ended: str) -> None:
         """Store why a free proxy's vote is set aside or, with "", make it live."""
@@ -136,7 +134,7 @@ class MandateQueries(OfferQueries):
 
     def proxy_vote(self, vote: str) -> ProxyVote | None:
         """Return a free proxy's vote by its reference, even if it has ended."""
-        return self._find(PROXY_VOTES, vote)
+        return self._find(ProxyVote, vote)
 
     def end_proxy_votes(self, proxy: str, why: str) -> None:
         self._link.change(_END_VOTES, by_team=self.team, by_proxy=proxy, why=why)

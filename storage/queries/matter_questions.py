@@ -8,36 +8,34 @@ from sqlalchemy import bindparam, func, select
 
 from storage import tables as t
 from storage.database.connection import Prepared
+from storage.facts import AgendaItem, Decision
+from storage.facts.base import table_of
+from storage.facts.decisions import IS_ON_RECORD
 from storage.facts.matter_questions import MatterQuestion
-from storage.queries.decisions import DECISIONS, IS_ON_RECORD
 from storage.queries.matters import MatterQueries
-from storage.queries.meetings import ITEMS
-from storage.queries.row_mapper import RowMapper
 
 if TYPE_CHECKING:
     from datetime import datetime
 
-    from storage.facts import AgendaItem, Decision
 
-QUESTIONS = RowMapper(MatterQuestion, t.MatterQuestions)
-_decisions, _items, _questions = DECISIONS.table.c, ITEMS.table.c, QUESTIONS.table.c
-_meetings = t.table_of(t.Meetings)
+_decisions, _items, _questions = table_of(Decision).c, table_of(AgendaItem).c, table_of(MatterQuestion).c
+_meetings = table_of(t.Meetings)
 _since = bindparam("since", type_=_decisions.opened_at.type)
 
 _SELECT_RECENT_DECISIONS = Prepared(
-    DECISIONS.select().where(
+    Decision.select().where(
         _decisions.body == bindparam("body"),
         func.coalesce(_decisions.closed_at, _decisions.closes_at, _decisions.opened_at) >= _since,
         IS_ON_RECORD,
     )
 )
 _SELECT_RECENT_ITEMS = Prepared(
-    ITEMS.select()
+    AgendaItem.select()
     .join(_meetings, (_meetings.c.team == _items.team) & (_meetings.c.id == _items.meeting))
     .where(_meetings.c.body == bindparam("body"), _meetings.c.held_at >= _since)
 )
 _SELECT_QUESTIONS = Prepared(
-    QUESTIONS.select()
+    MatterQuestion.select()
     .where(_questions.body == bindparam("body"), _questions.later == bindparam("later"))
     .order_by(_questions.typed_at, _questions.id)
 )
@@ -47,7 +45,7 @@ _is_later_removed = (
     .scalar_subquery()
 )
 _SELECT_OPEN_QUESTIONS = Prepared(
-    QUESTIONS.select()
+    MatterQuestion.select()
     .where(_questions.body == bindparam("body"), _questions.answered_at.is_(None), _is_later_removed.is_(None))
     .order_by(_questions.typed_at, _questions.id)
 )
@@ -58,25 +56,25 @@ class MatterQuestionQueries(MatterQueries):
 
     def decisions_since(self, body: str, since: datetime) -> tuple[Decision, ...]:
         """Return a body's decisions that were open at or after a moment, in no particular order."""
-        return self._in_languages(self._all(DECISIONS, _SELECT_RECENT_DECISIONS, body=body, since=since))
+        return self._in_languages(self._all(Decision, _SELECT_RECENT_DECISIONS, body=body, since=since))
 
     def items_since(self, body: str, since: datetime) -> tuple[AgendaItem, ...]:
         """Return the agenda items of a body's meetings at or after a moment, in no particular order."""
-        return self._noted(self._all(ITEMS, _SELECT_RECENT_ITEMS, body=body, since=since))
+        return self._noted(self._all(AgendaItem, _SELECT_RECENT_ITEMS, body=body, since=since))
 
     def add_matter_question(self, question: MatterQuestion) -> None:
-        self._add(QUESTIONS, question)
+        self._add(question)
 
     def matter_question(self, question: str) -> MatterQuestion | None:
-        return self._find(QUESTIONS, question)
+        return self._find(MatterQuestion, question)
 
     def matter_questions(self, body: str, later: str) -> tuple[MatterQuestion, ...]:
         """Return the questions about a decision or agenda item, oldest first."""
-        return self._all(QUESTIONS, _SELECT_QUESTIONS, body=body, later=later)
+        return self._all(MatterQuestion, _SELECT_QUESTIONS, body=body, later=later)
 
     def open_matter_questions(self, body: str) -> tuple[MatterQuestion, ...]:
         """Return a body's unanswered questions, oldest first, except those about a motion that was removed."""
-        return self._all(QUESTIONS, _SELECT_OPEN_QUESTIONS, body=body)
+        return self._all(MatterQuestion, _SELECT_OPEN_QUESTIONS, body=body)
 
     def update_matter_question(self, question: str, **changes: Any) -> None:
-        QUESTIONS.update(self._link, self.team, question, changes)
+        self._update(MatterQuestion, question, **changes)

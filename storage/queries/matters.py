@@ -4,37 +4,35 @@ from __future__ import annotations
 
 from sqlalchemy import bindparam, select, update
 
-from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import AgendaItem, Conflict, Decision, InError, ItemConflict, MatterRuling
-from storage.queries.conflict_mapper import exclude_slips
-from storage.queries.decisions import DECISIONS, IS_ON_RECORD
-from storage.queries.interests import ITEM_CONFLICTS
-from storage.queries.meetings import ITEMS, MeetingQueries
-from storage.queries.offers import CONFLICTS
-from storage.queries.row_mapper import RowMapper
+from storage.facts.base import table_of
+from storage.facts.decisions import IS_ON_RECORD
+from storage.facts.interests import exclude_slips
+from storage.queries.meetings import MeetingQueries
 
-RULINGS = RowMapper(MatterRuling, t.MatterRulings)
-_decisions, _items, _rulings = DECISIONS.table, ITEMS.table, RULINGS.table
-_conflicts, _item_conflicts = CONFLICTS.table, ITEM_CONFLICTS.table
+_decisions, _items, _rulings = table_of(Decision), table_of(AgendaItem), table_of(MatterRuling)
+_conflicts, _item_conflicts = table_of(Conflict), table_of(ItemConflict)
 _matter = bindparam("matter", type_=_decisions.c.matter.type)
 
-_SELECT_DECISIONS = Prepared(DECISIONS.select().where(_decisions.c.matter == _matter))
+_SELECT_DECISIONS = Prepared(Decision.select().where(_decisions.c.matter == _matter))
 _SELECT_MATTER = Prepared(
     select(_decisions.c.matter).where(
         _decisions.c.team == bindparam("team"), _decisions.c.id == bindparam("by"), _decisions.c.confidential.is_(None)
     )
 )
-_SELECT_ITEMS = Prepared(ITEMS.select().where(_items.c.matter == _matter).order_by(_items.c.proposed_at, _items.c.id))
+_SELECT_ITEMS = Prepared(
+    AgendaItem.select().where(_items.c.matter == _matter).order_by(_items.c.proposed_at, _items.c.id)
+)
 _SELECT_CONFLICTS = Prepared(
-    CONFLICTS.select()
+    Conflict.select()
     .join(_decisions, (_decisions.c.team == _conflicts.c.team) & (_decisions.c.id == _conflicts.c.decision))
     .where(_decisions.c.matter == _matter)
     .where(IS_ON_RECORD | _conflicts.c.part.is_not(None))  # A ruling can refer to an interest borrowed from a part.
     .order_by(_conflicts.c.number)
 )
 _SELECT_ITEM_CONFLICTS = Prepared(
-    ITEM_CONFLICTS.select()
+    ItemConflict.select()
     .join(_items, (_items.c.team == _item_conflicts.c.team) & (_items.c.id == _item_conflicts.c.item))
     .where(_items.c.matter == _matter, _item_conflicts.c.meeting == _items.c.meeting)
     .order_by(_item_conflicts.c.number)
@@ -49,9 +47,9 @@ _SELECT_DECLARED = tuple(
     for entries, occasions, key in ((_conflicts, _decisions, "decision"), (_item_conflicts, _items, "item"))
 )
 _SELECT_INTEREST_RULINGS = Prepared(
-    RULINGS.select().where(_rulings.c.interest == bindparam("interest")).order_by(_rulings.c.number)
+    MatterRuling.select().where(_rulings.c.interest == bindparam("interest")).order_by(_rulings.c.number)
 )
-_SELECT_RULINGS = Prepared(RULINGS.select().where(_rulings.c.matter == _matter).order_by(_rulings.c.number))
+_SELECT_RULINGS = Prepared(MatterRuling.select().where(_rulings.c.matter == _matter).order_by(_rulings.c.number))
 _MERGES = tuple(
     Prepared(
         update(table)
@@ -67,7 +65,7 @@ class MatterQueries(MeetingQueries):
 
     def matter_decisions(self, matter: str) -> tuple[Decision, ...]:
         """Return the votes and chair's actions of a matter, oldest first."""
-        decisions = self._in_languages(self._all(DECISIONS, _SELECT_DECISIONS, matter=matter))
+        decisions = self._in_languages(self._all(Decision, _SELECT_DECISIONS, matter=matter))
         return tuple(sorted(decisions, key=lambda decision: (decision.opened_at, len(decision.ref), decision.ref)))
 
     def matter_of_unrestricted(self, decision: str) -> str | None:
@@ -77,12 +75,12 @@ class MatterQueries(MeetingQueries):
 
     def matter_items(self, matter: str) -> tuple[AgendaItem, ...]:
         """Return the agenda items of a matter, including ratifications, in the order they were added."""
-        return self._noted(self._all(ITEMS, _SELECT_ITEMS, matter=matter))
+        return self._noted(self._all(AgendaItem, _SELECT_ITEMS, matter=matter))
 
     def matter_conflicts(self, matter: str) -> tuple[Conflict | ItemConflict, ...]:
         """Return every occasion's record of every interest in a matter."""
-        on_items = self._all(ITEM_CONFLICTS, _SELECT_ITEM_CONFLICTS, matter=matter)
-        return (*on_items, *self._all(CONFLICTS, _SELECT_CONFLICTS, matter=matter))
+        on_items = self._all(ItemConflict, _SELECT_ITEM_CONFLICTS, matter=matter)
+        return (*on_items, *self._all(Conflict, _SELECT_CONFLICTS, matter=matter))
 
     def matters_declared_by(self, person: str) -> set[str]:
         """Return the matters in which a person has an entry for an interest, whatever the ruling."""
@@ -90,19 +88,18 @@ class MatterQueries(MeetingQueries):
 
     def mark_in_error(self, entry: Conflict | ItemConflict, state: InError | None) -> None:
         """Record how the request to withdraw an interest stands, in one occasion's entry."""
-        mapper = CONFLICTS if isinstance(entry, Conflict) else ITEM_CONFLICTS
-        mapper.update(self._link, self.team, entry.id, {"in_error": state})
+        self._update(type(entry), entry.id, in_error=state)
 
     def add_matter_ruling(self, ruling: MatterRuling) -> None:
-        self._add(RULINGS, ruling)
+        self._add(ruling)
 
     def matter_rulings(self, matter: str) -> tuple[MatterRuling, ...]:
         """Return the rulings on a matter's interests, in the order they were given."""
-        return self._all(RULINGS, _SELECT_RULINGS, matter=matter)
+        return self._all(MatterRuling, _SELECT_RULINGS, matter=matter)
 
     def interest_rulings(self, interest: str) -> tuple[MatterRuling, ...]:
         """Return the rulings on one interest, in every matter that shares it, in the order they were given."""
-        return self._all(RULINGS, _SELECT_INTEREST_RULINGS, interest=interest)
+        return self._all(MatterRuling, _SELECT_INTEREST_RULINGS, interest=interest)
 
     def merge_matters(self, source: str, target: str) -> None:
         """Make everything that belongs to the matter `source` belong to `target`."""
@@ -110,6 +107,4 @@ class MatterQueries(MeetingQueries):
             self._link.change(statement, by_team=self.team, source=source, target=target)
 
     def move_to_matter(self, row: AgendaItem | Decision | MatterRuling, matter: str) -> None:
-        for mapper in (ITEMS, DECISIONS, RULINGS):
-            if isinstance(row, mapper.fact):
-                mapper.update(self._link, self.team, row.id, {"matter": matter})
+        self._update(type(row), row.id, matter=matter)

@@ -13,69 +13,64 @@ from bot.rules.terms.titles import Title
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import ActionPoint, AgendaItem, Agreement, Correction, Invitation, Meeting, Presence, Sitting, Tabled
+from storage.facts.base import Fact, columns_of, table_of
 from storage.facts.meeting_entries import MeetingEntry
 from storage.facts.meetings import ItemState, PresenceState, SittingState
-from storage.queries.outcomes import MEETINGS, OutcomeQueries
-from storage.queries.row_mapper import RowMapper
+from storage.queries.outcomes import OutcomeQueries
 
-SITTINGS = RowMapper(Sitting, t.Sittings, by="meeting")
-ITEMS = RowMapper(AgendaItem, t.AgendaItems)
-AGREEMENTS, PRESENCES = RowMapper(Agreement, t.Agreements), RowMapper(Presence, t.Presences)
-INVITATIONS = RowMapper(Invitation, t.Invitations)
-TABLED = RowMapper(Tabled, t.TabledDecisions, by="decision")
-ACTIONS, CORRECTIONS = RowMapper(ActionPoint, t.ActionPoints), RowMapper(Correction, t.Corrections)
-ENTRIES = RowMapper(MeetingEntry, t.MeetingEntries)
 _WithSittings = tuple[tuple[Meeting, ...], tuple[Sitting, ...]]
 
 
-def of_meeting(shelf: RowMapper[Any], *order: str) -> Prepared:
+def of_meeting(model: type[Fact], *order: str) -> Prepared:
     """Build a query for one meeting's rows, sorted by the named columns. It has the bind parameter `meeting`."""
-    columns = shelf.table.c
-    query = shelf.select().where(columns.meeting == bindparam("meeting"))
+    columns = table_of(model).c
+    query = model.select().where(columns.meeting == bindparam("meeting"))
     return Prepared(query.order_by(*(columns[name] for name in order)))
 
 
-_SELECT_ITEMS = of_meeting(ITEMS, "place", "id")
-_SELECT_AGREEMENTS, _SELECT_PRESENCES = of_meeting(AGREEMENTS, "number"), of_meeting(PRESENCES, "number")
-_p = PRESENCES.table.c
+_SELECT_ITEMS = of_meeting(AgendaItem, "place", "id")
+_SELECT_AGREEMENTS, _SELECT_PRESENCES = of_meeting(Agreement, "number"), of_meeting(Presence, "number")
+_p = table_of(Presence).c
 _SELECT_ATTENDANCE = Prepared(
     select(_p.seat, _p.person, _p.state, _p.correction)
     .where(_p.team == bindparam("team"), _p.meeting == bindparam("meeting"))
     .order_by(_p.number)
 )
-_SELECT_INVITATIONS, _SELECT_ENTRIES = of_meeting(INVITATIONS, "number"), of_meeting(ENTRIES, "number")
-_tabled, _motion = TABLED.table.c, t.table_of(t.Decisions).c
+_SELECT_INVITATIONS, _SELECT_ENTRIES = of_meeting(Invitation, "number"), of_meeting(MeetingEntry, "number")
+_tabled, _motion = table_of(Tabled).c, table_of(t.Decisions).c
 _is_removed = (
     select(_motion.is_removed).where(_motion.team == _tabled.team, _motion.id == _tabled.decision).scalar_subquery()
 )
 _SELECT_TABLED = Prepared(
-    TABLED.select().where(_tabled.meeting == bindparam("meeting"), _is_removed.is_(None)).order_by(_tabled.decision)
+    Tabled.select().where(_tabled.meeting == bindparam("meeting"), _is_removed.is_(None)).order_by(_tabled.decision)
 )
-_SELECT_CORRECTIONS = of_meeting(CORRECTIONS, "number")
-_a = ACTIONS.table.c
-_SELECT_ACTIONS = Prepared(ACTIONS.select().where(_a.body == bindparam("body")).order_by(_a.due, _a.entered_at, _a.id))
-_s = SITTINGS.table.c
+_SELECT_CORRECTIONS = of_meeting(Correction, "number")
+_a = table_of(ActionPoint).c
+_SELECT_ACTIONS = Prepared(
+    ActionPoint.select().where(_a.body == bindparam("body")).order_by(_a.due, _a.entered_at, _a.id)
+)
+_s = table_of(Sitting).c
 _SELECT_IN_STATE = Prepared(
     select(_s.meeting).where(_s.team == bindparam("team"), _s.body == bindparam("body"), _s.state == bindparam("state"))
 )
 LATELY = timedelta(days=400)
-_m = MEETINGS.table.c
+_m = table_of(Meeting).c
 _in_body = (_m.body == bindparam("body"), _m.earlier.is_(None))
 _same_meeting = (_s.team == _m.team) & (_s.meeting == _m.id)
 _not_cancelled = or_(_s.state.is_(None), text("sittings.state <> 'stood-down'"))
 _active = (
-    MEETINGS.select()
-    .outerjoin(SITTINGS.table, _same_meeting)
+    Meeting.select()
+    .outerjoin(table_of(Sitting), _same_meeting)
     .where(*_in_body, _not_cancelled)
     .order_by(_m.held_at, _m.id)
 )
 _SELECT_ACTIVE, _SELECT_ACTIVE_AFTER = Prepared(_active), Prepared(_active.where(_m.held_at > bindparam("after")))
-_with_sitting = MEETINGS.select().add_columns(*SITTINGS.columns).order_by(_m.held_at, _m.id)
-_ever_called = _with_sitting.outerjoin(SITTINGS.table, _same_meeting).where(*_in_body)
+_with_sitting = Meeting.select().add_columns(*columns_of(Sitting)).order_by(_m.held_at, _m.id)
+_ever_called = _with_sitting.outerjoin(table_of(Sitting), _same_meeting).where(*_in_body)
 _SELECT_EVER_CALLED = (Prepared(_ever_called),)
 # These are two queries because an OR across the two tables would join every meeting that was ever held.
 _recent = _ever_called.where(_m.held_at > bindparam("after"))
-_old_unapproved = _with_sitting.join(SITTINGS.table, _same_meeting).where(
+_old_unapproved = _with_sitting.join(table_of(Sitting), _same_meeting).where(
     _s.body == bindparam("body"),
     text("sittings.minutes <> 'approved'"),
     _m.earlier.is_(None),
@@ -87,20 +82,26 @@ _SELECT_LIVE = (
     Prepared(_old_unapproved.where(_unfinished)),
     Prepared(_recent.where(or_(_s.state.is_(None), _unfinished, _m.held_at > bindparam("now")))),
 )
-_LOCK_MEETING = Prepared(MEETINGS.select().where(MEETINGS.table.c.id == bindparam("by")).with_for_update())
+_LOCK_MEETING = Prepared(Meeting.select().where(table_of(Meeting).c.id == bindparam("by")).with_for_update())
 _SELECT_DEFERRED_ITEMS = Prepared(
-    ITEMS.select().where(ITEMS.table.c.body == bindparam("body"), ITEMS.table.c.deferred_until >= bindparam("day"))
+    AgendaItem.select().where(
+        table_of(AgendaItem).c.body == bindparam("body"), table_of(AgendaItem).c.deferred_until >= bindparam("day")
+    )
 )
 _SELECT_ITEMS_LACKING_AUTHORITY = Prepared(
-    ITEMS.select().where(ITEMS.table.c.body == bindparam("body"), ITEMS.table.c.authority_seat.is_not(None))
+    AgendaItem.select().where(
+        table_of(AgendaItem).c.body == bindparam("body"), table_of(AgendaItem).c.authority_seat.is_not(None)
+    )
 )
 _SELECT_TASK_ITEMS = Prepared(
-    ITEMS.select()
-    .where(ITEMS.table.c.body == bindparam("body"), ITEMS.table.c.task.is_not(None))
-    .order_by(ITEMS.table.c.proposed_at, ITEMS.table.c.id)
+    AgendaItem.select()
+    .where(table_of(AgendaItem).c.body == bindparam("body"), table_of(AgendaItem).c.task.is_not(None))
+    .order_by(table_of(AgendaItem).c.proposed_at, table_of(AgendaItem).c.id)
 )
 _SELECT_CONFIDENTIAL_ITEMS = Prepared(
-    ITEMS.select().where(ITEMS.table.c.body == bindparam("body"), ITEMS.table.c.confidential.is_not(None))
+    AgendaItem.select().where(
+        table_of(AgendaItem).c.body == bindparam("body"), table_of(AgendaItem).c.confidential.is_not(None)
+    )
 )
 
 
@@ -123,9 +124,9 @@ class MeetingQueries(OutcomeQueries):
     def meetings(self, body: str, after: datetime | None = None) -> tuple[Meeting, ...]:
         """Return a body's meetings, except cancelled ones, earliest first. `after` limits them to later meetings."""
         if after is None:
-            return self._all(MEETINGS, _SELECT_ACTIVE, body=body)
+            return self._all(Meeting, _SELECT_ACTIVE, body=body)
         if not self._link.remembers:
-            return self._all(MEETINGS, _SELECT_ACTIVE_AFTER, body=body, after=after)
+            return self._all(Meeting, _SELECT_ACTIVE_AFTER, body=body, after=after)
         if after >= self.now():
             meetings = self._read_live(body)[0]
         else:
@@ -164,27 +165,30 @@ class MeetingQueries(OutcomeQueries):
     def _read_with_sittings(self, queries: tuple[Prepared, ...], body: str, **values: object) -> _WithSittings:
         if (known := self._listed.get((queries, body))) is None:
             values |= {"team": self.team, "body": body, "after": self.now() - LATELY}
-            rows, split = [row for query in queries for row in self._link.rows(query, **values)], len(MEETINGS.names)
-            sittings = tuple(SITTINGS.read(row[split:]) for row in rows if row[split] is not None)
+            rows, split = (
+                [row for query in queries for row in self._link.rows(query, **values)],
+                len(Meeting.field_names),
+            )
+            sittings = tuple(Sitting.from_row(row[split:]) for row in rows if row[split] is not None)
             cancelled = {sitting.meeting for sitting in sittings if sitting.state is SittingState.STOOD_DOWN}
-            meetings = (MEETINGS.read(row[:split]) for row in rows)
+            meetings = (Meeting.from_row(row[:split]) for row in rows)
             standing = tuple(meeting for meeting in meetings if meeting.id not in cancelled)
-            known = self._remember(MEETINGS, standing), self._remember(SITTINGS, sittings)
+            known = self._remember(standing), self._remember(sittings)
             if self._link.remembers:
                 self._listed[queries, body] = known
                 for meeting in standing:  # The join has also shown which meetings have no sitting.
-                    self._listed.setdefault((SITTINGS, meeting.id), None)
+                    self._listed.setdefault((Sitting, meeting.id), None)
         return known
 
     def lock_meeting(self, meeting: str) -> Meeting | None:
         """Return a meeting and lock it until this transaction commits. Lock a meeting before its decisions."""
         if not (self._writing and self._link.locks_rows):
             return self.meeting(meeting)
-        return self._one(MEETINGS, _LOCK_MEETING, by=meeting)
+        return self._one(Meeting, _LOCK_MEETING, by=meeting)
 
     def sitting(self, meeting: str) -> Sitting | None:
         """Return a meeting's state, or None if the meeting has only been entered and nothing else has happened."""
-        return self._find(SITTINGS, meeting)
+        return self._find(Sitting, meeting)
 
     def sitting_now(self, body: str) -> str | None:
         """Return the ID of the body's meeting that is in progress, if any."""
@@ -195,34 +199,34 @@ class MeetingQueries(OutcomeQueries):
         return str(rows[0][0]) if rows else None
 
     def add_sitting(self, sitting: Sitting) -> None:
-        self._add(SITTINGS, sitting)
+        self._add(sitting)
 
     def update_sitting(self, meeting: str, **changes: Any) -> None:
-        SITTINGS.update(self._link, self.team, meeting, changes)
+        self._update(Sitting, meeting, **changes)
 
     def add_item(self, item: AgendaItem) -> None:
-        self._add(ITEMS, replace(item, matter=item.matter or item.id))
+        self._add(replace(item, matter=item.matter or item.id))
 
     def items_deferred_beyond(self, body: str, day: str) -> tuple[AgendaItem, ...]:
-        return self._all(ITEMS, _SELECT_DEFERRED_ITEMS, body=body, day=day)
+        return self._all(AgendaItem, _SELECT_DEFERRED_ITEMS, body=body, day=day)
 
     def items_lacking_authority(self, body: str) -> tuple[AgendaItem, ...]:
-        return self._all(ITEMS, _SELECT_ITEMS_LACKING_AUTHORITY, body=body)
+        return self._all(AgendaItem, _SELECT_ITEMS_LACKING_AUTHORITY, body=body)
 
     def task_items(self, body: str) -> tuple[AgendaItem, ...]:
         """Return the items that were put on a body's agendas for its tasks, oldest first."""
-        return self._all(ITEMS, _SELECT_TASK_ITEMS, body=body)
+        return self._all(AgendaItem, _SELECT_TASK_ITEMS, body=body)
 
     def confidential_items(self, body: str) -> tuple[AgendaItem, ...]:
-        return self._all(ITEMS, _SELECT_CONFIDENTIAL_ITEMS, body=body)
+        return self._all(AgendaItem, _SELECT_CONFIDENTIAL_ITEMS, body=body)
 
     def item(self, item: str) -> AgendaItem | None:
-        stored = self._find(ITEMS, item)
+        stored = self._find(AgendaItem, item)
         return None if stored is None else self._noted((stored,))[0]
 
     def items(self, meeting: str) -> tuple[AgendaItem, ...]:
         """Return a meeting's agenda items in order."""
-        return self._noted(self._all(ITEMS, _SELECT_ITEMS, meeting=meeting))
+        return self._noted(self._all(AgendaItem, _SELECT_ITEMS, meeting=meeting))
 
     def _noted(self, items: tuple[AgendaItem, ...]) -> tuple[AgendaItem, ...]:
         """Return the agenda items with their translations attached to `note`."""
@@ -245,16 +249,16 @@ class MeetingQueries(OutcomeQueries):
             changes |= dict.fromkeys(("authority_seat", "authority_person", "authority_recorded_by"))
         if isinstance(note := changes.get("note"), Title):
             changes["translated"] = self._translate(note) or None
-        ITEMS.update(self._link, self.team, item, changes)
+        self._update(AgendaItem, item, **changes)
 
     def add_agreement(self, agreement: Agreement) -> None:
-        self._add(AGREEMENTS, agreement)
+        self._add(agreement)
 
     def agreements(self, meeting: str) -> tuple[Agreement, ...]:
-        return self._all(AGREEMENTS, _SELECT_AGREEMENTS, meeting=meeting)
+        return self._all(Agreement, _SELECT_AGREEMENTS, meeting=meeting)
 
     def add_presence(self, presence: Presence) -> None:
-        self._add(PRESENCES, presence)
+        self._add(presence)
 
     def presences(self, meeting: str, until: datetime | None = None) -> tuple[Presence, ...]:
         """Return the latest attendance record for each seat, or each person without one, up to the time `until`."""
@@ -280,7 +284,7 @@ class MeetingQueries(OutcomeQueries):
 
         `without` has the IDs of corrections to ignore.
         """
-        rows = self._all(PRESENCES, _SELECT_PRESENCES, meeting=meeting)
+        rows = self._all(Presence, _SELECT_PRESENCES, meeting=meeting)
         return _apply_corrections(tuple(row for row in rows if row.correction not in without) if without else rows)
 
     def sent_away(self, meeting: str, until: datetime | None = None) -> tuple[Presence, ...]:
@@ -318,70 +322,70 @@ class MeetingQueries(OutcomeQueries):
         return {row.seat: row.person for row in self.presences(meeting, until) if row.state in present}
 
     def add_invitation(self, invitation: Invitation) -> None:
-        self._add(INVITATIONS, invitation)
+        self._add(invitation)
 
     def invitations(self, meeting: str) -> tuple[Invitation, ...]:
         """Return a meeting's invitations to agenda items, oldest first."""
-        return self._all(INVITATIONS, _SELECT_INVITATIONS, meeting=meeting)
+        return self._all(Invitation, _SELECT_INVITATIONS, meeting=meeting)
 
     def add_tabled(self, tabled: Tabled) -> None:
-        self._add(TABLED, tabled)
+        self._add(tabled)
 
     def tabled(self, decision: str) -> Tabled | None:
         """Return the record of the meeting that a decision was put to, or None if it was not taken at a meeting."""
-        return self._find(TABLED, decision)
+        return self._find(Tabled, decision)
 
     def tabled_at(self, meeting: str) -> tuple[Tabled, ...]:
         """Return a meeting's motions by their random IDs. That is the order for locks, not the order they were put."""
-        return self._all(TABLED, _SELECT_TABLED, meeting=meeting)
+        return self._all(Tabled, _SELECT_TABLED, meeting=meeting)
 
     def add_meeting_entry(self, entry: MeetingEntry) -> None:
-        self._add(ENTRIES, entry)
+        self._add(entry)
 
     def meeting_entry(self, entry: str) -> MeetingEntry | None:
-        return self._find(ENTRIES, entry)
+        return self._find(MeetingEntry, entry)
 
     def meeting_entries(self, meeting: str) -> tuple[MeetingEntry, ...]:
         """Return what a write-up recorded for a second person to confirm, other than motions, oldest first."""
-        return self._all(ENTRIES, _SELECT_ENTRIES, meeting=meeting)
+        return self._all(MeetingEntry, _SELECT_ENTRIES, meeting=meeting)
 
     def answer_meeting_entry(self, entry: str, person: str, *, is_correct: bool) -> None:
         answer = {"is_correct": is_correct, "answered_by": person, "answered_at": self.now()}
-        ENTRIES.update(self._link, self.team, entry, answer)
+        self._update(MeetingEntry, entry, **answer)
 
     def clear_entry_nominee(self, entry: str) -> None:
-        ENTRIES.update(self._link, self.team, entry, {"nominee": None})
+        self._update(MeetingEntry, entry, nominee=None)
 
     def set_awaited_deputies(self, entry: MeetingEntry, seats: tuple[str, ...]) -> MeetingEntry:
         updated = replace(entry, deputy_seats=" ".join(seats) or None)
-        ENTRIES.update(self._link, self.team, entry.id, {"deputy_seats": updated.deputy_seats})
+        self._update(MeetingEntry, entry.id, deputy_seats=updated.deputy_seats)
         return updated
 
     def add_action(self, action: ActionPoint) -> None:
-        self._add(ACTIONS, action)
+        self._add(action)
 
     def action(self, action: str) -> ActionPoint | None:
-        return self._find(ACTIONS, action)
+        return self._find(ActionPoint, action)
 
     def actions(self, body: str) -> tuple[ActionPoint, ...]:
         """Return a body's actions by due date, with undated actions first. Removed actions are left out."""
         return tuple(action for action in self.all_actions(body) if action.removed_at is None)
 
     def all_actions(self, body: str) -> tuple[ActionPoint, ...]:
-        return self._all(ACTIONS, _SELECT_ACTIONS, body=body)
+        return self._all(ActionPoint, _SELECT_ACTIONS, body=body)
 
     def correct_action(self, action: ActionPoint) -> None:
         names = ("meeting", "words", "owner", "due", "earlier")
-        ACTIONS.update(self._link, self.team, action.id, {name: getattr(action, name) for name in names})
+        self._update(ActionPoint, action.id, **{name: getattr(action, name) for name in names})
 
     def finish_action(self, action: str, at: datetime | None, meeting: str | None = None) -> None:
         self.update_action(action, done_at=at, done_meeting=meeting)
 
     def update_action(self, action: str, **changes: Any) -> None:
-        ACTIONS.update(self._link, self.team, action, changes)
+        self._update(ActionPoint, action, **changes)
 
     def add_correction(self, correction: Correction) -> None:
-        self._add(CORRECTIONS, correction)
+        self._add(correction)
 
     def corrections(self, meeting: str) -> tuple[Correction, ...]:
-        return self._all(CORRECTIONS, _SELECT_CORRECTIONS, meeting=meeting)
+        return self._all(Correction, _SELECT_CORRECTIONS, meeting=meeting)

@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from sqlalchemy import bindparam, delete
 
-from storage import tables as t
 from storage.database.connection import Prepared
+from storage.facts.base import table_of
 from storage.facts.note_drafts import NoteDraft
 from storage.queries.around_meetings import MeetingDetailQueries
-from storage.queries.row_mapper import RowMapper
 
-DRAFTS = RowMapper(NoteDraft, t.NoteDrafts, by="person")
-_d = DRAFTS.table.c
-_SELECT = Prepared(DRAFTS.select().where(_d.person == bindparam("person")).order_by(_d.meeting, _d.item))
-_SELECT_AT = Prepared(DRAFTS.select().where(_d.meeting == bindparam("meeting")).order_by(_d.stamp, _d.person, _d.item))
+_d = table_of(NoteDraft).c
+_SELECT = Prepared(NoteDraft.select().where(_d.person == bindparam("person")).order_by(_d.meeting, _d.item))
+_SELECT_AT = Prepared(
+    NoteDraft.select().where(_d.meeting == bindparam("meeting")).order_by(_d.stamp, _d.person, _d.item)
+)
 _DELETE = Prepared(
-    delete(DRAFTS.table).where(*(_d[name] == bindparam(name) for name in ("team", "person", "meeting", "item")))
+    delete(table_of(NoteDraft)).where(*(_d[name] == bindparam(name) for name in ("team", "person", "meeting", "item")))
 )
 
 
@@ -23,15 +23,15 @@ class NoteDraftQueries(MeetingDetailQueries):
     """Transaction methods for drafts of notes. Lock the meeting before changing one."""
 
     def note_drafts(self, person: str) -> tuple[NoteDraft, ...]:
-        return self._all(DRAFTS, _SELECT, person=person)
+        return self._all(NoteDraft, _SELECT, person=person)
 
     def note_drafts_at(self, meeting: str) -> tuple[NoteDraft, ...]:
         """Return everyone's drafts for a meeting, with the last to be typed last."""
-        return self._all(DRAFTS, _SELECT_AT, meeting=meeting)
+        return self._all(NoteDraft, _SELECT_AT, meeting=meeting)
 
     def put_note_draft(self, draft: NoteDraft) -> None:
         self.delete_note_draft(draft.person, draft.meeting, draft.item)
-        self._add(DRAFTS, draft)
+        self._add(draft)
 
     def delete_note_draft(self, person: str, meeting: str, item: str) -> None:
         self._link.change(_DELETE, team=self.team, person=person, meeting=meeting, item=item)

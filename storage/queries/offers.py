@@ -10,37 +10,31 @@ from bot.rules.facts.record import Ruling
 from storage import tables as t
 from storage.database.connection import Prepared
 from storage.facts import Conflict, Decision, LodgedProxy, Nomination, OfferState
-from storage.queries.ballots import BALLOTS, BallotQueries
-from storage.queries.conflict_mapper import ConflictMapper
-from storage.queries.decisions import DECISIONS, IS_ON_RECORD
-from storage.queries.row_mapper import RowMapper
+from storage.facts.base import table_of
+from storage.facts.decisions import IS_ON_RECORD, CastBallotFact
+from storage.queries.ballots import BallotQueries
 
-CONFLICTS, NOMINATIONS, PROXIES = (
-    ConflictMapper(Conflict, t.Conflicts),
-    RowMapper(Nomination, t.Nominations),
-    RowMapper(LodgedProxy, t.Proxies),
-)
-_mandates, _actions = t.table_of(t.Mandates), t.table_of(t.ActionPoints)
-_c, _n, _p = CONFLICTS.table.c, NOMINATIONS.table.c, PROXIES.table.c
+_mandates, _actions = table_of(t.Mandates), table_of(t.ActionPoints)
+_c, _n, _p = table_of(Conflict).c, table_of(Nomination).c, table_of(LodgedProxy).c
 
-_ON_DECISIONS = CONFLICTS.select().where(_c.is_later.is_(None))
+_ON_DECISIONS = Conflict.select().where(_c.is_later.is_(None))
 _SELECT_CONFLICTS = Prepared(_ON_DECISIONS.where(_c.decision == bindparam("decision")).order_by(_c.number))
-_d = DECISIONS.table.c
+_d = table_of(Decision).c
 _SELECT_BODY_CONFLICTS = Prepared(
-    _ON_DECISIONS.join(DECISIONS.table, (_d.team == _c.team) & (_d.id == _c.decision))
+    _ON_DECISIONS.join(table_of(Decision), (_d.team == _c.team) & (_d.id == _c.decision))
     .where(_d.body == bindparam("body"), IS_ON_RECORD)
     .order_by(_c.number)
 )
 _SELECT_BODY_PROXIES = Prepared(
-    PROXIES.select()
-    .join(DECISIONS.table, (_d.team == _p.team) & (_d.id == _p.decision))
+    LodgedProxy.select()
+    .join(table_of(Decision), (_d.team == _p.team) & (_d.id == _p.decision))
     .where(_d.body == bindparam("body"), IS_ON_RECORD)
     .order_by(_p.number)
 )
-_SELECT_PROXIES_BY_GIVER = Prepared(PROXIES.select().where(_p.lodged_by == bindparam("person")).order_by(_p.number))
-_ballots = BALLOTS.table.c
+_SELECT_PROXIES_BY_GIVER = Prepared(LodgedProxy.select().where(_p.lodged_by == bindparam("person")).order_by(_p.number))
+_ballots = table_of(CastBallotFact).c
 _SELECT_VOTED_ON = Prepared(
-    DECISIONS.select().where(
+    Decision.select().where(
         _d.id.in_(
             union_all(
                 select(_ballots.decision).where(
@@ -51,10 +45,10 @@ _SELECT_VOTED_ON = Prepared(
         )
     )
 )
-_SELECT_PROXIES = Prepared(PROXIES.select().where(_p.decision == bindparam("decision")).order_by(_p.number))
+_SELECT_PROXIES = Prepared(LodgedProxy.select().where(_p.decision == bindparam("decision")).order_by(_p.number))
 _SELECT_NOMINATIONS = {
     (body, decision): Prepared(
-        NOMINATIONS.select()
+        Nomination.select()
         .where(*([_n.body == bindparam("body")] if body else []))
         .where(*([_n.decision == bindparam("decision")] if decision else []))
         .order_by(_n.number)
@@ -63,9 +57,9 @@ _SELECT_NOMINATIONS = {
     for decision in (False, True)
 }
 
-_decisions = DECISIONS.table.c
+_decisions = table_of(Decision).c
 _SELECT_OPEN_NOMINATIONS = Prepared(
-    NOMINATIONS.select()
+    Nomination.select()
     .where(_n.person == bindparam("person"), _n.state == OfferState.ACCEPTED)
     .where(_n.decision.in_(select(_decisions.id).where(_decisions.team == bindparam("team"), text("state = 'open'"))))
     .order_by(_n.number)
@@ -75,7 +69,7 @@ _SELECT_BODIES_ASKING = Prepared(
         *(
             select(table.c.body).where(table.c.team == bindparam("team"), column == bindparam("person"), text(open_))
             for table, column, open_ in (
-                (NOMINATIONS.table, _n.person, "state = 'offered'"),
+                (table_of(Nomination), _n.person, "state = 'offered'"),
                 (_mandates, _mandates.c.person, "state = 'offered'"),
                 (_actions, _actions.c.owner, "done_at IS NULL AND removed_at IS NULL"),
             )
@@ -88,85 +82,85 @@ class OfferQueries(BallotQueries):
     """Transaction methods for conflicts, nominations and proxies, which are all listed oldest first."""
 
     def add_conflict(self, conflict: Conflict) -> None:
-        self._add(CONFLICTS, conflict)
+        self._add(conflict)
 
     def conflict(self, conflict: str) -> Conflict | None:
-        return self._find(CONFLICTS, conflict)
+        return self._find(Conflict, conflict)
 
     def conflicts(self, decision: str) -> tuple[Conflict, ...]:
-        return self._all(CONFLICTS, _SELECT_CONFLICTS, decision=decision)
+        return self._all(Conflict, _SELECT_CONFLICTS, decision=decision)
 
     def conflicts_of(self, body: str) -> tuple[Conflict, ...]:
         """Return every interest ever declared on a body's decisions."""
-        return self._all(CONFLICTS, _SELECT_BODY_CONFLICTS, body=body)
+        return self._all(Conflict, _SELECT_BODY_CONFLICTS, body=body)
 
     def rule_conflict(self, conflict: str, ruling: Ruling, by: str, at: datetime) -> None:
         """Record the ruling on an interest in a decision, replacing any earlier ruling."""
         ruled = {"ruling": ruling, "ruled_by": by, "ruled_at": at}
-        CONFLICTS.update(self._link, self.team, conflict, ruled)
+        self._update(Conflict, conflict, **ruled)
 
     def reseat_conflict(self, conflict: str, seat: str, *, bars_seat: bool) -> None:
         """Record that the person with this interest has taken a seat, or has been succeeded in it."""
-        CONFLICTS.update(self._link, self.team, conflict, {"seat": seat, "bars_seat": bars_seat})
+        self._update(Conflict, conflict, seat=seat, bars_seat=bars_seat)
 
     def add_nomination(self, nomination: Nomination) -> None:
-        self._add(NOMINATIONS, nomination)
+        self._add(nomination)
 
     def nomination(self, nomination: str) -> Nomination | None:
-        return self._find(NOMINATIONS, nomination)
+        return self._find(Nomination, nomination)
 
     def nominations(self, body: str | None = None, decision: str | None = None) -> tuple[Nomination, ...]:
         """Return nominations, filtered by body, decision or both. Filtering by decision leaves out standing ones."""
         statement = _SELECT_NOMINATIONS[body is not None, decision is not None]
-        return self._all(NOMINATIONS, statement, body=body, decision=decision)
+        return self._all(Nomination, statement, body=body, decision=decision)
 
     def answer_nomination(self, nomination: str, state: OfferState, at: datetime) -> None:
-        NOMINATIONS.update(self._link, self.team, nomination, {"state": state, "answered_at": at})
+        self._update(Nomination, nomination, state=state, answered_at=at)
 
     def mark_nomination_voted(self, nomination: str) -> None:
-        NOMINATIONS.update(self._link, self.team, nomination, {"had_voted": True})
+        self._update(Nomination, nomination, had_voted=True)
 
     def mark_nomination_left_out(self, nomination: str) -> None:
-        NOMINATIONS.update(self._link, self.team, nomination, {"left_out": True})
+        self._update(Nomination, nomination, left_out=True)
 
     def attach_nomination(self, nomination: str, mandate: str) -> None:
         """Make a nomination for one vote part of a mandate, so that it is over when the mandate is."""
-        NOMINATIONS.update(self._link, self.team, nomination, {"mandate": mandate})
+        self._update(Nomination, nomination, mandate=mandate)
 
     def open_nominations_of(self, person: str) -> tuple[Nomination, ...]:
         """Return the nominations that a person has accepted for decisions that are still open."""
-        return self._all(NOMINATIONS, _SELECT_OPEN_NOMINATIONS, person=person)
+        return self._all(Nomination, _SELECT_OPEN_NOMINATIONS, person=person)
 
     def bodies_asking(self, person: str) -> frozenset[str]:
         """Return the bodies in which a person has an unanswered offer or an unfinished action, member or not."""
         return frozenset(body for (body,) in self._link.rows(_SELECT_BODIES_ASKING, team=self.team, person=person))
 
     def add_proxy(self, proxy: LodgedProxy) -> None:
-        self._add(PROXIES, proxy)
+        self._add(proxy)
 
     def proxy(self, proxy: str) -> LodgedProxy | None:
-        return self._find(PROXIES, proxy)
+        return self._find(LodgedProxy, proxy)
 
     def proxies(self, decision: str) -> tuple[LodgedProxy, ...]:
-        return self._all(PROXIES, _SELECT_PROXIES, decision=decision)
+        return self._all(LodgedProxy, _SELECT_PROXIES, decision=decision)
 
     def proxies_of(self, body: str) -> tuple[LodgedProxy, ...]:
         """Return every single-decision proxy ever given in a body."""
-        return self._all(PROXIES, _SELECT_BODY_PROXIES, body=body)
+        return self._all(LodgedProxy, _SELECT_BODY_PROXIES, body=body)
 
     def proxies_by(self, person: str) -> tuple[LodgedProxy, ...]:
         """Return every single-decision proxy that a person has ever given."""
-        return self._all(PROXIES, _SELECT_PROXIES_BY_GIVER, person=person)
+        return self._all(LodgedProxy, _SELECT_PROXIES_BY_GIVER, person=person)
 
     def voted_on(self, person: str) -> tuple[Decision, ...]:
         """Return the decisions on which a person has ever cast a ballot or given a proxy."""
-        return self._in_languages(self._all(DECISIONS, _SELECT_VOTED_ON, by=person))
+        return self._in_languages(self._all(Decision, _SELECT_VOTED_ON, by=person))
 
     def bind_proxy(self, proxy: LodgedProxy) -> None:
         """Store that an instructed proxy is accepted and binding."""
         changes = {"is_binding": True, "state": OfferState.ACCEPTED, "answered_at": proxy.answered_at}
-        PROXIES.update(self._link, self.team, proxy.id, changes)
+        self._update(LodgedProxy, proxy.id, **changes)
 
     def answer_proxy(self, proxy: str, state: OfferState, at: datetime) -> None:
         """Set a proxy's state. A seat can have only one accepted proxy per decision, so end any earlier one first."""
-        PROXIES.update(self._link, self.team, proxy, {"state": state, "answered_at": at})
+        self._update(LodgedProxy, proxy, state=state, answered_at=at)

@@ -9,7 +9,7 @@ from sqlalchemy import Column, bindparam, or_, select, union
 
 from storage import tables as t
 from storage.database.connection import DbConnection, Prepared
-from storage.tables.base import METADATA
+from storage.tables import METADATA
 
 _installation = t.table_of(t.Installations).c
 _organisation: Any = bindparam("organisation")

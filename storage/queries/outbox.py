@@ -17,8 +17,7 @@ from storage import tables as t
 from storage.database.batch_reads import among, listed
 from storage.database.connection import DbConnection, Prepared
 from storage.facts import OutboxMessage
-from storage.facts.acts import UNKNOWN, WITHHELD, Redraw
-from storage.tables.ledger import ASKING
+from storage.facts.acts import ASKING, UNKNOWN, WITHHELD, Redraw
 
 TABLE: Table = t.table_of(t.Outbox)
 _INSERT_COLUMNS = ("team", "id", "key", "kind", "body", "to", "decision", "meeting", "data", "reminder", "ready_at")

@@ -15,7 +15,7 @@ from storage.canonical import canonical
 from storage.database.batch_reads import among, listed
 from storage.database.connection import Prepared
 from storage.facts import Body, Person
-from storage.queries.row_mapper import RowMapper
+from storage.facts.base import table_of
 from storage.queries.scope import TransactionScope
 
 if TYPE_CHECKING:
@@ -23,25 +23,24 @@ if TYPE_CHECKING:
 
     from bot.rules.terms.parts import Terms
 
-PEOPLE = RowMapper(Person, t.People)
-BODIES = RowMapper(Body, t.Bodies)
-_seats, _attend, _offices, _terms, _names = map(t.table_of, (t.Seats, t.Attendances, t.Offices, t.Terms, t.FormerNames))
+_seats, _attend, _offices, _terms, _names = map(table_of, (t.Seats, t.Attendances, t.Offices, t.Terms, t.FormerNames))
 
 _PUT_PERSON = Prepared(
     lambda insert: (
-        (row := insert(PEOPLE.table).values({n: bindparam(n) for n in PEOPLE.names}))
+        (row := insert(table_of(Person)).values({n: bindparam(n) for n in Person.field_names}))
         .inline()
         .on_conflict_do_update(
-            index_elements=["team", "id"], set_={n: row.excluded[n] for n in PEOPLE.names if n not in ("team", "id")}
+            index_elements=["team", "id"],
+            set_={n: row.excluded[n] for n in Person.field_names if n not in ("team", "id")},
         )
     )
 )
-_SELECT_PEOPLE = Prepared(PEOPLE.select().where(among(PEOPLE.table.c.id)))
-_SELECT_BY_KEY = Prepared(BODIES.select().where(BODIES.table.c.key == bindparam("key")))
+_SELECT_PEOPLE = Prepared(Person.select().where(among(table_of(Person).c.id)))
+_SELECT_BY_KEY = Prepared(Body.select().where(table_of(Body).c.key == bindparam("key")))
 _SELECT_BY_CHANNEL = Prepared(
-    BODIES.select().where(BODIES.table.c.channel == bindparam("channel")).order_by(BODIES.table.c.key)
+    Body.select().where(table_of(Body).c.channel == bindparam("channel")).order_by(table_of(Body).c.key)
 )
-_SELECT_BODIES = Prepared(BODIES.select().order_by(BODIES.table.c.key))
+_SELECT_BODIES = Prepared(Body.select().order_by(table_of(Body).c.key))
 _PUT_NAME = Prepared(lambda insert: insert(_names).values({c.name: bindparam(c.name) for c in _names.c}).inline())
 _SELECT_NAMES_AT = Prepared(
     select(_names.c.person, _names.c.name)
@@ -114,7 +113,7 @@ class PeopleQueries(TransactionScope):
     def put_person(self, person: Person) -> None:
         """Store a person, or update their stored details."""
         self._own(person.team)
-        self._link.change(_PUT_PERSON, **{n: getattr(person, n) for n in PEOPLE.names})
+        self._link.change(_PUT_PERSON, **{n: getattr(person, n) for n in Person.field_names})
 
     def rename(self, person: str, name: str, until: datetime) -> None:
         """Record a person's former name, and the time until which they had it."""
@@ -130,7 +129,7 @@ class PeopleQueries(TransactionScope):
         return names | dict(self._link.rows(_SELECT_NAMES_AT, team=self.team, alike=listed(names), at=at))
 
     def person(self, person: str) -> Person | None:
-        return self._find(PEOPLE, person)
+        return self._find(Person, person)
 
     def people(self, ids: Iterable[str]) -> dict[str, Person]:
         """Return the known people among these IDs, keyed by ID."""
@@ -138,34 +137,34 @@ class PeopleQueries(TransactionScope):
         if self._link.remembers:  # A batch remembers each person, for the page's other lists.
             self.together("people", ids)
             return {ident: person for ident in ids if (person := self.person(ident)) is not None}
-        found = {person.id: person for person in self._all(PEOPLE, _SELECT_PEOPLE, alike=listed(ids))} if ids else {}
+        found = {person.id: person for person in self._all(Person, _SELECT_PEOPLE, alike=listed(ids))} if ids else {}
         return {ident: found[ident] for ident in ids if ident in found}
 
     def add_body(self, body: Body) -> None:
         """Store a new body. Its terms must already be stored."""
-        self._add(BODIES, body)
+        self._add(body)
 
     def body(self, body: str) -> Body | None:
-        return self._find(BODIES, body)
+        return self._find(Body, body)
 
     def body_by_key(self, key: str) -> Body | None:
         if self._link.remembers:  # Pages that batch their reads list every body anyway.
-            return next((body for body in self._all(BODIES, _SELECT_BODIES) if body.key == key), None)
-        return self._one(BODIES, _SELECT_BY_KEY, key=key)
+            return next((body for body in self._all(Body, _SELECT_BODIES) if body.key == key), None)
+        return self._one(Body, _SELECT_BY_KEY, key=key)
 
     def body_in_channel(self, channel: str) -> Body | None:
         """Return the body that uses a channel. If several share it, return the first by key."""
-        return self._one(BODIES, _SELECT_BY_CHANNEL, channel=channel)
+        return self._one(Body, _SELECT_BY_CHANNEL, channel=channel)
 
     def bodies(self) -> tuple[Body, ...]:
         """Return the bodies in the workspace, sorted by key. A read leaves out those that are paused for its person."""
-        bodies = self._remember(BODIES, self._all(BODIES, _SELECT_BODIES))
+        bodies = self._remember(self._all(Body, _SELECT_BODIES))
         if self.act.paused and not self._writing:
             return tuple(body for body in bodies if body.id not in self.act.paused)
         return bodies
 
     def update_body(self, body: str, **changes: Any) -> None:
-        BODIES.update(self._link, self.team, body, changes)
+        self._update(Body, body, **changes)
 
     def put_terms(self, data: Mapping[str, object], fill: Mapping[str, object]) -> str:
         """Store terms with the values that fill their blanks, and return their SHA-256 in hex.

@@ -7,16 +7,14 @@ from typing import Any
 
 from sqlalchemy import bindparam, delete, select
 
-from storage import tables as t
 from storage.database.connection import Prepared
+from storage.facts.base import table_of
 from storage.facts.record_corrections import CorrectionState, RecordCorrection
 from storage.queries.meetings import of_meeting
-from storage.queries.row_mapper import RowMapper
 from storage.queries.scope import TransactionScope
 
-RECORD_CORRECTIONS = RowMapper(RecordCorrection, t.RecordCorrections)
-_c = RECORD_CORRECTIONS.table.c
-_SELECT_OF_MEETING = of_meeting(RECORD_CORRECTIONS, "number")
+_c = table_of(RecordCorrection).c
+_SELECT_OF_MEETING = of_meeting(RecordCorrection, "number")
 _SELECT_WAITING_MEETINGS = Prepared(
     select(_c.meeting)
     .where(_c.team == bindparam("by_team"), _c.body == bindparam("by_body"), _c.state == CorrectionState.WAITING)
@@ -24,12 +22,12 @@ _SELECT_WAITING_MEETINGS = Prepared(
     .order_by(_c.meeting)
 )
 _SELECT_APPLIED_SINCE = Prepared(
-    RECORD_CORRECTIONS.select()
+    RecordCorrection.select()
     .where(_c.body == bindparam("body"), _c.state == CorrectionState.APPLIED, _c.settled_at > bindparam("since"))
     .order_by(_c.number)
 )
 _DELETE_DRAFT = Prepared(
-    delete(RECORD_CORRECTIONS.table).where(
+    delete(table_of(RecordCorrection)).where(
         _c.team == bindparam("by_team"), _c.id == bindparam("by_id"), _c.state == CorrectionState.DRAFT
     )
 )
@@ -37,25 +35,25 @@ _DELETE_DRAFT = Prepared(
 
 class RecordCorrectionQueries(TransactionScope):
     def add_record_correction(self, correction: RecordCorrection) -> None:
-        self._add(RECORD_CORRECTIONS, correction)
+        self._add(correction)
 
     def record_correction(self, correction: str) -> RecordCorrection | None:
-        return self._find(RECORD_CORRECTIONS, correction)
+        return self._find(RecordCorrection, correction)
 
     def record_corrections(self, meeting: str, state: CorrectionState | None = None) -> tuple[RecordCorrection, ...]:
         """Return a meeting's corrections, oldest first."""
-        corrections = self._all(RECORD_CORRECTIONS, _SELECT_OF_MEETING, meeting=meeting)
+        corrections = self._all(RecordCorrection, _SELECT_OF_MEETING, meeting=meeting)
         return tuple(correction for correction in corrections if state in (None, correction.state))
 
     def corrections_applied_since(self, body: str, since: datetime) -> tuple[RecordCorrection, ...]:
         """Return the corrections to any of a body's meetings that were applied after a moment, oldest first."""
-        return self._all(RECORD_CORRECTIONS, _SELECT_APPLIED_SINCE, body=body, since=since)
+        return self._all(RecordCorrection, _SELECT_APPLIED_SINCE, body=body, since=since)
 
     def meetings_with_waiting_corrections(self, body: str) -> list[str]:
         return [meeting for (meeting,) in self._link.rows(_SELECT_WAITING_MEETINGS, by_team=self.team, by_body=body)]
 
     def update_record_correction(self, correction: str, **changes: Any) -> None:
-        RECORD_CORRECTIONS.update(self._link, self.team, correction, changes)
+        self._update(RecordCorrection, correction, **changes)
 
     def delete_draft_correction(self, correction: str) -> None:
         self._link.change(_DELETE_DRAFT, by_team=self.team, by_id=correction)

@@ -5,26 +5,27 @@ from __future__ import annotations
 import secrets
 from collections.abc import Callable, Iterable
 from datetime import datetime
-from functools import partial
+from functools import cache, lru_cache, partial
 from hashlib import sha256
 from typing import Any, TypeVar, cast
 
-from sqlalchemy import bindparam, select
+from sqlalchemy import bindparam, insert, select, update
 
 from bot.rules.terms.titles import Title
 from storage import tables as t
 from storage.database.batch_reads import among, listed
 from storage.database.connection import DbConnection, Prepared
 from storage.facts import Act
-from storage.queries.row_mapper import RowMapper
+from storage.facts.base import Fact, table_of
 
 F = TypeVar("F")
+R = TypeVar("R", bound=Fact)
 S = TypeVar("S")
 _CROCKFORD = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ" * 8
 """Maps a byte to Crockford's base 32, which has no look-alike characters. Each character is equally likely."""
 
 
-_translations_table = t.table_of(t.Translations)
+_translations_table = table_of(t.Translations)
 _ADD_TRANSLATION = Prepared(
     lambda insert: (
         insert(_translations_table)
@@ -38,6 +39,31 @@ _FIND_TRANSLATIONS = Prepared(
         _translations_table.c.team == bindparam("team"), among(_translations_table.c.id)
     )
 )
+
+
+@cache
+def build_find(model: type[Fact]) -> Prepared:
+    return Prepared(model.select_by_id())
+
+
+@cache
+def build_insert(model: type[Fact]) -> Prepared:
+    return Prepared(insert(table_of(model)).values({name: bindparam(name) for name in model.field_names}).inline())
+
+
+@lru_cache(maxsize=256)
+def _build_update(model: type[Fact], names: tuple[str, ...]) -> Prepared:
+    if unknown := set(names) - set(model.field_names):
+        raise AttributeError(f"{model.__name__} has no {', '.join(sorted(unknown))}")
+    table = table_of(model)
+    conditions = (table.c.team == bindparam("by_team"), table.c[model.id_field] == bindparam("by"))
+    return Prepared(update(table).where(*conditions).values({name: bindparam(name) for name in names}))
+
+
+def update_row(link: DbConnection, model: type[Fact], team: str, by: str, changes: dict[str, Any]) -> None:
+    """Update fields of one row. Raises LookupError if there is no such row, AttributeError for an unknown field."""
+    if link.change(_build_update(model, tuple(sorted(changes))), by_team=team, by=by, **changes) != 1:
+        raise LookupError(f"no {model.__name__} {by} in this workspace")
 
 
 def _random_code(count: int) -> str:
@@ -65,7 +91,7 @@ class TransactionScope:
         """Where several people's queries share a read, the one that derives what they have in common, for no one."""
         self._asked: datetime | None = None if shared is None else shared.now()
         self._listed: dict[tuple[object, str], Any] = {}
-        """What a batched read has already found, by its mapper or query and an ID."""
+        """What a batched read has already found, by its model or query and an ID."""
 
     def now(self) -> datetime:
         """Return the database's time in UTC, plus the demo's offset.
@@ -113,27 +139,31 @@ class TransactionScope:
         code = _random_code(6)
         return f"{code[:4]}-{code[4:]}"
 
-    def _one(self, mapper: RowMapper[F], statement: Prepared, **values: Any) -> F | None:
-        return mapper.one(self._link, statement, team=self.team, **values)
+    def _one(self, model: type[R], statement: Prepared, **values: Any) -> R | None:
+        return self._link.fact(model, statement, team=self.team, **values)
 
-    def _all(self, mapper: RowMapper[F], statement: Prepared, **values: Any) -> tuple[F, ...]:
-        return self._link.facts(statement, mapper.read, team=self.team, **values)
+    def _all(self, model: type[R], statement: Prepared, **values: Any) -> tuple[R, ...]:
+        return self._link.facts(model, statement, team=self.team, **values)
 
-    def _find(self, mapper: RowMapper[F], by: str) -> F | None:
-        if (mapper, by) in self._listed:
-            return cast("F | None", self._listed[mapper, by])
-        return mapper.one(self._link, mapper.find, team=self.team, by=by)
+    def _find(self, model: type[R], by: str) -> R | None:
+        if (model, by) in self._listed:
+            return cast("R | None", self._listed[model, by])
+        return self._one(model, build_find(model), by=by)
 
-    def _remember(self, mapper: RowMapper[F], facts: tuple[F, ...]) -> tuple[F, ...]:
+    def _remember(self, facts: tuple[R, ...]) -> tuple[R, ...]:
         """Return the facts. While reads are batched, `_find` then returns each of them without another query."""
         if self._link.remembers:
             for fact in facts:
-                self._listed[mapper, getattr(fact, mapper.by)] = fact
+                self._listed[type(fact), getattr(fact, fact.id_field)] = fact
         return facts
 
-    def _add(self, mapper: RowMapper[F], fact: Any) -> None:
-        self._own(fact.team)
-        mapper.add(self._link, fact)
+    def _add(self, fact: Fact) -> None:
+        values = vars(fact)
+        self._own(values["team"])
+        self._link.run(build_insert(type(fact)), values)
+
+    def _update(self, model: type[Fact], by: str, /, **changes: Any) -> None:
+        update_row(self._link, model, self.team, by, changes)
 
     def _own(self, team: str) -> None:
         if team != self.team:

@@ -9,29 +9,21 @@ from sqlalchemy import bindparam, delete, null, select, text, union_all, update
 
 from storage import tables as t
 from storage.database.connection import Prepared
+from storage.facts.base import table_of
 from storage.facts.guidance import Guidance
 from storage.facts.proposals import Proposal
 from storage.facts.stating import Comment, MoneyWord, RecordedVote, RuleAnswer, Statement, Step, StepKind, StoredCount
-from storage.queries.row_mapper import RowMapper
 from storage.queries.scope import TransactionScope
 
-STATEMENTS = RowMapper(Statement, t.Statements)
-COMMENTS = RowMapper(Comment, t.Comments)
-STEPS = RowMapper(Step, t.Steps, by="decision")
-RECORDED = RowMapper(RecordedVote, t.RecordedVotes, by="ballot")
-MONEY = RowMapper(MoneyWord, t.MoneyWords)
-COUNTS = RowMapper(StoredCount, t.UnnamedCounts)
-PROPOSALS, GUIDANCE = RowMapper(Proposal, t.Proposals), RowMapper(Guidance, t.Guidances)
-RULE_ANSWERS = RowMapper(RuleAnswer, t.RuleAnswers)
-_m, _a = MONEY.table.c, RULE_ANSWERS.table.c
-_s, _p, _r = STATEMENTS.table.c, STEPS.table.c, RECORDED.table.c
-_outbox = t.table_of(t.Outbox)
+_m, _a = table_of(MoneyWord).c, table_of(RuleAnswer).c
+_s, _p, _r = table_of(Statement).c, table_of(Step).c, table_of(RecordedVote).c
+_outbox = table_of(t.Outbox)
 
-_SELECT_RULE_ANSWERS = Prepared(RULE_ANSWERS.select().where(_a.decision == bindparam("decision")).order_by(_a.number))
-_of_decision = STATEMENTS.select().where(_s.decision == bindparam("decision"))
+_SELECT_RULE_ANSWERS = Prepared(RuleAnswer.select().where(_a.decision == bindparam("decision")).order_by(_a.number))
+_of_decision = Statement.select().where(_s.decision == bindparam("decision"))
 _SELECT_STATEMENTS = Prepared(_of_decision.order_by(_s.number))
 _SELECT_CURRENT = Prepared(_of_decision.where(text("ended = ''")).order_by(_s.number))
-_decisions, _ballots = t.table_of(t.Decisions), t.table_of(t.Ballots)
+_decisions, _ballots = table_of(t.Decisions), table_of(t.Ballots)
 _SELECT_ANSWERED = Prepared(
     union_all(
         *(
@@ -40,28 +32,34 @@ _SELECT_ANSWERED = Prepared(
             .where(table.c.team == bindparam("team"), _decisions.c.body == bindparam("body"), text(counts))
             for table, counts in (
                 (_ballots, "live"),
-                (STATEMENTS.table, "ended = '' AND kind IN ('agree', 'concern', 'block')"),
+                (table_of(Statement), "ended = '' AND kind IN ('agree', 'concern', 'block')"),
             )
         )
     )
 )
 _SELECT_COMMENTS = Prepared(
-    COMMENTS.select().where(COMMENTS.table.c.decision == bindparam("decision")).order_by(COMMENTS.table.c.number)
+    Comment.select().where(table_of(Comment).c.decision == bindparam("decision")).order_by(table_of(Comment).c.number)
 )
-_SELECT_STEPS = Prepared(STEPS.select().where(_p.decision == bindparam("decision")).order_by(_p.at))
+_SELECT_STEPS = Prepared(Step.select().where(_p.decision == bindparam("decision")).order_by(_p.at))
 _DELETE_HOLD = Prepared(
-    delete(STEPS.table).where(
+    delete(table_of(Step)).where(
         _p.team == bindparam("by_team"), _p.decision == bindparam("by_decision"), _p.kind == StepKind.TO_CONFIRM
     )
 )
-_SELECT_MONEY_WORDS = Prepared(MONEY.select().where(_m.decision == bindparam("decision")).order_by(_m.number))
+_SELECT_MONEY_WORDS = Prepared(MoneyWord.select().where(_m.decision == bindparam("decision")).order_by(_m.number))
 _SELECT_COUNTS = Prepared(
-    COUNTS.select().where(COUNTS.table.c.decision == bindparam("decision")).order_by(COUNTS.table.c.number)
+    StoredCount.select()
+    .where(table_of(StoredCount).c.decision == bindparam("decision"))
+    .order_by(table_of(StoredCount).c.number)
 )
-_SELECT_RECORDED = Prepared(RECORDED.select().where(_r.decision == bindparam("decision")).order_by(_r.at, _r.ballot))
-_SELECT_RECORDED_FOR = Prepared(RECORDED.select().where(_r.person == bindparam("person")).order_by(_r.at, _r.ballot))
+_SELECT_RECORDED = Prepared(
+    RecordedVote.select().where(_r.decision == bindparam("decision")).order_by(_r.at, _r.ballot)
+)
+_SELECT_RECORDED_FOR = Prepared(
+    RecordedVote.select().where(_r.person == bindparam("person")).order_by(_r.at, _r.ballot)
+)
 _RECORD_OBJECTION = Prepared(
-    update(RECORDED.table)
+    update(table_of(RecordedVote))
     .where(
         _r.team == bindparam("by_team"), _r.decision == bindparam("by_decision"), _r.ballot == bindparam("by_ballot")
     )
@@ -69,7 +67,7 @@ _RECORD_OBJECTION = Prepared(
     .values(withdrawn_at=null())
 )
 _WITHDRAW_OBJECTION = Prepared(
-    update(RECORDED.table)
+    update(table_of(RecordedVote))
     .where(
         _r.team == bindparam("by_team"), _r.decision == bindparam("by_decision"), _r.ballot == bindparam("by_ballot")
     )
@@ -85,13 +83,13 @@ _SELECT_CARD = Prepared(
 )
 
 _SELECT_GUIDANCE = Prepared(
-    GUIDANCE.select().where(GUIDANCE.table.c.body == bindparam("body")).order_by(GUIDANCE.table.c.number)
+    Guidance.select().where(table_of(Guidance).c.body == bindparam("body")).order_by(table_of(Guidance).c.number)
 )
-_SELECT_PROPOSAL_BY_DECISION = Prepared(PROPOSALS.select().where(PROPOSALS.table.c.decision == bindparam("decision")))
+_SELECT_PROPOSAL_BY_DECISION = Prepared(Proposal.select().where(table_of(Proposal).c.decision == bindparam("decision")))
 _SELECT_OPEN_PROPOSALS = Prepared(
-    PROPOSALS.select()
-    .where(PROPOSALS.table.c.body == bindparam("body"), text("answered_at IS NULL"))
-    .order_by(PROPOSALS.table.c.proposed_at, PROPOSALS.table.c.id)
+    Proposal.select()
+    .where(table_of(Proposal).c.body == bindparam("body"), text("answered_at IS NULL"))
+    .order_by(table_of(Proposal).c.proposed_at, table_of(Proposal).c.id)
 )
 
 
@@ -103,14 +101,14 @@ class StatementQueries(TransactionScope):
 
         Only one of each kind can be current for a seat or, in the case of positions, for an organisation.
         """
-        self._add(STATEMENTS, statement)
+        self._add(statement)
 
     def statement(self, statement: str) -> Statement | None:
-        return self._find(STATEMENTS, statement)
+        return self._find(Statement, statement)
 
     def statements(self, decision: str, *, standing_only: bool = True) -> tuple[Statement, ...]:
         """Return a decision's statements, oldest first. By default, leave out those that have ended."""
-        return self._all(STATEMENTS, _SELECT_CURRENT if standing_only else _SELECT_STATEMENTS, decision=decision)
+        return self._all(Statement, _SELECT_CURRENT if standing_only else _SELECT_STATEMENTS, decision=decision)
 
     def answered_in(self, body: str) -> frozenset[tuple[str, str]]:
         """Return `(decision, seat)` for every live ballot and every current response on consensus in a body."""
@@ -119,45 +117,45 @@ class StatementQueries(TransactionScope):
         )
 
     def end_statement(self, statement: str, why: str) -> None:
-        STATEMENTS.update(self._link, self.team, statement, {"ended": why})
+        self._update(Statement, statement, ended=why)
 
     def add_comment(self, comment: Comment) -> None:
-        self._add(COMMENTS, comment)
+        self._add(comment)
 
     def comments(self, decision: str) -> tuple[Comment, ...]:
         """Return the comments on a decision, oldest first."""
-        return self._all(COMMENTS, _SELECT_COMMENTS, decision=decision)
+        return self._all(Comment, _SELECT_COMMENTS, decision=decision)
 
     def add_step(self, step: Step) -> None:
         """Store a procedural step. A decision can have only one step of each kind."""
-        self._add(STEPS, step)
+        self._add(step)
 
     def delete_hold(self, decision: str) -> None:
         """Delete a motion's `TO_CONFIRM` step. The database allows that only while a slip is being applied."""
         self._link.change(_DELETE_HOLD, by_team=self.team, by_decision=decision)
 
     def steps(self, decision: str) -> tuple[Step, ...]:
-        return self._all(STEPS, _SELECT_STEPS, decision=decision)
+        return self._all(Step, _SELECT_STEPS, decision=decision)
 
     def add_rule_answer(self, answer: RuleAnswer) -> None:
-        self._add(RULE_ANSWERS, answer)
+        self._add(answer)
 
     def rule_answers(self, decision: str) -> tuple[RuleAnswer, ...]:
-        return self._all(RULE_ANSWERS, _SELECT_RULE_ANSWERS, decision=decision)
+        return self._all(RuleAnswer, _SELECT_RULE_ANSWERS, decision=decision)
 
     def add_money_word(self, word: MoneyWord) -> None:
-        self._add(MONEY, word)
+        self._add(word)
 
     def money_words(self, decision: str) -> tuple[MoneyWord, ...]:
         """Return the statements about whether a decision commits money, oldest first."""
-        return self._all(MONEY, _SELECT_MONEY_WORDS, decision=decision)
+        return self._all(MoneyWord, _SELECT_MONEY_WORDS, decision=decision)
 
     def add_unnamed_count(self, count: StoredCount) -> None:
-        self._add(COUNTS, count)
+        self._add(count)
 
     def unnamed_counts(self, decision: str) -> tuple[StoredCount, ...]:
         """Return every count without names that was entered for a motion, oldest first."""
-        return self._all(COUNTS, _SELECT_COUNTS, decision=decision)
+        return self._all(StoredCount, _SELECT_COUNTS, decision=decision)
 
     def unnamed_count(self, decision: str) -> StoredCount | None:
         """Return the count that applies to a motion, or None if it has none."""
@@ -166,14 +164,14 @@ class StatementQueries(TransactionScope):
 
     def add_recorded_vote(self, vote: RecordedVote) -> None:
         """Store who recorded a ballot for someone, and how it was received. Add the ballot itself first."""
-        self._add(RECORDED, vote)
+        self._add(vote)
 
     def recorded_votes(self, decision: str) -> tuple[RecordedVote, ...]:
-        return self._all(RECORDED, _SELECT_RECORDED, decision=decision)
+        return self._all(RecordedVote, _SELECT_RECORDED, decision=decision)
 
     def recorded_for(self, person: str) -> tuple[RecordedVote, ...]:
         """Return every vote that was recorded on a person's behalf."""
-        return self._all(RECORDED, _SELECT_RECORDED_FOR, person=person)
+        return self._all(RecordedVote, _SELECT_RECORDED_FOR, person=person)
 
     def object_to_recorded(
         self, decision: str, ballot: str, at: datetime, words: str, claim: str | None = None
@@ -194,29 +192,29 @@ class StatementQueries(TransactionScope):
         )
 
     def add_proposal(self, proposal: Proposal) -> None:
-        self._add(PROPOSALS, proposal)
+        self._add(proposal)
 
     def proposal(self, proposal: str) -> Proposal | None:
-        return self._find(PROPOSALS, proposal)
+        return self._find(Proposal, proposal)
 
     def proposal_behind(self, decision: str) -> Proposal | None:
         """Return the member's proposal for which this vote was started, if there was one."""
-        return self._one(PROPOSALS, _SELECT_PROPOSAL_BY_DECISION, decision=decision)
+        return self._one(Proposal, _SELECT_PROPOSAL_BY_DECISION, decision=decision)
 
     def proposals_open(self, body: str) -> tuple[Proposal, ...]:
         """Return a body's unanswered proposals, oldest first."""
-        return self._all(PROPOSALS, _SELECT_OPEN_PROPOSALS, body=body)
+        return self._all(Proposal, _SELECT_OPEN_PROPOSALS, body=body)
 
     def update_proposal(self, proposal: str, **changes: Any) -> None:
         """Update fields of a proposal, to record the response to it."""
-        PROPOSALS.update(self._link, self.team, proposal, changes)
+        self._update(Proposal, proposal, **changes)
 
     def add_guidance(self, guidance: Guidance) -> None:
-        self._add(GUIDANCE, guidance)
+        self._add(guidance)
 
     def guidance(self, body: str) -> tuple[Guidance, ...]:
         """Return all the guidance that a body has ever entered, oldest first."""
-        return self._all(GUIDANCE, _SELECT_GUIDANCE, body=body)
+        return self._all(Guidance, _SELECT_GUIDANCE, body=body)
 
     def decision_of_card(self, channel: str, ts: str) -> str | None:
         """Return the ID of the decision whose card is this Slack message, or None if the message is not a card."""

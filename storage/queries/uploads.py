@@ -6,16 +6,15 @@ from sqlalchemy import bindparam, delete, select
 
 from storage import tables as t
 from storage.database.connection import Prepared
+from storage.facts.base import table_of
 from storage.facts.uploads import Upload, UploadFile
-from storage.queries.row_mapper import RowMapper
 from storage.queries.scope import TransactionScope
 
-UPLOADS, FILES = RowMapper(Upload, t.Uploads), RowMapper(UploadFile, t.UploadFiles)
-_u, _i = UPLOADS.table.c, t.table_of(t.IssuedFiles).c
-_SELECT_UPLOADS = Prepared(UPLOADS.select().where(_u.body == bindparam("body")).order_by(_u.added_at, _u.id))
+_u, _i = table_of(Upload).c, table_of(t.IssuedFiles).c
+_SELECT_UPLOADS = Prepared(Upload.select().where(_u.body == bindparam("body")).order_by(_u.added_at, _u.id))
 _DELETE = [
     Prepared(delete(table).where(table.c.team == bindparam("by_team"), table.c.id == bindparam("by")))
-    for table in (UPLOADS.table, FILES.table)
+    for table in (table_of(Upload), table_of(UploadFile))
 ]
 _SELECT_HOLDERS = {
     table.name: Prepared(
@@ -23,7 +22,7 @@ _SELECT_HOLDERS = {
             table.c.team == bindparam("team"), table.c.body == bindparam("body"), table.c.uploads.is_not(None)
         )
     )
-    for table in (t.table_of(t.Decisions), t.table_of(t.Proposals))
+    for table in (table_of(t.Decisions), table_of(t.Proposals))
 }
 _SELECT_LISTINGS = Prepared(
     select(_i.tree)
@@ -39,17 +38,17 @@ _SELECT_LISTINGS = Prepared(
 
 class UploadQueries(TransactionScope):
     def add_upload(self, upload: Upload, data: bytes) -> None:
-        self._add(UPLOADS, upload)
-        self._add(FILES, UploadFile(team=upload.team, id=upload.id, data=data))
+        self._add(upload)
+        self._add(UploadFile(team=upload.team, id=upload.id, data=data))
 
     def upload(self, upload: str) -> Upload | None:
-        return self._find(UPLOADS, upload)
+        return self._find(Upload, upload)
 
     def update_upload(self, upload: str, *, pages: int) -> None:
-        UPLOADS.update(self._link, self.team, upload, {"pages": pages})
+        self._update(Upload, upload, pages=pages)
 
     def move_upload(self, upload: str, decision: str) -> None:
-        UPLOADS.update(self._link, self.team, upload, {"decision": decision})
+        self._update(Upload, upload, decision=decision)
 
     def decisions_with_upload(self, upload: Upload) -> list[str]:
         return self._list_holders("decisions", upload)
@@ -63,10 +62,10 @@ class UploadQueries(TransactionScope):
 
     def uploads(self, body: str) -> tuple[Upload, ...]:
         """Return a body's papers, oldest first, including those that were removed from an agenda."""
-        return self._all(UPLOADS, _SELECT_UPLOADS, body=body)
+        return self._all(Upload, _SELECT_UPLOADS, body=body)
 
     def upload_data(self, upload: str) -> bytes | None:
-        file = self._find(FILES, upload)
+        file = self._find(UploadFile, upload)
         return None if file is None else bytes(file.data)
 
     def delete_upload(self, upload: str) -> None:

@@ -8,6 +8,8 @@ from functools import cache
 from importlib import import_module
 from typing import get_args, get_type_hints
 
+from storage.facts.base import Fact
+
 
 @cache
 def _namespace(module_name):
@@ -31,7 +33,10 @@ def _records_in(annotation):
 
 def nested_classes(cls):
     """Return (field name, class) for each dataclass or named tuple that a field of `cls` can hold, at any depth."""
-    hints = get_type_hints(cls, _namespace(cls.__module__))
+    if issubclass(cls, Fact):
+        hints = {name: field.annotation for name, field in cls.model_fields.items()}
+    else:
+        hints = get_type_hints(cls, _namespace(cls.__module__))
     return [(name, nested) for name in sorted(field_names(cls)) for nested in _records_in(hints[name])]
 
 

@@ -19,7 +19,7 @@ from bot.services.common.visibility import Readers
 from bot.services.record.draft_updates import DraftUpdate, parse_updates
 from bot.services.record.minutes_file import MinutesFile, find_stored_data, parse_file
 from storage.facts import Sitting
-from storage.tables.ledger import MINUTES_STORED
+from storage.facts.acts import MINUTES_STORED
 from storage.transaction import Transaction
 
 StoreCopies: TypeAlias = Callable[[Transaction, str], object]

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field, fields, make_dataclass, replace
 from typing import NamedTuple
 
 import pytest
+from pydantic import create_model
 
 from bot.rules.decision.quorum import Quorum
 from bot.rules.facts.findings import Finding
@@ -32,6 +33,7 @@ from bot.views.meetings.closing import money_lines
 from bot.views.votes.explanation import explanation
 from storage.facts import AgendaItem, Conflict, Decision, ItemConflict
 from storage.facts.around_meetings import ViewShared
+from storage.facts.base import Fact
 from storage.facts.matters import Marked
 from tests.services.running.helpers.rules_of_a_class import with_class
 from tests.support.services.bodies.budgets import enters
@@ -95,7 +97,11 @@ def test_every_part_of_a_meeting_that_can_hold_a_confidential_matter_is_redacted
 @pytest.mark.parametrize("cls", [Decision, DecisionBrief, DecisionLine, AgendaItem, ItemBrief, PutBrief])
 def test_a_new_field_is_hidden_without_being_listed_anywhere(cls):
     added = [("supplier", "str"), ("quote", "int | None"), ("bidders", "tuple[str, ...]", field(default=()))]
-    extended = make_dataclass(cls.__name__, added, bases=(cls,), frozen=True, kw_only=True)
+    if issubclass(cls, Fact):
+        columns = {"supplier": "str", "quote": "int | None", "bidders": ("tuple[str, ...]", ())}
+        extended = create_model(cls.__name__, __base__=cls, **columns)
+    else:
+        extended = make_dataclass(cls.__name__, added, bases=(cls,), frozen=True, kw_only=True)
     record = extended(**dict.fromkeys(field_names(cls)), supplier=SECRET, quote=77, bidders=(SECRET,))
     redacted = redact(record)
     assert (redacted.supplier, redacted.quote, redacted.bidders) == ("", None, ())

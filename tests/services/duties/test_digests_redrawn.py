@@ -10,7 +10,7 @@ from bot.jobs import sweep
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.redrawn_digests import KEPT, OWED_KEPT
 from bot.services.reminders.reminders import digest_key
-from storage.queries.meetings import ACTIONS
+from storage.facts import ActionPoint
 from tests.services.duties.helpers.digests_redrawn import GP, MINUTE, MORNING, sends
 from tests.support.services.reminded import A_DAY, A_SECOND, acted, day, done, entered, give, goes_to, london
 from tests.support.services.reminded import told as told_in
@@ -67,7 +67,7 @@ async def test_what_is_owed_again_gets_its_button_again(world):
     await done(world)
     await sweep(world.store)
     await sends(world)
-    await acted(world, lambda tx: ACTIONS.update(tx._link, tx.team, "A1", {"done_at": None}))
+    await acted(world, lambda tx: tx._update(ActionPoint, "A1", done_at=None))
     await sweep(world.store)
     assert await reads(world) == ([key], [])
     assert await sends(world) == ["drawn anew"]
@@ -136,7 +136,7 @@ async def test_what_was_done_and_is_owed_again_it_follows_for_a_month(world, lat
     await done(world)
     await sweep(world.store)
     world.now = MORNING + later
-    await acted(world, lambda tx: ACTIONS.update(tx._link, tx.team, "A1", {"done_at": None}))
+    await acted(world, lambda tx: tx._update(ActionPoint, "A1", done_at=None))
     await sweep(world.store)
     await sends(world)
     shown = await world.look(lambda tx: tx.settled_lines(GP, day(9), day(9)))
