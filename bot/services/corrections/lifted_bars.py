@@ -1,4 +1,4 @@
-"""Find the corrections that would lift a bar, and who may agree to each. The rule is in `people.bars`."""
+"""Find the corrections that would lift a bar, and who may agree to each. `list_lifters` has the rule."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 """The rule on lifting a bar: only someone who may rule on an interest can relax the ruling that bars its member.
 
-Anyone else's correction waits for such a person (`corrections.lifted_bars`). A recorder's account of what happened is
-counted, but a result that depends on it waits too (`record.recorded_lifts`).
+Anyone else's correction waits for such a person. A recorder's account of what happened is
+counted, but a result that depends on it waits too.
 """
 
 from __future__ import annotations
