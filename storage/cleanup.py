@@ -11,7 +11,7 @@ from typing import Any
 from sqlalchemy import and_, bindparam, delete, exists, func, or_, select, text, tuple_, update
 
 from storage import tables as t
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection
 from storage.facts.addresses import OWN_DEVICE_LIFETIME, OWN_DEVICE_UNUSED, SHARED_DEVICE_LIFETIME
 from storage.queries.inbox import today
 from storage.queries.outbox import TABLE as OUTBOX
@@ -28,9 +28,9 @@ BATCH_SIZE = 500
 
 _inbox = t.table_of(t.Inbox)
 _old = select(_inbox.c.team, _inbox.c.request).where(_inbox.c.day < bindparam("before")).limit(BATCH_SIZE)
-_DELETE_OLD_ANSWERS = Prepared(delete(_inbox).where(tuple_(_inbox.c.team, _inbox.c.request).in_(_old)))
-_SELECT_LAST_NUMBER = Prepared(select(func.max(OUTBOX.c.number)))
-_CLEAR_OLD_MESSAGES = Prepared(
+_DELETE_OLD_ANSWERS = delete(_inbox).where(tuple_(_inbox.c.team, _inbox.c.request).in_(_old))
+_SELECT_LAST_NUMBER = select(func.max(OUTBOX.c.number))
+_CLEAR_OLD_MESSAGES = (
     update(OUTBOX)
     .where(OUTBOX.c.number > bindparam("after"), OUTBOX.c.number <= bindparam("until"))
     .where(text("state <> 'pending'"), ~IS_FILE, OUTBOX.c.data != bindparam("nothing", type_=OUTBOX.c.data.type))
@@ -40,17 +40,15 @@ _CLEAR_OLD_MESSAGES = Prepared(
 """The row and its key stay, so that the same message is never sent twice. A file's stays whole, for a recall."""
 _codes, _browsers = t.table_of(t.Codes), t.table_of(t.Browsers)
 _b, _later = _browsers.c, _browsers.alias("later").c
-_DELETE_OLD_CODES = Prepared(delete(_codes).where(_codes.c.made_at < bindparam("before")))
-_DELETE_OLD_BROWSERS = Prepared(
-    delete(_browsers).where(
-        or_(
-            _b.ended_at.is_not(None),
-            _b.made_at < bindparam("own"),
-            _b.seen_at < bindparam("unused"),
-            and_(~_b.own_device, _b.made_at < bindparam("shared")),
-        ),
-        exists().where(_later.team == _b.team, _later.person == _b.person, _later.made_at > _b.seen_at),
-    )
+_DELETE_OLD_CODES = delete(_codes).where(_codes.c.made_at < bindparam("before"))
+_DELETE_OLD_BROWSERS = delete(_browsers).where(
+    or_(
+        _b.ended_at.is_not(None),
+        _b.made_at < bindparam("own"),
+        _b.seen_at < bindparam("unused"),
+        and_(~_b.own_device, _b.made_at < bindparam("shared")),
+    ),
+    exists().where(_later.team == _b.team, _later.person == _b.person, _later.made_at > _b.seen_at),
 )
 """A browser stays until the person signs in again, because the list of members says when they last did."""
 

@@ -9,7 +9,7 @@ from typing import Any, Protocol
 from sqlalchemy import and_, bindparam, delete, insert, or_, select, update
 
 from storage import tables as t
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection
 from storage.facts.base import columns_of, table_of
 from storage.facts.installed import Installed
 from storage.queries import organisations
@@ -21,46 +21,42 @@ ABSENT = "not installed"
 """The reason recorded on an outbox message whose workspace has uninstalled the app."""
 _installation = table_of(Installed).c
 _states = table_of(t.InstallStates)
-_FIND = Prepared(select(*columns_of(Installed)).where(_installation.team == bindparam("team")))
-_SELECT_ACTIVE = Prepared(
-    select(*columns_of(Installed)).where(_installation.ended_at.is_(None)).order_by(_installation.team)
-)
-_DELETE = Prepared(delete(table_of(Installed)).where(_installation.team == bindparam("by_team")))
+_FIND = select(*columns_of(Installed)).where(_installation.team == bindparam("team"))
+_SELECT_ACTIVE = select(*columns_of(Installed)).where(_installation.ended_at.is_(None)).order_by(_installation.team)
+_DELETE = delete(table_of(Installed)).where(_installation.team == bindparam("by_team"))
 _shares_token = and_(_installation.organisation == bindparam("by_team"), _installation.sealed == "")
-_SELECT_SHARING = Prepared(select(_installation.team).where(_shares_token).order_by(_installation.team))
+_SELECT_SHARING = select(_installation.team).where(_shares_token).order_by(_installation.team)
 _end = update(table_of(Installed)).where(_installation.ended_at.is_(None)).values(ended_at=bindparam("at"), sealed="")
-_END = Prepared(_end.where(_installation.team == bindparam("by_team")))
-_END_IF_UNCHANGED = Prepared(
-    _end.where(_installation.team == bindparam("by_team"), _installation.sealed == bindparam("by_sealed"))
+_END = _end.where(_installation.team == bindparam("by_team"))
+_END_IF_UNCHANGED = _end.where(
+    _installation.team == bindparam("by_team"), _installation.sealed == bindparam("by_sealed")
 )
-_END_SHARING = Prepared(_end.where(_shares_token))
-_RESUME_SHARING = Prepared(update(table_of(Installed)).where(_shares_token).values(ended_at=None))
-_LEASE_TOKENS = Prepared(
+_END_SHARING = _end.where(_shares_token)
+_RESUME_SHARING = update(table_of(Installed)).where(_shares_token).values(ended_at=None)
+_LEASE_TOKENS = (
     update(table_of(Installed))
     .where(_installation.team == bindparam("by_team"), _installation.sealed == bindparam("by_sealed"))
     .where(or_(_installation.renewed_until.is_(None), _installation.renewed_until < bindparam("now")))
     .values(renewed_until=bindparam("until"))
 )
-_SAVE_TOKENS = Prepared(
+_SAVE_TOKENS = (
     update(table_of(Installed))
     .where(_installation.team == bindparam("by_team"), _installation.ended_at.is_(None))
     .values(sealed=bindparam("sealed"), expires_at=bindparam("expires_at"), renewed_until=None)
 )
-_REPLACE_ENCRYPTION = Prepared(
+_REPLACE_ENCRYPTION = (
     update(table_of(Installed))
     .where(_installation.team == bindparam("by_team"), _installation.sealed == bindparam("by_sealed"))
     .values(sealed=bindparam("sealed"))
 )
-_RELEASE_MESSAGES = Prepared(
+_RELEASE_MESSAGES = (
     update(OUTBOX)
     .where(and_(OUTBOX.c.team == bindparam("by_team"), OUTBOX.c.state == PENDING, OUTBOX.c.why == ABSENT))
     .values(ready_at=bindparam("now"), why="")
 )
-_ISSUE = Prepared(insert(_states).values(state=bindparam("state"), until=bindparam("until")).inline())
-_CONSUME = Prepared(
-    delete(_states).where(_states.c.state == bindparam("by_state"), _states.c.until >= bindparam("now"))
-)
-_DELETE_EXPIRED = Prepared(delete(_states).where(_states.c.until < bindparam("now")))
+_ISSUE = insert(_states).values(state=bindparam("state"), until=bindparam("until")).inline()
+_CONSUME = delete(_states).where(_states.c.state == bindparam("by_state"), _states.c.until >= bindparam("now"))
+_DELETE_EXPIRED = delete(_states).where(_states.c.until < bindparam("now"))
 
 
 def _require_team(team: str) -> None:

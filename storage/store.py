@@ -11,7 +11,7 @@ from functools import partial
 from typing import Any, Protocol, TypeVar
 
 from storage.cleanup import Cleanup
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection, Sql
 from storage.database.disk import is_disk_full
 from storage.database.engine import Engine, Work
 from storage.database.failures import NotStoredError
@@ -431,7 +431,7 @@ class Store:
         self._last_clock_reading = database_time, time.monotonic()
         return database_time + self._offset()
 
-    async def _decisions(self, statement: Prepared, **values: datetime) -> tuple[Decision, ...]:
+    async def _decisions(self, statement: Sql, **values: datetime) -> tuple[Decision, ...]:
         return await self._read(lambda link: link.facts(Decision, statement, **values))
 
     async def _write(self, work: Work[R], *, repeatable: bool) -> R:

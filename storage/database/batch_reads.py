@@ -31,7 +31,7 @@ from sqlalchemy.ext.compiler import compiles
 from sqlalchemy.sql.operators import eq
 from sqlalchemy.sql.visitors import iterate, replacement_traverse
 
-from storage.database.connection import DbConnection, Driver, Prepared
+from storage.database.connection import DbConnection, Driver, Sql, compile_sql
 from storage.facts.base import Fact
 
 F = TypeVar("F", bound=Fact)
@@ -82,7 +82,7 @@ def listed(values: Iterable[str]) -> str:
 class _BatchQuery:
     """A query rewritten for a batch. Its extra last column holds the ID that each row belongs to."""
 
-    statement: Prepared
+    statement: Sql
     parameter: str
     """The bind parameter that holds the single ID in the original query."""
     kind: str
@@ -108,21 +108,21 @@ class BatchReadConnection(DbConnection):
     def remembers(self) -> bool:
         return bool(self._batches)
 
-    def rows(self, statement: Prepared, **values: Any) -> list[tuple[Any, ...]]:
-        if not self._batches or not statement.ready(self.dialect).asks:
+    def rows(self, statement: Sql, **values: Any) -> list[tuple[Any, ...]]:
+        if not self._batches or not compile_sql(statement, self.dialect).asks:
             return super().rows(statement, **values)
         key = (statement, *values.items())
         if key not in self._rows:
             self._load(statement, values)
         return self._rows[key]
 
-    def row(self, statement: Prepared, **values: Any) -> tuple[Any, ...] | None:
+    def row(self, statement: Sql, **values: Any) -> tuple[Any, ...] | None:
         if not self._batches:
             return super().row(statement, **values)
         rows = self.rows(statement, **values)
         return rows[0] if rows else None
 
-    def facts(self, model: type[F], statement: Prepared, /, **values: Any) -> tuple[F, ...]:
+    def facts(self, model: type[F], statement: Sql, /, **values: Any) -> tuple[F, ...]:
         if not self._batches:
             return super().facts(model, statement, **values)
         key = (statement, model, *values.items())
@@ -131,7 +131,7 @@ class BatchReadConnection(DbConnection):
             facts = self._facts[key] = tuple(map(model.from_row, self.rows(statement, **values)))
         return facts
 
-    def _load(self, statement: Prepared, values: dict[str, Any]) -> None:
+    def _load(self, statement: Sql, values: dict[str, Any]) -> None:
         for batch in _find_batch_queries(statement):
             ids = self._batches.get(batch.kind, ())
             if len(ids) > 1 and values[batch.parameter] in ids:
@@ -146,21 +146,20 @@ class BatchReadConnection(DbConnection):
                 return
         self._rows[statement, *values.items()] = self._answer(statement, values)
 
-    def _answer(self, statement: Prepared, values: dict[str, Any]) -> list[tuple[Any, ...]]:
+    def _answer(self, statement: Sql, values: dict[str, Any]) -> list[tuple[Any, ...]]:
         return super().rows(statement, **values)
 
 
 @cache
-def _find_batch_queries(statement: Prepared) -> tuple[_BatchQuery, ...]:
+def _find_batch_queries(query: Sql) -> tuple[_BatchQuery, ...]:
     """Return each way to batch a query. There are none if it limits, locks or aggregates rows."""
-    query = statement.build
     if not isinstance(query, Select) or not all(map(_depends_only_on_row, query.selected_columns)):
         return ()
     if query.whereclause is None or _limits_or_groups(query):
         return ()
     clauses = query.whereclause.clauses if isinstance(query.whereclause, BooleanClauseList) else (query.whereclause,)
     return tuple(
-        _BatchQuery(Prepared(_rewrite_for_batch(query, clause)), clause.right.key, kind)
+        _BatchQuery(_rewrite_for_batch(query, clause), clause.right.key, kind)
         for clause in clauses
         if isinstance(clause, BinaryExpression) and clause.operator is eq and isinstance(clause.right, BindParameter)
         if isinstance(clause.left, Column) and (kind := _referenced_table(clause.left))

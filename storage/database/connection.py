@@ -5,11 +5,13 @@ Measured on the path of a vote, this costs a quarter as much as executing throug
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from operator import itemgetter
 from typing import Any, Protocol, TypeVar
+from weakref import WeakKeyDictionary
 
 from sqlalchemy import ClauseElement, ColumnClause, Dialect, Table, UpdateBase
 from sqlalchemy.dialects import postgresql, sqlite
@@ -31,6 +33,17 @@ _DECISIONS, _READ_WITH_DECISIONS = "decisions", frozenset({"agendaitems", "table
 """A decision is read with its agenda item's titles. It is cached all the same, until any of these tables is written."""
 
 
+@dataclass(frozen=True, eq=False)
+class Upsert:
+    """A write with ON CONFLICT. `build` is given the dialect's own `insert`, because SQLAlchemy has no common one."""
+
+    build: Callable[[Any], ClauseElement]
+
+
+Sql = ClauseElement | Upsert
+"""A statement whose values are `bindparam`s. Build it once, because each new object is compiled again."""
+
+
 class Cursor(Protocol):
     @property
     def rowcount(self) -> int: ...
@@ -49,7 +62,7 @@ class WriteTracker(Protocol):
 
     @property
     def tables(self) -> Container[str]: ...
-    def write(self, table: str, statement: Prepared, values: dict[str, Any]) -> Cursor: ...
+    def write(self, table: str, statement: Sql, values: dict[str, Any]) -> Cursor: ...
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,48 +102,45 @@ class _Compiled:
         return [*zip(*columns, strict=True)]
 
 
-class Prepared:
-    """A statement that is compiled once per dialect. Its `bindparam` values are supplied on each execution."""
+_COMPILED: dict[str, WeakKeyDictionary[Sql, _Compiled]] = defaultdict(WeakKeyDictionary)
 
-    __slots__ = ("_compiled", "build")
 
-    def __init__(self, build: ClauseElement | Callable[[Any], ClauseElement]) -> None:
-        """Take a statement, or a function that builds one from the dialect's `insert` (needed for ON CONFLICT)."""
-        self.build = build
-        self._compiled: dict[str, _Compiled] = {}
+def build_sql(sql: Sql, dialect: Dialect) -> ClauseElement:
+    """Return the SQLAlchemy statement for a dialect."""
+    if isinstance(sql, Upsert):
+        return sql.build(postgresql.insert if dialect.name == "postgresql" else sqlite.insert)
+    return sql
 
-    def ready(self, dialect: Dialect) -> _Compiled:
-        ready = self._compiled.get(dialect.name)
-        if ready is None:
-            ready = self._compiled[dialect.name] = self._compile(dialect)
-        return ready
 
-    def built(self, dialect: Dialect) -> ClauseElement:
-        """Return the SQLAlchemy statement for a dialect."""
-        insert = {"sqlite": sqlite.insert, "postgresql": postgresql.insert}[dialect.name]
-        return self.build if isinstance(self.build, ClauseElement) else self.build(insert)
+def compile_sql(sql: Sql, dialect: Dialect) -> _Compiled:
+    """Compile a statement once, and remember it for as long as the statement exists."""
+    known = _COMPILED[dialect.name]
+    compiled = known.get(sql)
+    if compiled is None:
+        compiled = known[sql] = _compile(build_sql(sql, dialect), dialect)
+    return compiled
 
-    def _compile(self, dialect: Dialect) -> _Compiled:
-        statement = self.built(dialect)
-        compiled = statement.compile(dialect=dialect)
-        assert isinstance(compiled, SQLCompiler)  # noqa: S101 - narrows for mypy; DML and SELECT compile to this
-        params = compiled.params
-        names = tuple(compiled.positiontup or ()) if compiled.positional else tuple(params)
-        bound = [compiled.binds[name] for name in names]
-        columns = getattr(statement, "exported_columns", ())
-        tables, writes = _table_names(statement), isinstance(statement, UpdateBase)
-        return _Compiled(
-            sql=str(compiled),
-            names=names,
-            given={name: params[name] for name, bind in zip(names, bound, strict=True) if not bind.required},
-            binds=_index_converters(bind.type.dialect_impl(dialect).bind_processor(dialect) for bind in bound),
-            results=_index_converters(_result_converter(column.type, dialect) for column in columns),
-            positional=bool(compiled.positional),
-            reads=None if writes else _choose_cache(tables),
-            changes=_table_names(statement.table)[0] if isinstance(statement, UpdateBase) else None,
-            asks=bool(tables) and not writes,
-            pick=_make_picker(names),
-        )
+
+def _compile(statement: ClauseElement, dialect: Dialect) -> _Compiled:
+    compiled = statement.compile(dialect=dialect)
+    assert isinstance(compiled, SQLCompiler)  # noqa: S101 - narrows for mypy; DML and SELECT compile to this
+    params = compiled.params
+    names = tuple(compiled.positiontup or ()) if compiled.positional else tuple(params)
+    bound = [compiled.binds[name] for name in names]
+    columns = getattr(statement, "exported_columns", ())
+    tables, writes = _table_names(statement), isinstance(statement, UpdateBase)
+    return _Compiled(
+        sql=str(compiled),
+        names=names,
+        given={name: params[name] for name, bind in zip(names, bound, strict=True) if not bind.required},
+        binds=_index_converters(bind.type.dialect_impl(dialect).bind_processor(dialect) for bind in bound),
+        results=_index_converters(_result_converter(column.type, dialect) for column in columns),
+        positional=bool(compiled.positional),
+        reads=None if writes else _choose_cache(tables),
+        changes=_table_names(statement.table)[0] if isinstance(statement, UpdateBase) else None,
+        asks=bool(tables) and not writes,
+        pick=_make_picker(names),
+    )
 
 
 def _choose_cache(tables: tuple[str, ...]) -> str | None:
@@ -203,7 +213,7 @@ class DbConnection:
         """Whether rows must be locked against concurrent writers. SQLite has only one writer."""
         return self.dialect.name == "postgresql"
 
-    def at_the_end(self, place: Place, statement: Prepared, **values: Any) -> None:  # noqa: ARG002 - used by subclasses
+    def at_the_end(self, place: Place, statement: Sql, **values: Any) -> None:  # noqa: ARG002 - used by subclasses
         """Write at some point before the commit. Subclasses defer it, and keep only the last write per `place`."""
         self.change(statement, **values)
 
@@ -221,12 +231,12 @@ class DbConnection:
         self.found.clear()
         self.tracker, self.posted, self.noted = before
 
-    def run(self, statement: Prepared, values: dict[str, Any]) -> Cursor:
+    def run(self, statement: Sql, values: dict[str, Any]) -> Cursor:
         """Convert the parameters and execute a statement. Every query and write goes through here.
 
         `values` override those built into the statement. Raises KeyError if a parameter is in neither.
         """
-        ready = statement.ready(self.dialect)
+        ready = compile_sql(statement, self.dialect)
         if ready.changes and self.tracker is not None and ready.changes in self.tracker.tables:
             return self.tracker.write(ready.changes, statement, values)
         return self.execute(ready, values)
@@ -245,27 +255,27 @@ class DbConnection:
             ready.sql, params if ready.positional else dict(zip(ready.names, params, strict=True))
         )
 
-    def rows(self, statement: Prepared, **values: Any) -> list[tuple[Any, ...]]:
+    def rows(self, statement: Sql, **values: Any) -> list[tuple[Any, ...]]:
         return self._fetch(statement, self.run(statement, values))
 
-    def _fetch(self, statement: Prepared, cursor: Cursor) -> list[tuple[Any, ...]]:
-        rows, ready = cursor.fetchall(), statement.ready(self.dialect)
+    def _fetch(self, statement: Sql, cursor: Cursor) -> list[tuple[Any, ...]]:
+        rows, ready = cursor.fetchall(), compile_sql(statement, self.dialect)
         return ready.read_all(rows) if ready.results else rows
 
-    def facts(self, model: type[F], statement: Prepared, /, **values: Any) -> tuple[F, ...]:
+    def facts(self, model: type[F], statement: Sql, /, **values: Any) -> tuple[F, ...]:
         """Run a query and build a fact from each row."""
         return tuple(map(model.from_row, self.rows(statement, **values)))
 
-    def fact(self, model: type[F], statement: Prepared, /, **values: Any) -> F | None:
+    def fact(self, model: type[F], statement: Sql, /, **values: Any) -> F | None:
         """Return the first fact that a query finds, or None."""
         facts = self.facts(model, statement, **values)
         return facts[0] if facts else None
 
-    def row(self, statement: Prepared, **values: Any) -> tuple[Any, ...] | None:
+    def row(self, statement: Sql, **values: Any) -> tuple[Any, ...] | None:
         """Return the first row of a query, or None."""
         row = self.run(statement, values).fetchone()
-        return None if row is None else statement.ready(self.dialect).read(row)
+        return None if row is None else compile_sql(statement, self.dialect).read(row)
 
-    def change(self, statement: Prepared, **values: Any) -> int:
+    def change(self, statement: Sql, **values: Any) -> int:
         """Execute a write and return the number of rows affected."""
         return self.run(statement, values).rowcount

@@ -13,7 +13,7 @@ from typing import Any
 import psycopg
 from sqlalchemy import Dialect
 
-from storage.database.connection import Cursor, DbConnection, Place, Prepared
+from storage.database.connection import Cursor, DbConnection, Place, Sql
 
 
 class _QueuedCursor:
@@ -72,9 +72,9 @@ class DeferredWriteConnection(DbConnection):
     def __init__(self, connection: psycopg.Connection[Any], dialect: Dialect, known: dict[str, Any]) -> None:
         self._pipeline = WritePipeline(connection)
         super().__init__(self._pipeline, dialect, known)
-        self._deferred: dict[Place, tuple[Prepared, dict[str, Any]]] = {}
+        self._deferred: dict[Place, tuple[Sql, dict[str, Any]]] = {}
 
-    def at_the_end(self, place: Place, statement: Prepared, **values: Any) -> None:
+    def at_the_end(self, place: Place, statement: Sql, **values: Any) -> None:
         """Defer a write, replacing any earlier one for the same `place`."""
         self._deferred[place] = (statement, values)
 

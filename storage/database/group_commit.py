@@ -6,12 +6,12 @@ from typing import Any, TypeVar
 
 from sqlalchemy import Dialect
 
-from storage.database.connection import DbConnection, Driver, Place, Prepared
+from storage.database.connection import DbConnection, Driver, Place, Sql, compile_sql
 from storage.facts.base import Fact
 
 F = TypeVar("F", bound=Fact)
-_DeferredWrite = tuple[Prepared, dict[str, Any]]
-_CacheKey = tuple[Prepared, object, tuple[tuple[str, Any], ...]]
+_DeferredWrite = tuple[Sql, dict[str, Any]]
+_CacheKey = tuple[Sql, object, tuple[tuple[str, Any], ...]]
 MAX_CACHED = 4_096
 """The maximum number of cached results per table."""
 
@@ -77,8 +77,8 @@ class GroupCommitConnection(DbConnection):
                 self.change(write[0], **write[1])
         self._deferred.clear()
 
-    def rows(self, statement: Prepared, **values: Any) -> list[tuple[Any, ...]]:
-        ready = statement.ready(self.dialect)
+    def rows(self, statement: Sql, **values: Any) -> list[tuple[Any, ...]]:
+        ready = compile_sql(statement, self.dialect)
         if ready.reads is None:
             return super().rows(statement, **values)
         cache = self._cache.for_table(ready.reads)
@@ -88,8 +88,8 @@ class GroupCommitConnection(DbConnection):
             rows = cache[key] = super().rows(statement, **values)
         return rows
 
-    def facts(self, model: type[F], statement: Prepared, /, **values: Any) -> tuple[F, ...]:
-        ready = statement.ready(self.dialect)
+    def facts(self, model: type[F], statement: Sql, /, **values: Any) -> tuple[F, ...]:
+        ready = compile_sql(statement, self.dialect)
         if ready.reads is None:
             return super().facts(model, statement, **values)
         cache = self._cache.for_table(ready.reads)
@@ -99,11 +99,11 @@ class GroupCommitConnection(DbConnection):
             facts = cache[key] = tuple(map(model.from_row, super().rows(statement, **values)))
         return facts
 
-    def row(self, statement: Prepared, **values: Any) -> tuple[Any, ...] | None:
+    def row(self, statement: Sql, **values: Any) -> tuple[Any, ...] | None:
         rows = self.rows(statement, **values)
         return rows[0] if rows else None
 
-    def at_the_end(self, place: Place, statement: Prepared, **values: Any) -> None:
+    def at_the_end(self, place: Place, statement: Sql, **values: Any) -> None:
         """Execute the first write for a `place` now, and defer later ones, keeping only the last.
 
         If the database rejects the statement, it therefore fails one service call instead of the whole batch.

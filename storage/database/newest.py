@@ -8,11 +8,11 @@ from sqlalchemy import Integer, Label, bindparam, select, true
 
 from storage import tables as t
 from storage.database.batch_reads import among
-from storage.database.connection import Prepared
+from storage.database.connection import Sql
 
 
 @cache
-def newest(columns: tuple[str, ...], dialect: str, *, of_state: bool, extra: tuple[Label[str], ...] = ()) -> Prepared:
+def newest(columns: tuple[str, ...], dialect: str, *, of_state: bool, extra: tuple[Label[str], ...] = ()) -> Sql:
     """Build the query for a dialect. It returns `columns`, followed by `extra`.
 
     SQLite stops scanning each body early by itself. PostgreSQL needs a lateral join, or it sorts every decision.
@@ -34,4 +34,4 @@ def newest(columns: tuple[str, ...], dialect: str, *, of_state: bool, extra: tup
     chosen = select(*(row[name] for name in columns), *extra).where(
         row.team == bindparam("team"), row.id.in_(ids), row.is_removed.is_(None)
     )
-    return Prepared(chosen.order_by(row.opened_at.desc(), row.id.desc()))
+    return chosen.order_by(row.opened_at.desc(), row.id.desc())

@@ -9,7 +9,7 @@ from typing import Any
 from sqlalchemy import Dialect
 
 from storage.database.batch_reads import BatchReadConnection
-from storage.database.connection import Cursor, Prepared
+from storage.database.connection import Cursor, Sql
 from storage.database.server_connection import ServerConnection
 
 
@@ -25,9 +25,9 @@ class PipelinedConnection(BatchReadConnection):
     def __init__(self, line: ServerConnection, dialect: Dialect, known: dict[str, Any]) -> None:
         super().__init__(line, dialect, known)
         self._connection = line
-        self._collected: dict[tuple[object, ...], tuple[Prepared, dict[str, Any]]] | None = None
+        self._collected: dict[tuple[object, ...], tuple[Sql, dict[str, Any]]] | None = None
         self._sent: dict[tuple[object, ...], Cursor] = {}
-        self._wanted: list[tuple[Prepared, dict[str, Any]]] = []
+        self._wanted: list[tuple[Sql, dict[str, Any]]] = []
         """The collected queries as they were asked, before they were rewritten for a batch."""
 
     def at_once(self, questions: Iterable[Callable[[], object]]) -> None:
@@ -51,12 +51,12 @@ class PipelinedConnection(BatchReadConnection):
         for statement, values in self._wanted:  # If this waited, a change of batch would have the query sent again.
             self.rows(statement, **values)
 
-    def _load(self, statement: Prepared, values: dict[str, Any]) -> None:
+    def _load(self, statement: Sql, values: dict[str, Any]) -> None:
         if self._collected is not None:
             self._wanted.append((statement, values))
         super()._load(statement, values)
 
-    def _answer(self, statement: Prepared, values: dict[str, Any]) -> list[tuple[Any, ...]]:
+    def _answer(self, statement: Sql, values: dict[str, Any]) -> list[tuple[Any, ...]]:
         key = (statement, *values.items())
         if self._collected is not None:
             self._collected[key] = statement, values

@@ -16,7 +16,7 @@ from psycopg import errors
 from sqlalchemy import PoolProxiedConnection, String, func, select
 
 from storage.columns import Instant
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection
 from storage.database.deferred_writes import DeferredWriteConnection
 from storage.database.engine import STOP_TIMEOUT_SECONDS, R, Work
 from storage.database.failures import ForgetfulError, NotStoredError
@@ -33,8 +33,8 @@ A check constraint fails when both try to end the same thing.
 """
 _CONNECTION_ERRORS = (psycopg.OperationalError, psycopg.InterfaceError, errors.ReadOnlySqlTransaction)
 """A read-only server counts as lost: after a failover, it is the demoted primary."""
-_NOW = Prepared(select(func.clock_timestamp(type_=Instant())))
-_FSYNC = Prepared(select(func.current_setting("fsync", type_=String())))
+_NOW = select(func.clock_timestamp(type_=Instant()))
+_FSYNC = select(func.current_setting("fsync", type_=String()))
 
 
 class _InDoubtError(Exception):

@@ -20,7 +20,7 @@ from sqlalchemy import PoolProxiedConnection, bindparam, select, update
 
 from storage import tables as t
 from storage.database.batch_reads import BatchReadConnection
-from storage.database.connection import PURGE, DbConnection, Prepared
+from storage.database.connection import PURGE, DbConnection
 from storage.database.engine import STOP_TIMEOUT_SECONDS, R, Work, resolve
 from storage.database.failures import NotStoredError
 from storage.database.group_commit import GroupCommitConnection, QueryCache
@@ -34,8 +34,8 @@ _MAX_ATTEMPTS = 3
 """Attempts at a service call that violates a unique constraint, as when a random ID is already in use."""
 _IDLE_CLOCK_INTERVAL = timedelta(seconds=1)
 _instance = t.table_of(t.Instance)
-_STORED_CLOCK = Prepared(select(_instance.c.clock))
-_STORE_CLOCK = Prepared(update(_instance).values(clock=bindparam("at")))
+_STORED_CLOCK = select(_instance.c.clock)
+_STORE_CLOCK = update(_instance).values(clock=bindparam("at"))
 
 
 class _Job(NamedTuple):

@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import bindparam, insert, literal_column, select
 
 from storage import tables as t
-from storage.database.connection import Prepared
+from storage.database.connection import Upsert
 from storage.facts import Checkpoint
 from storage.facts.acts import AuditEvent
 from storage.facts.base import table_of
@@ -19,24 +19,22 @@ from storage.queries.log import AuditLogQueries
 
 _c, _e = table_of(Checkpoint).c, table_of(AuditEvent).c
 _of_body = Checkpoint.select().where(_c.body == bindparam("body"))
-_SELECT_ALL = Prepared(_of_body.order_by(_c.size))
-_SELECT_LATEST = Prepared(_of_body.order_by(_c.size.desc()).limit(literal_column("1")))
-_SELECT_BY_DECISION = Prepared(Checkpoint.select().where(_c.closes == bindparam("closes")).order_by(_c.size))
-_SELECT_FIRST_AFTER = Prepared(_of_body.where(_c.at >= bindparam("after")).order_by(_c.size).limit(literal_column("1")))
+_SELECT_ALL = _of_body.order_by(_c.size)
+_SELECT_LATEST = _of_body.order_by(_c.size.desc()).limit(literal_column("1"))
+_SELECT_BY_DECISION = Checkpoint.select().where(_c.closes == bindparam("closes")).order_by(_c.size)
+_SELECT_FIRST_AFTER = _of_body.where(_c.at >= bindparam("after")).order_by(_c.size).limit(literal_column("1"))
 _witnesses = table_of(t.Witnesses)
-_SELECT_WITNESS = Prepared(
-    select(_witnesses.c.at).where(
-        *(_witnesses.c[name] == bindparam(name) for name in ("team", "body", "size", "person"))
-    )
+_SELECT_WITNESS = select(_witnesses.c.at).where(
+    *(_witnesses.c[name] == bindparam(name) for name in ("team", "body", "size", "person"))
 )
-_INSERT_WITNESS = Prepared(insert(_witnesses).values({c.name: bindparam(c.name) for c in _witnesses.c}).inline())
-_SELECT_LEAVES = Prepared(
+_INSERT_WITNESS = insert(_witnesses).values({c.name: bindparam(c.name) for c in _witnesses.c}).inline()
+_SELECT_LEAVES = (
     select(_e.leaf)
     .where(_e.team == bindparam("team"), _e.origin == bindparam("origin"))
     .where(_e.seq >= bindparam("start"), _e.seq < bindparam("end"))
     .order_by(_e.seq)
 )
-_INSERT_CHECKPOINT = Prepared(
+_INSERT_CHECKPOINT = Upsert(
     lambda insert: (
         insert(table_of(Checkpoint))
         .values({name: bindparam(name) for name in Checkpoint.field_names})

@@ -14,7 +14,7 @@ from typing import Any
 from sqlalchemy import bindparam, select
 
 from storage import tables as t
-from storage.database.connection import Prepared
+from storage.database.connection import Sql, compile_sql
 from storage.proof.checkpoints import grown, root_of
 from storage.proof.phrases import phrase
 from storage.proof.showing import LogExportQueries
@@ -27,14 +27,14 @@ BACKLOG_DONE = "clock:rows:covered"
 RECENT_CODES = 100
 """How many of a body's verification codes are worked out again. Each is deliberately slow."""
 _FILES = t.table_of(t.UploadFiles)
-_SELECT_FILE_IDS = Prepared(select(_FILES.c.id).where(_FILES.c.team == bindparam("team")))
-_SELECT_FILE = Prepared(select(_FILES).where(_FILES.c.team == bindparam("team"), _FILES.c.id == bindparam("id")))
+_SELECT_FILE_IDS = select(_FILES.c.id).where(_FILES.c.team == bindparam("team"))
+_SELECT_FILE = select(_FILES).where(_FILES.c.team == bindparam("team"), _FILES.c.id == bindparam("id"))
 PAGE_SIZE = 1_000
 _HASH = re.compile("[0-9a-f]{64}")
 _PLAIN_HASH_FIELD = re.compile("terms|root|(.*_)?(sha|sha256|hash)")
 """The fields of an event that hold an ordinary hash. Any other hash is a commitment to a stored text."""
 _terms = t.table_of(t.Terms)
-_SELECT_TERMS = Prepared(select(_terms.c.sha, _terms.c.words).where(_terms.c.team == bindparam("team")))
+_SELECT_TERMS = select(_terms.c.sha, _terms.c.words).where(_terms.c.team == bindparam("team"))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -195,14 +195,14 @@ class ComparisonQueries(BodyQueries, LogExportQueries):
             return
         statement = _select_all(table)
         cursor: Any = self._link.run(statement, {"team": self.team})
-        while page := statement.ready(self._link.dialect).read_all(cursor.fetchmany(PAGE_SIZE)):
+        while page := compile_sql(statement, self._link.dialect).read_all(cursor.fetchmany(PAGE_SIZE)):
             yield page
 
 
 @cache
-def _select_all(table: str) -> Prepared:
+def _select_all(table: str) -> Sql:
     layout = layout_of(table)
-    return Prepared(select(*layout.columns).where(layout.table.c.team == bindparam("team")))
+    return select(*layout.columns).where(layout.table.c.team == bindparam("team"))
 
 
 def _find_commitments(value: object, field: str = "") -> Iterator[str]:

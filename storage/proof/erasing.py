@@ -11,7 +11,7 @@ from typing import Any
 from sqlalchemy import Text, bindparam, delete, insert, or_, select, type_coerce, update
 
 from storage import tables as t
-from storage.database.connection import PURGE, Prepared
+from storage.database.connection import PURGE, Sql
 from storage.message_keys import list_key_parts
 from storage.message_kinds import get_kind, has_trait
 from storage.message_traits import Edits
@@ -35,25 +35,23 @@ _decisions, _items, _tabled, _fundings, _people, _former = (
     METADATA.tables[name]
     for name in ("decisions", "agendaitems", "tableddecisions", "fundings", "people", "formernames")
 )
-_DELETE_TEXT = Prepared(delete(_texts).where(_texts.c.team == _team, _texts.c.commitment == bindparam("mark")))
-_BEGIN_ERASING = Prepared(insert(_erasing).values(team=_team).inline())
-_END_ERASING = Prepared(delete(_erasing).where(_erasing.c.team == _team))
+_DELETE_TEXT = delete(_texts).where(_texts.c.team == _team, _texts.c.commitment == bindparam("mark"))
+_BEGIN_ERASING = insert(_erasing).values(team=_team).inline()
+_END_ERASING = delete(_erasing).where(_erasing.c.team == _team)
 _RENAME = [
-    Prepared(
+    (
         update(table)
         .where(table.c.team == _team, person == bindparam("by_person"), table.c.name != bindparam("instead"))
         .values(name=bindparam("instead"))
     )
     for table, person in ((_people, _people.c.id), (_former, _former.c.person))
 ]
-_SELECT_ERASURES = Prepared(
-    select(_events.c.bytes).where(
-        _events.c.team == _team,
-        _events.c.decision.is_(None),
-        or_(_events.c.type == "slack:record:erased", _events.c.type == "terminal:record:erased"),
-    )
+_SELECT_ERASURES = select(_events.c.bytes).where(
+    _events.c.team == _team,
+    _events.c.decision.is_(None),
+    or_(_events.c.type == "slack:record:erased", _events.c.type == "terminal:record:erased"),
 )
-_SELECT_SENT_MESSAGES = Prepared(
+_SELECT_SENT_MESSAGES = (
     select(
         *(_outbox.c[name] for name in ("number", "key", "kind", "body", "to", "decision")),
         type_coerce(_outbox.c.data, Text()).label("data"),
@@ -62,11 +60,11 @@ _SELECT_SENT_MESSAGES = Prepared(
     .order_by(_outbox.c.key)
 )
 _ON_AGENDAS = [
-    Prepared(select(table.c.decision, table.c.meeting).where(table.c.team == _team, table.c.decision.is_not(None)))
+    select(table.c.decision, table.c.meeting).where(table.c.team == _team, table.c.decision.is_not(None))
     for table in (_items, _tabled)
 ]
 _DERIVED = [
-    Prepared(select(column, ident).where(column.table.c.team == _team, column.is_not(None)))
+    select(column, ident).where(column.table.c.team == _team, column.is_not(None))
     for column, ident in ((_decisions.c.again_of, _decisions.c.id), (_fundings.c.budget, _fundings.c.decision))
 ]
 """Pairs of an ID and a decision whose messages quote it."""
@@ -179,7 +177,7 @@ def _list_ids(cell: Cell) -> tuple[str, ...]:
 
 
 @cache
-def _update_cell(name: str, column: str) -> Prepared:
+def _update_cell(name: str, column: str) -> Sql:
     """Build the statement that replaces one cell's text.
 
     The old text is part of the condition, so that a concurrent change to an outbox message is not undone.
@@ -188,4 +186,4 @@ def _update_cell(name: str, column: str) -> Prepared:
     same_row = [part == bindparam(f"by_{part.name}") for part in table.primary_key if part.name != "team"]
     unchanged = type_coerce(table.c[column], Text()) == bindparam("old_text", type_=Text())
     new_text = type_coerce(bindparam("new_text"), Text())
-    return Prepared(update(table).where(table.c.team == _team, *same_row, unchanged).values({column: new_text}))
+    return update(table).where(table.c.team == _team, *same_row, unchanged).values({column: new_text})

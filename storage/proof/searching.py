@@ -12,7 +12,7 @@ from typing import Any
 
 from sqlalchemy import String, Table, Text, bindparam, literal_column, null, or_, select, type_coerce
 
-from storage.database.connection import Prepared
+from storage.database.connection import Sql
 from storage.facts.acts import MINUTES_STORED
 from storage.proof.comparing import PAGE_SIZE
 from storage.proof.matching import Phrase, is_slack_id, list_json_text, map_json_text
@@ -39,19 +39,13 @@ _TITLE_OR_NOTE = re.compile(r"^(?:Cllr|Councillor|Dr|Miss|Mrs?|Ms|Mx|Prof|Profes
 """What people leave out when they type someone's Slack name."""
 _team: Any = bindparam("by_team")
 _tables = METADATA.tables
-_SELECT_TEXTS = Prepared(
-    select(_tables["texts"].c.commitment, _tables["texts"].c.words).where(_tables["texts"].c.team == _team)
-)
-_SELECT_PEOPLE = Prepared(
-    select(_tables["people"].c.id, _tables["people"].c.name).where(_tables["people"].c.team == _team)
-)
-_SELECT_FORMER_NAMES = Prepared(
-    select(_tables["formernames"].c.name).where(
-        _tables["formernames"].c.team == _team, _tables["formernames"].c.person == bindparam("person")
-    )
+_SELECT_TEXTS = select(_tables["texts"].c.commitment, _tables["texts"].c.words).where(_tables["texts"].c.team == _team)
+_SELECT_PEOPLE = select(_tables["people"].c.id, _tables["people"].c.name).where(_tables["people"].c.team == _team)
+_SELECT_FORMER_NAMES = select(_tables["formernames"].c.name).where(
+    _tables["formernames"].c.team == _team, _tables["formernames"].c.person == bindparam("person")
 )
 _SELECT_ADDRESSES = [
-    Prepared(select(table.c.person, table.c.email, table.c.ended_at).where(table.c.team == _team))
+    select(table.c.person, table.c.email, table.c.ended_at).where(table.c.team == _team)
     for table in (_tables["addresses"], _tables["addresschanges"])
 ]
 
@@ -241,7 +235,7 @@ class SearchQueries(LogExportQueries):
                 for row in self._scan(_select_involvement(table.name), person=person):
                     yield row[0] or "", row[1] or "", row[2] or ""
 
-    def _scan(self, statement: Prepared, **values: str) -> Iterator[tuple[Any, ...]]:
+    def _scan(self, statement: Sql, **values: str) -> Iterator[tuple[Any, ...]]:
         """Read a page at a time, and keep nothing in the connection's cache."""
         cursor: Any = self._link.run(statement, {"by_team": self.team, **values})
         while page := cursor.fetchmany(PAGE_SIZE):
@@ -338,7 +332,7 @@ def _owner(table: Table) -> Any:
 
 
 @cache
-def _select_rows(name: str, columns: tuple[str, ...], *, one_body: bool) -> tuple[Prepared, list[str]]:
+def _select_rows(name: str, columns: tuple[str, ...], *, one_body: bool) -> tuple[Sql, list[str]]:
     table, owner = _tables[name], _owner(_tables[name])
     references = ("id", "key", "decision", "meeting", "item", "interest", *SUBJECT_COLUMNS, "to", "day")
     names = [*dict.fromkeys((*table.primary_key.columns.keys(), *(n for n in references if n in table.c), *columns))]
@@ -347,15 +341,15 @@ def _select_rows(name: str, columns: tuple[str, ...], *, one_body: bool) -> tupl
     if one_body and owner is not None:
         of_body = owner == bindparam("by_body")
         query = query.where(or_(of_body, owner.is_(None)) if name == "outbox" else of_body)
-    return Prepared(query.order_by(*table.primary_key)), [*names, "owner_body"]
+    return (query.order_by(*table.primary_key)), [*names, "owner_body"]
 
 
 @cache
-def _select_involvement(name: str) -> Prepared:
+def _select_involvement(name: str) -> Sql:
     table, person = _tables[name], bindparam("person", type_=String())
     empty: Any = literal_column("''")
     decision = table.c.id if name == "decisions" else table.c.get("decision", empty)
     columns = [column for column in table.c if type(column.type).__name__ in ("AutoString", "String")]
     labelled = (_owner(table).label("b"), decision.label("d"), table.c.get("meeting", empty).label("m"))
     refers = or_(*(type_coerce(column, String()) == person for column in columns))
-    return Prepared(select(*labelled).where(table.c.team == _team, refers).distinct())
+    return select(*labelled).where(table.c.team == _team, refers).distinct()

@@ -8,27 +8,24 @@ from sqlalchemy import bindparam, literal_column, select
 
 from storage import tables as t
 from storage.database.batch_reads import among, listed
-from storage.database.connection import Prepared
 from storage.facts.acts import AuditEvent
 from storage.facts.base import table_of
 from storage.proof.checkpoints import CheckpointQueries
 
 AT_A_TIME = 2000
 _e, _texts, _terms = table_of(AuditEvent).c, table_of(t.Texts), table_of(t.Terms)
-_SELECT_EVENTS = Prepared(
+_SELECT_EVENTS = (
     select(_e.seq, _e.type, _e.decision, _e.bytes)
     .where(_e.team == bindparam("team"), _e.origin == bindparam("origin"), _e.seq >= bindparam("start"))
     .order_by(_e.seq)
     .limit(literal_column(str(AT_A_TIME)))
 )
-_SELECT_TEXTS = Prepared(
+_SELECT_TEXTS = (
     select(_texts.c.commitment, _texts.c.salt, _texts.c.words)
     .where(_texts.c.team == bindparam("team"), among(_texts.c.commitment))
     .order_by(_texts.c.commitment)
 )
-_SELECT_TERMS = Prepared(
-    select(_terms.c.words).where(_terms.c.team == bindparam("team"), _terms.c.sha == bindparam("sha"))
-)
+_SELECT_TERMS = select(_terms.c.words).where(_terms.c.team == bindparam("team"), _terms.c.sha == bindparam("sha"))
 
 
 class LogExportQueries(CheckpointQueries):

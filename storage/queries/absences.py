@@ -7,17 +7,14 @@ from collections.abc import Collection
 from sqlalchemy import bindparam
 
 from storage.database.batch_reads import among, listed
-from storage.database.connection import Prepared
 from storage.facts.absences import Absence, CoverChoice
 from storage.facts.base import table_of
 from storage.queries.mandates import MandateQueries
 
 _a = table_of(Absence).c
-_SELECT_UNENDED = Prepared(
-    Absence.select().where(_a.body == bindparam("body"), _a.ended_at.is_(None)).order_by(_a.number)
-)
+_SELECT_UNENDED = Absence.select().where(_a.body == bindparam("body"), _a.ended_at.is_(None)).order_by(_a.number)
 _c = table_of(CoverChoice).c
-_SELECT_CHOICES = Prepared(CoverChoice.select().where(among(_c.subject, "subjects")).order_by(_c.number))
+_SELECT_CHOICES = CoverChoice.select().where(among(_c.subject, "subjects")).order_by(_c.number)
 
 
 class AbsenceQueries(MandateQueries):

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import bindparam, delete, select, update
 
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection
 from storage.facts.addresses import AccountLink, Address, AddressChange, Browser, Code
 from storage.facts.base import table_of
 from storage.queries.scope import TransactionScope
@@ -17,27 +17,25 @@ if TYPE_CHECKING:
 _a, _b, _c = table_of(Address).c, table_of(Browser).c, table_of(Code).c
 
 _in_force = Address.select().where(_a.ended_at.is_(None))
-_SELECT_IN_FORCE = Prepared(_in_force.order_by(_a.entered_at, _a.id))
-_SELECT_OF_PERSON = Prepared(_in_force.where(_a.person == bindparam("person")))
-_LOCK_OF_PERSON = Prepared(_in_force.where(_a.person == bindparam("person")).with_for_update(key_share=True))
-_SELECT_BY_EMAIL = Prepared(_in_force.where(_a.email == bindparam("email")))
-_SELECT_EVER = Prepared(Address.select().where(_a.person == bindparam("person")))
-_SELECT_ENTERED_BY = Prepared(
-    Address.select().where(_a.entered_by == bindparam("person"), _a.entered_at > bindparam("since"))
-)
-_SELECT_BROWSER = Prepared(Browser.select().where(_b.digest == bindparam("digest"), _b.ended_at.is_(None)))
-_SELECT_BROWSERS = Prepared(Browser.select().where(_b.person == bindparam("person")).order_by(_b.made_at, _b.id))
-_LOCK_CODE = Prepared(Code.select().where(_c.lookup == bindparam("lookup")).with_for_update(key_share=True))
-_SELECT_CODES = Prepared(Code.select().where(_c.person == bindparam("person"), _c.made_at > bindparam("since")))
-_SELECT_SIGNED_IN = Prepared(select(_b.person).where(_b.team == bindparam("team"), _b.ended_at.is_(None)))
+_SELECT_IN_FORCE = _in_force.order_by(_a.entered_at, _a.id)
+_SELECT_OF_PERSON = _in_force.where(_a.person == bindparam("person"))
+_LOCK_OF_PERSON = _in_force.where(_a.person == bindparam("person")).with_for_update(key_share=True)
+_SELECT_BY_EMAIL = _in_force.where(_a.email == bindparam("email"))
+_SELECT_EVER = Address.select().where(_a.person == bindparam("person"))
+_SELECT_ENTERED_BY = Address.select().where(_a.entered_by == bindparam("person"), _a.entered_at > bindparam("since"))
+_SELECT_BROWSER = Browser.select().where(_b.digest == bindparam("digest"), _b.ended_at.is_(None))
+_SELECT_BROWSERS = Browser.select().where(_b.person == bindparam("person")).order_by(_b.made_at, _b.id)
+_LOCK_CODE = Code.select().where(_c.lookup == bindparam("lookup")).with_for_update(key_share=True)
+_SELECT_CODES = Code.select().where(_c.person == bindparam("person"), _c.made_at > bindparam("since"))
+_SELECT_SIGNED_IN = select(_b.person).where(_b.team == bindparam("team"), _b.ended_at.is_(None))
 
-_SELECT_OPEN_CHANGES = Prepared(AddressChange.select().where(table_of(AddressChange).c.ended_at.is_(None)))
-_LOCK_CHANGE = Prepared(
+_SELECT_OPEN_CHANGES = AddressChange.select().where(table_of(AddressChange).c.ended_at.is_(None))
+_LOCK_CHANGE = (
     AddressChange.select().where(table_of(AddressChange).c.id == bindparam("id")).with_for_update(key_share=True)
 )
-_SELECT_LINKS = Prepared(AccountLink.select().where(table_of(AccountLink).c.ended_at.is_(None)))
+_SELECT_LINKS = AccountLink.select().where(table_of(AccountLink).c.ended_at.is_(None))
 _END_ALL = [
-    Prepared(
+    (
         update(table)
         .where(table.c.team == bindparam("by_team"), table.c.ended_at.is_(None))
         .values(ended_at=bindparam("ended_at"))
@@ -45,7 +43,7 @@ _END_ALL = [
     for table in (table_of(Browser), table_of(Code), table_of(AddressChange))
 ]
 DELETE_OF_PERSON = [
-    Prepared(delete(table).where(table.c.team == bindparam("by_team"), table.c.person == bindparam("by_person")))
+    delete(table).where(table.c.team == bindparam("by_team"), table.c.person == bindparam("by_person"))
     for table in (table_of(Address), table_of(Browser), table_of(Code), table_of(AddressChange), table_of(AccountLink))
 ]
 

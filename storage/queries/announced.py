@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import bindparam, select
 
 from storage import tables as t
-from storage.database.connection import Prepared
+from storage.database.connection import Upsert
 from storage.facts.announced import AnnouncedState
 from storage.facts.base import table_of
 from storage.queries.scope import TransactionScope
@@ -27,8 +27,8 @@ def _build_upsert(insert: Any) -> Any:
     )
 
 
-_STORE = Prepared(_build_upsert)
-_SELECT_MISSING = Prepared(
+_STORE = Upsert(_build_upsert)
+_SELECT_MISSING = (
     select(_d.id)
     .where(_d.team == bindparam("team"), _d.body == bindparam("body"), _d.closed_at.is_not(None))
     .where(~select(_s.decision).where(_s.team == _d.team, _s.decision == _d.id).exists())

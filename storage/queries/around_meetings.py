@@ -7,7 +7,6 @@ from typing import Any
 
 from sqlalchemy import bindparam, select
 
-from storage.database.connection import Prepared
 from storage.facts.around_meetings import (
     Chairing,
     Denial,
@@ -28,15 +27,15 @@ from storage.queries.meetings import MeetingQueries, of_meeting
 _SELECT_SENDINGS, _SELECT_CHAIRINGS = of_meeting(Sending, "number"), of_meeting(Chairing, "number")
 _s, _m = table_of(Sending).c, table_of(Meeting).c
 _of_body = select(_m.id).where(_m.team == bindparam("team"), _m.body == bindparam("body"))
-_SELECT_BODY_SENDINGS = Prepared(Sending.select().where(_s.meeting.in_(_of_body)).order_by(_s.number))
+_SELECT_BODY_SENDINGS = Sending.select().where(_s.meeting.in_(_of_body)).order_by(_s.number)
 _d = table_of(Denial).c
-_SELECT_DENIALS = Prepared(Denial.select().where(_d.decision == bindparam("decision")).order_by(_d.number))
+_SELECT_DENIALS = Denial.select().where(_d.decision == bindparam("decision")).order_by(_d.number)
 _SELECT_MOVINGS, _SELECT_CHANGES = of_meeting(Moving, "number"), of_meeting(InvitationChange, "number")
 _SELECT_NIL_RETURNS, _SELECT_VIEWS = of_meeting(NothingDeclared, "number"), of_meeting(ViewShared, "number")
 _SELECT_COPIES, _SELECT_MEETING_DENIALS = of_meeting(MinutesCopy, "number"), of_meeting(Denial, "number")
 _p = table_of(Pass).c
-_SELECT_WANTED_PASSES = Prepared(Pass.select().where(_p.body == bindparam("body"), _p.wanted.is_(True)).order_by(_p.id))
-_SELECT_GUEST_PASS = Prepared(
+_SELECT_WANTED_PASSES = Pass.select().where(_p.body == bindparam("body"), _p.wanted.is_(True)).order_by(_p.id)
+_SELECT_GUEST_PASS = (
     Pass.select().where(_p.meeting == bindparam("meeting"), _p.person == bindparam("person")).order_by(_p.id)
 )
 

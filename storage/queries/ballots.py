@@ -8,7 +8,6 @@ from typing import Any
 from sqlalchemy import bindparam, text, union_all, update
 
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.facts import CastBallotFact
 from storage.facts.base import table_of
 from storage.queries.decisions import DecisionQueries
@@ -18,28 +17,24 @@ _table = table_of(t.Ballots)
 _live = text("live")
 """Must match the condition of the partial index on live ballots, or SQLite will not use the index."""
 _of_decision = CastBallotFact.select().where(_table.c.decision == bindparam("decision"))
-_SELECT_LIVE = Prepared(_of_decision.where(_table.c.seat == bindparam("seat"), _live))
+_SELECT_LIVE = _of_decision.where(_table.c.seat == bindparam("seat"), _live)
 _own = _of_decision.where(_table.c.cast_by == bindparam("person"), _table.c.seat != bindparam("seat"))
-_SELECT_FOR_SEAT_OR_VOTER = Prepared(
-    union_all(
-        _of_decision.where(_table.c.seat == bindparam("seat"), _live),
-        _own.where(_live, text("NOT second")),
-    )
+_SELECT_FOR_SEAT_OR_VOTER = union_all(
+    _of_decision.where(_table.c.seat == bindparam("seat"), _live),
+    _own.where(_live, text("NOT second")),
 )
-_SELECT_ALL = Prepared(_of_decision.order_by(_table.c.number))
-_SELECT_ALL_LIVE = Prepared(_of_decision.where(_live).order_by(_table.c.number))
-_SELECT_ANY = Prepared(_of_decision.limit(1))
-_SELECT_ANY_BY_VOTER = Prepared(_of_decision.where(_table.c.cast_by == bindparam("person")).limit(1))
-_SELECT_BY_VOTER = Prepared(
-    CastBallotFact.select().where(_table.c.cast_by == bindparam("person")).order_by(_table.c.number)
-)
-_END_BALLOT = Prepared(
+_SELECT_ALL = _of_decision.order_by(_table.c.number)
+_SELECT_ALL_LIVE = _of_decision.where(_live).order_by(_table.c.number)
+_SELECT_ANY = _of_decision.limit(1)
+_SELECT_ANY_BY_VOTER = _of_decision.where(_table.c.cast_by == bindparam("person")).limit(1)
+_SELECT_BY_VOTER = CastBallotFact.select().where(_table.c.cast_by == bindparam("person")).order_by(_table.c.number)
+_END_BALLOT = (
     update(_table)
     .where(_table.c.team == bindparam("by_team"), _table.c.decision == bindparam("by_decision"))
     .where(_table.c.id == bindparam("by_id"), _live)
     .values(live=False, ended=bindparam("ended"))
 )
-_MARK_BALLOT = Prepared(
+_MARK_BALLOT = (
     update(_table)
     .where(_table.c.team == bindparam("by_team"), _table.c.decision == bindparam("by_decision"))
     .where(_table.c.id == bindparam("by_id"))

@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import bindparam, delete, or_
 
 from storage import tables as t
-from storage.database.connection import Prepared
+from storage.database.connection import Sql
 from storage.facts import Body, Person
 from storage.facts.base import table_of
 from storage.facts.between import ParentNamed, SentUp
@@ -30,19 +30,19 @@ _d, _v, _a, _c = table_of(Draft).c, table_of(Version).c, table_of(Appointment).c
 _seats, _attendances = table_of(t.Seats), table_of(t.Attendances)
 
 _is_active = or_(_d.state == DraftState.OPEN, _d.state == DraftState.SUBMITTED)
-_SELECT_ACTIVE_DRAFTS = Prepared(Draft.select().where(_is_active).order_by(_d.started_at, _d.id))
-_LOCK_DRAFT = Prepared(Draft.select().where(_d.id == bindparam("by")).with_for_update())
-_LOCK_BODY = Prepared(Body.select().where(table_of(Body).c.id == bindparam("by")).with_for_update())
-_SELECT_VERSIONS = Prepared(Version.select().where(_v.body == bindparam("body")).order_by(_v.version))
-_SELECT_APPOINTMENTS = Prepared(
+_SELECT_ACTIVE_DRAFTS = Draft.select().where(_is_active).order_by(_d.started_at, _d.id)
+_LOCK_DRAFT = Draft.select().where(_d.id == bindparam("by")).with_for_update()
+_LOCK_BODY = Body.select().where(table_of(Body).c.id == bindparam("by")).with_for_update()
+_SELECT_VERSIONS = Version.select().where(_v.body == bindparam("body")).order_by(_v.version)
+_SELECT_APPOINTMENTS = (
     Appointment.select().where(_a.body == bindparam("body"), _a.ended_why != NEVER_BEGAN).order_by(_a.number)
 )
-_SELECT_CONTACTS = Prepared(
+_SELECT_CONTACTS = (
     Contact.select().where(_c.body == bindparam("body"), _c.ended_at.is_(None)).order_by(_c.entered_at, _c.id)
 )
 
 _i = table_of(AdoptedInterview).c
-_SELECT_INTERVIEW = Prepared(
+_SELECT_INTERVIEW = (
     AdoptedInterview.select()
     .where(_i.body == bindparam("body"), _i.version <= bindparam("version"))
     .order_by(_i.version.desc())
@@ -50,26 +50,24 @@ _SELECT_INTERVIEW = Prepared(
 )
 
 _p, _s = table_of(ParentNamed).c, table_of(SentUp).c
-_SELECT_PARENTS = Prepared(ParentNamed.select().where(_p.body == bindparam("body")).order_by(_p.number))
-_SELECT_SENT = Prepared(SentUp.select().where(_s.body == bindparam("body")).order_by(_s.at, _s.id))
-_SELECT_RECEIVED = Prepared(SentUp.select().where(_s.parent == bindparam("body")).order_by(_s.at, _s.id))
+_SELECT_PARENTS = ParentNamed.select().where(_p.body == bindparam("body")).order_by(_p.number)
+_SELECT_SENT = SentUp.select().where(_s.body == bindparam("body")).order_by(_s.at, _s.id)
+_SELECT_RECEIVED = SentUp.select().where(_s.parent == bindparam("body")).order_by(_s.at, _s.id)
 
 _h = table_of(Handover).c
-_SELECT_PENDING_HANDOVERS = Prepared(
+_SELECT_PENDING_HANDOVERS = (
     Handover.select().where(_h.body == bindparam("body"), _h.state == HandoverState.ASKED).order_by(_h.asked_at, _h.id)
 )
 
-_SELECT_AGREED_HANDOVERS = Prepared(
-    Handover.select().where(_h.body == bindparam("body"), _h.state == HandoverState.AGREED)
-)
+_SELECT_AGREED_HANDOVERS = Handover.select().where(_h.body == bindparam("body"), _h.state == HandoverState.AGREED)
 
-_SELECT_PEOPLE = Prepared(Person.select().order_by(table_of(Person).c.name, table_of(Person).c.id))
+_SELECT_PEOPLE = Person.select().order_by(table_of(Person).c.name, table_of(Person).c.id)
 
 
-def _prepare_delete(table: Any, place: str) -> Prepared:
+def _prepare_delete(table: Any, place: str) -> Sql:
     c = table.c
     conditions = (c.team == bindparam("team"), c.body == bindparam("body"), c[place] == bindparam("place"))
-    return Prepared(delete(table).where(*conditions))
+    return delete(table).where(*conditions)
 
 
 _REMOVE_SEAT, _REMOVE_ATTENDEE = _prepare_delete(_seats, "seat"), _prepare_delete(_attendances, "attendee")

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 from sqlalchemy import String, bindparam, exists, func, literal_column, or_, select
 
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.facts.base import table_of
 from storage.facts.decisions import Decision
 from storage.facts.money import Budget, BudgetMove, Funding
@@ -19,60 +18,54 @@ if TYPE_CHECKING:
 
 
 _b = table_of(Budget).c
-_SELECT_BUDGETS = Prepared(Budget.select().where(_b.body == bindparam("body")).order_by(_b.number))
-_SELECT_FUNDINGS = Prepared(
+_SELECT_BUDGETS = Budget.select().where(_b.body == bindparam("body")).order_by(_b.number)
+_SELECT_FUNDINGS = (
     Funding.select().where(table_of(Funding).c.budget == bindparam("budget")).order_by(table_of(Funding).c.decision)
 )
-_SELECT_RECLASSIFIED = Prepared(
-    select(table_of(Decision).c.id).where(
-        table_of(Decision).c.team == bindparam("team"),
-        table_of(Decision).c.body == bindparam("body"),
-        table_of(Decision).c.money_class.is_not(None),
-    )
+_SELECT_RECLASSIFIED = select(table_of(Decision).c.id).where(
+    table_of(Decision).c.team == bindparam("team"),
+    table_of(Decision).c.body == bindparam("body"),
+    table_of(Decision).c.money_class.is_not(None),
 )
 _d = table_of(Decision).c
-_SELECT_CONFIDENTIAL = Prepared(
+_SELECT_CONFIDENTIAL = (
     Decision.select()
     .where(_d.body == bindparam("body"), _d.confidential.is_not(None))
     .where(_d.closed_at.is_not(None) | _d.correction.is_not(None))
     .order_by(func.coalesce(_d.closed_at, _d.opened_at), _d.ref)
 )
 _f = table_of(Funding).c
-_SELECT_UNFUNDED = Prepared(
-    Decision.select().where(
-        _d.body == bindparam("body"),
-        _d.amount_pence > 0,
-        # Without statistics, PostgreSQL would answer NOT EXISTS by reading every funding for each decision.
-        select(_f.budget).where(_f.team == _d.team, _f.decision == _d.id).scalar_subquery().is_(None),
-    )
+_SELECT_UNFUNDED = Decision.select().where(
+    _d.body == bindparam("body"),
+    _d.amount_pence > 0,
+    # Without statistics, PostgreSQL would answer NOT EXISTS by reading every funding for each decision.
+    select(_f.budget).where(_f.team == _d.team, _f.decision == _d.id).scalar_subquery().is_(None),
 )
-_SELECT_FIRST_OPENED = Prepared(
+_SELECT_FIRST_OPENED = (
     Decision.select().where(_d.body == bindparam("body")).order_by(_d.opened_at).limit(literal_column("1"))
 )
 _earlier, _reports, _proposals = (table_of(table).c for table in (t.EarlierDecisions, t.MoneyWords, t.Proposals))
 _team, _body = bindparam("team", type_=String), bindparam("body", type_=String)
-_HAS_AMOUNTS = Prepared(
-    select(
-        or_(
-            exists().where(_b.team == _team, _b.body == _body),
-            exists().where(_d.team == _team, _d.body == _body, or_(_d.amount_pence > 0, _d.committed_pence > 0)),
-            exists().where(_earlier.team == _team, _earlier.body == _body, _earlier.amount_pence > 0),
-            exists().where(
-                _proposals.team == _team, _proposals.body == _body, _proposals.amount != "", _proposals.amount != "0"
-            ),
-            exists().where(
-                _d.team == _team,
-                _d.body == _body,
-                _reports.team == _d.team,
-                _reports.decision == _d.id,
-                _reports.amount_pence > 0,
-            ),
-        )
+_HAS_AMOUNTS = select(
+    or_(
+        exists().where(_b.team == _team, _b.body == _body),
+        exists().where(_d.team == _team, _d.body == _body, or_(_d.amount_pence > 0, _d.committed_pence > 0)),
+        exists().where(_earlier.team == _team, _earlier.body == _body, _earlier.amount_pence > 0),
+        exists().where(
+            _proposals.team == _team, _proposals.body == _body, _proposals.amount != "", _proposals.amount != "0"
+        ),
+        exists().where(
+            _d.team == _team,
+            _d.body == _body,
+            _reports.team == _d.team,
+            _reports.decision == _d.id,
+            _reports.amount_pence > 0,
+        ),
     )
 )
 _m = table_of(BudgetMove).c
-_SELECT_MOVES = Prepared(BudgetMove.select().where(_m.decision == bindparam("decision")).order_by(_m.number))
-_SELECT_BODY_MOVES = Prepared(BudgetMove.select().where(_m.body == bindparam("body")).order_by(_m.number))
+_SELECT_MOVES = BudgetMove.select().where(_m.decision == bindparam("decision")).order_by(_m.number)
+_SELECT_BODY_MOVES = BudgetMove.select().where(_m.body == bindparam("body")).order_by(_m.number)
 
 
 class BudgetQueries(TransactionScope):

@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import and_, bindparam, case, delete, func, literal_column, or_, select, update
 
 from storage import tables as t
-from storage.database.connection import Prepared
+from storage.database.connection import Sql
 from storage.facts.acts import AuditEvent
 from storage.facts.base import table_of
 from storage.facts.practices import Practice
@@ -20,7 +20,7 @@ from storage.queries.outbox import FORGOTTEN_HASH
 from storage.queries.scope import build_find
 
 _events, _outbox = table_of(AuditEvent).c, table_of(t.Outbox)
-_SELECT_LAST_EVENT = Prepared(
+_SELECT_LAST_EVENT = (
     select(_events.seq, _events.bytes)
     .where(
         _events.team == bindparam("team"),
@@ -32,16 +32,16 @@ _SELECT_LAST_EVENT = Prepared(
 )
 
 
-def _prepare_rename(table: Any, name: str) -> Prepared:
+def _prepare_rename(table: Any, name: str) -> Sql:
     column = table.c[name]
     conditions = (table.c.team == bindparam("by_team"), column == bindparam("before"))
-    return Prepared(update(table).where(*conditions).values({name: bindparam("after")}))
+    return update(table).where(*conditions).values({name: bindparam("after")})
 
 
 _RENAME_REFERENCES = [_prepare_rename(table_of(table), "channel") for table in (t.Bodies, t.Drafts, t.Passes)]
 _o = _outbox.c
 _is_not_found = and_(_o.state == literal_column("'buried'"), _o.why.like(literal_column("'channel_not_found%'")))
-_MOVE_MESSAGES = Prepared(
+_MOVE_MESSAGES = (
     update(_outbox)
     .where(_o.team == bindparam("by_team"), or_(_o.to == bindparam("before"), _o.sent_channel == bindparam("before")))
     .values(
@@ -51,12 +51,12 @@ _MOVE_MESSAGES = Prepared(
         state=case((_is_not_found, literal_column("'pending'")), else_=_o.state),
     )
 )
-_COUNT_NOT_FOUND = Prepared(
-    select(func.count()).where(_o.team == bindparam("team"), _o.to == bindparam("channel"), _is_not_found)
+_COUNT_NOT_FOUND = select(func.count()).where(
+    _o.team == bindparam("team"), _o.to == bindparam("channel"), _is_not_found
 )
 
 
-_REQUEUE_STALE = Prepared(
+_REQUEUE_STALE = (
     update(_outbox)
     .where(
         _o.team == bindparam("by_team"),
@@ -66,7 +66,7 @@ _REQUEUE_STALE = Prepared(
     )
     .values(state=literal_column("'pending'"), version=_o.version + 1, attempts=literal_column("0"), why="")
 )
-_FORGET_HASH = Prepared(
+_FORGET_HASH = (
     update(_outbox)
     .where(_o.team == bindparam("by_team"), _o.key == bindparam("by_key"))
     .values(sent_hash=FORGOTTEN_HASH)
@@ -74,12 +74,10 @@ _FORGET_HASH = Prepared(
 
 
 _p = table_of(Practice).c
-_SELECT_PRACTICE = Prepared(Practice.select().where(_p.body == bindparam("body")))
-_LOCK_PRACTICE = Prepared(Practice.select().where(_p.id == bindparam("by")).with_for_update())
-_DELETE_PRACTICE = Prepared(
-    delete(table_of(Practice)).where(_p.team == bindparam("by_team"), _p.id == bindparam("by_id"))
-)
-PRACTICES_OVER = Prepared(
+_SELECT_PRACTICE = Practice.select().where(_p.body == bindparam("body"))
+_LOCK_PRACTICE = Practice.select().where(_p.id == bindparam("by")).with_for_update()
+_DELETE_PRACTICE = delete(table_of(Practice)).where(_p.team == bindparam("by_team"), _p.id == bindparam("by_id"))
+PRACTICES_OVER = (
     select(_p.team, _p.id).where(_p.ends_at <= bindparam("now", type_=_p.ends_at.type)).order_by(_p.ends_at, _p.id)
 )
 

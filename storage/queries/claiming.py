@@ -13,7 +13,7 @@ from typing import Any
 from sqlalchemy import Select, and_, bindparam, case, exists, func, literal_column, or_, select, tuple_, update
 
 from storage import tables as t
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection, Sql
 from storage.facts import OutboxMessage, PersonKind
 from storage.queries.outbox import PENDING, TABLE
 
@@ -46,8 +46,8 @@ _claimable = select(TABLE.c.number, *[TABLE.c[name] for name in _COLUMNS]).where
 )
 
 
-def _lock_oldest(query: Select[Any]) -> Prepared:
-    return Prepared(query.order_by(*_queue_order).limit(bindparam("most")).with_for_update(skip_locked=True, of=TABLE))
+def _lock_oldest(query: Select[Any]) -> Sql:
+    return query.order_by(*_queue_order).limit(bindparam("most")).with_for_update(skip_locked=True, of=TABLE)
 
 
 def _first_per_recipient() -> Any:
@@ -82,12 +82,10 @@ _is_email = or_(tuple_(TABLE.c.team, TABLE.c.to).in_(_outside), TABLE.c.kind == 
 _EMAILS = _lock_oldest(
     _claimable.where(_is_email, _is_posted, ~exists().where(*_of_recipient, _other.c.state == PENDING, _ahead))
 )
-_SELECT_RETRIED_EMAILS = Prepared(
-    select(TABLE.c.team, TABLE.c.why, TABLE.c.tried_at).where(
-        TABLE.c.state == PENDING, TABLE.c.tried_at.is_not(None), _is_email
-    )
+_SELECT_RETRIED_EMAILS = select(TABLE.c.team, TABLE.c.why, TABLE.c.tried_at).where(
+    TABLE.c.state == PENDING, TABLE.c.tried_at.is_not(None), _is_email
 )
-_LEASE = Prepared(
+_LEASE = (
     update(TABLE)
     .where(TABLE.c.number == bindparam("by_number"))
     .values(
@@ -99,34 +97,24 @@ _LEASE = Prepared(
 )
 
 
-_SELECT_BACKLOG = Prepared(
-    select(func.count(), func.min(case((_is_posted, TABLE.c.ready_at)), type_=TABLE.c.ready_at.type)).where(
-        TABLE.c.state == PENDING, TABLE.c.ready_at <= _now
-    )
+_SELECT_BACKLOG = select(
+    func.count(), func.min(case((_is_posted, TABLE.c.ready_at)), type_=TABLE.c.ready_at.type)
+).where(TABLE.c.state == PENDING, TABLE.c.ready_at <= _now)
+_SELECT_NEXT_DUE = select(func.min(TABLE.c.ready_at, type_=TABLE.c.ready_at.type)).where(
+    TABLE.c.state == PENDING, TABLE.c.ready_at > _now
 )
-_SELECT_NEXT_DUE = Prepared(
-    select(func.min(TABLE.c.ready_at, type_=TABLE.c.ready_at.type)).where(
-        TABLE.c.state == PENDING, TABLE.c.ready_at > _now
-    )
-)
-_SELECT_BY_KEY = Prepared(
-    select(*[TABLE.c[name] for name in _COLUMNS]).where(
-        TABLE.c.team == bindparam("team"), TABLE.c.key == bindparam("key")
-    )
+_SELECT_BY_KEY = select(*[TABLE.c[name] for name in _COLUMNS]).where(
+    TABLE.c.team == bindparam("team"), TABLE.c.key == bindparam("key")
 )
 _to_recipient = select(*[TABLE.c[name] for name in _COLUMNS]).where(
     TABLE.c.team == bindparam("team"), TABLE.c.to == bindparam("to")
 )
-_SELECT_BY_ID = Prepared(_to_recipient.where(TABLE.c.id == bindparam("id")))
-_SELECT_ABOUT = Prepared(
-    _to_recipient.where(
-        TABLE.c.body == bindparam("body"), func.coalesce(TABLE.c.decision, literal_column("''")) == bindparam("about")
-    ).order_by(TABLE.c.number.desc())
-)
-_SELECT_SENT = Prepared(
-    _to_recipient.where(TABLE.c.decision == bindparam("decision"), TABLE.c.sent_ts != "").order_by(
-        TABLE.c.number.desc()
-    )
+_SELECT_BY_ID = _to_recipient.where(TABLE.c.id == bindparam("id"))
+_SELECT_ABOUT = _to_recipient.where(
+    TABLE.c.body == bindparam("body"), func.coalesce(TABLE.c.decision, literal_column("''")) == bindparam("about")
+).order_by(TABLE.c.number.desc())
+_SELECT_SENT = _to_recipient.where(TABLE.c.decision == bindparam("decision"), TABLE.c.sent_ts != "").order_by(
+    TABLE.c.number.desc()
 )
 
 

@@ -31,7 +31,7 @@ from sqlalchemy.ext.compiler import compiles
 from storage import tables as t
 from storage.columns import Instant
 from storage.database.batch_reads import among, listed
-from storage.database.connection import Prepared
+from storage.database.connection import Sql
 from storage.facts.decision_search import LogOutcome, Meanings
 from storage.queries.decisions import DecisionQueries
 
@@ -71,7 +71,7 @@ def _find_earliest(moment: Column[datetime]) -> ColumnElement[datetime]:
     return type_coerce(earliest.scalar_subquery(), Instant())
 
 
-_SELECT_FIRST = Prepared(select(_find_earliest(_row.opened_at), _find_earliest(_meetings.c.held_at)))
+_SELECT_FIRST = select(_find_earliest(_row.opened_at), _find_earliest(_meetings.c.held_at))
 
 
 class Candidate(NamedTuple):
@@ -246,7 +246,7 @@ def _may_have(outcome: LogOutcome) -> ColumnElement[bool]:
 @cache
 def _select_candidates(
     outcome: LogOutcome | None, shapes: tuple[_Shape, ...], *, is_dated: bool, has_period: bool, is_ranked: bool
-) -> Prepared:
+) -> Sql:
     columns = (_row.id, _row.body, _row.ref, _titles, _row.text, type_coerce(_row.translated, Text))
     query = select(*columns, _row.amount_pence, _row.money_class, *([_dated_at] if is_dated else []))
     query = query.where(*_in_bodies, *([_may_have(outcome)] if outcome else []))
@@ -260,12 +260,12 @@ def _select_candidates(
     elif matches:
         query = query.where(or_(and_(*matches), _IS_OPAQUE))
     query = query.order_by(_row.opened_at.desc(), _row.id.desc())
-    return Prepared(query.limit(bindparam("most", type_=Integer)).offset(bindparam("skip", type_=Integer)))
+    return query.limit(bindparam("most", type_=Integer)).offset(bindparam("skip", type_=Integer))
 
 
 @cache
-def _select_ids(outcome: LogOutcome) -> Prepared:
-    return Prepared(select(_row.id).where(*_in_bodies, _may_have(outcome)))
+def _select_ids(outcome: LogOutcome) -> Sql:
+    return select(_row.id).where(*_in_bodies, _may_have(outcome))
 
 
 def _list_translation_ids(translated: str) -> list[str]:

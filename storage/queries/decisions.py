@@ -15,7 +15,7 @@ from bot.rules.terms.parts import Terms
 from bot.rules.terms.titles import Title
 from storage import tables as t
 from storage.database.batch_reads import among, listed
-from storage.database.connection import Prepared
+from storage.database.connection import Upsert
 from storage.database.newest import newest
 from storage.facts import Decision, DecisionState, Elector
 from storage.facts.base import table_of
@@ -25,15 +25,15 @@ from storage.queries.people import PeopleQueries
 
 _table, _electors, _counters = map(table_of, (t.Decisions, t.Electors, t.Counters))
 
-_SELECT_BY_REF = Prepared(Decision.select().where(_table.c.ref == bindparam("ref")))
-_SELECT_REOPENINGS = Prepared(
+_SELECT_BY_REF = Decision.select().where(_table.c.ref == bindparam("ref"))
+_SELECT_REOPENINGS = (
     Decision.select().where(_table.c.again_of == bindparam("earlier")).order_by(_table.c.opened_at, _table.c.id)
 )
 _one = Decision.select_by_id()
-_LOCK_SHARED = Prepared(_one.with_for_update(read=True))
-_LOCK_EXCLUSIVE = Prepared(_one.with_for_update())
+_LOCK_SHARED = _one.with_for_update(read=True)
+_LOCK_EXCLUSIVE = _one.with_for_update()
 _SELECT_DECISIONS = {
-    (body, state): Prepared(
+    (body, state): (
         Decision.select()
         .where(*([_table.c.body == bindparam("body")] if body else []))
         .where(*([_table.c.state == bindparam("state")] if state else []))
@@ -45,24 +45,24 @@ _SELECT_DECISIONS = {
 }
 _newest_first = (_table.c.opened_at.desc(), _table.c.id.desc())
 _ids_in = select(_table.c.id).where(_table.c.team == bindparam("team"), among(_table.c.body)).order_by(*_newest_first)
-_SELECT_IDS = Prepared(_ids_in.where(IS_ON_RECORD))
-_SELECT_REMOVED = Prepared(
+_SELECT_IDS = _ids_in.where(IS_ON_RECORD)
+_SELECT_REMOVED = (
     Decision.select_with_removed()
     .where(_table.c.body == bindparam("body"), text("state = 'withdrawn'"), ~IS_ON_RECORD)
     .order_by(*_newest_first)
 )
 _all_titles = func.coalesce(_table.c.title_history, _table.c.title)
-_SELECT_TEXTS = Prepared(
+_SELECT_TEXTS = (
     select(_table.c.id, _table.c.ref, _all_titles, _table.c.text, _table.c.translated)
     .where(_table.c.team == bindparam("team"), among(_table.c.body), IS_ON_RECORD)
     .order_by(_table.c.opened_at.desc(), _table.c.id.desc())
 )
-_SELECT_UNSETTLED = Prepared(
+_SELECT_UNSETTLED = (
     Decision.select()
     .where(_table.c.body == bindparam("body"), text("unsettled"))
     .order_by(_table.c.opened_at.desc(), _table.c.id.desc())
 )
-_SET_UNSETTLED = Prepared(
+_SET_UNSETTLED = (
     update(_table)
     .where(
         _table.c.team == bindparam("by_team"),
@@ -71,20 +71,18 @@ _SET_UNSETTLED = Prepared(
     )
     .values(unsettled=bindparam("unsettled"))
 )
-_ADD_ELECTOR = Prepared(insert(_electors).values({c.name: bindparam(c.name) for c in _electors.c}).inline())
+_ADD_ELECTOR = insert(_electors).values({c.name: bindparam(c.name) for c in _electors.c}).inline()
 _of_decision = (_electors.c.team == bindparam("team"), _electors.c.decision == bindparam("decision"))
-_SELECT_ELECTORATE = Prepared(
-    select(_electors.c.seat, _electors.c.person).where(*_of_decision).order_by(_electors.c.seat)
-)
-_SELECT_SEATS = Prepared(
+_SELECT_ELECTORATE = select(_electors.c.seat, _electors.c.person).where(*_of_decision).order_by(_electors.c.seat)
+_SELECT_SEATS = (
     select(_electors.c.seat).where(*_of_decision, _electors.c.person == bindparam("person")).order_by(_electors.c.seat)
 )
-_SELECT_ELECTORS_IN_BODY = Prepared(
+_SELECT_ELECTORS_IN_BODY = (
     select(_electors.c.decision, _electors.c.seat, _electors.c.person, _table.c.departures)
     .join(_table, (_table.c.team == _electors.c.team) & (_table.c.id == _electors.c.decision))
     .where(_electors.c.team == bindparam("team"), _table.c.body == bindparam("body"), IS_ON_RECORD)
 )
-_ALLOCATE_NUMBER = Prepared(
+_ALLOCATE_NUMBER = Upsert(
     lambda insert: (
         insert(_counters)
         .values(team=bindparam("team"), body=bindparam("body"), year=bindparam("year"), last=1)
@@ -92,7 +90,7 @@ _ALLOCATE_NUMBER = Prepared(
         .returning(_counters.c.last)
     )
 )
-_SKIP_NUMBERS = Prepared(
+_SKIP_NUMBERS = (
     update(_counters)
     .where(*(_counters.c[name] == bindparam(f"by_{name}") for name in ("team", "body", "year")))
     .values(last=bindparam("last"))
@@ -104,10 +102,8 @@ ANY_KEY = "*"
 """In that event, stands for any body that is set up later, when no one can tell which were lost."""
 _events, _heads = table_of(t.Events).c, table_of(t.Heads).c
 _workspace_log = select(_heads.origin).where(_heads.team == bindparam("team"), _heads.body.is_(None))
-_SELECT_RESTORES = Prepared(
-    select(_events.bytes).where(
-        _events.team == bindparam("team"), _events.origin.in_(_workspace_log), _events.type == WORKSPACE_RESTORED
-    )
+_SELECT_RESTORES = select(_events.bytes).where(
+    _events.team == bindparam("team"), _events.origin.in_(_workspace_log), _events.type == WORKSPACE_RESTORED
 )
 
 

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from sqlalchemy import bindparam, func, select, update
 
 from storage import tables as t
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection
 from storage.facts import Decision, OutboxMessage, PersonKind
 from storage.message_keys import is_key_of
 from storage.message_kinds import list_kinds
@@ -21,21 +21,19 @@ REQUEST_KINDS = frozenset({*list_kinds(Request.PUTS_PROPOSAL), SIGNATURE_REQUEST
 
 _outbox, _people = map(t.table_of, (t.Outbox, t.People))
 _has_key = (_outbox.c.team == bindparam("by_team"), _outbox.c.key == bindparam("by_key"))
-_RECORD_DELIVERY = Prepared(
+_RECORD_DELIVERY = (
     update(_outbox).where(*_has_key, _outbox.c.delivered_at.is_(None)).values(delivered_at=bindparam("now"))
 )
-_RECORD_ASKING = Prepared(
-    update(_outbox).where(*_has_key, _outbox.c.asked_at.is_(None)).values(asked_at=bindparam("now"))
-)
-_SELECT_DELIVERED = Prepared(select(_outbox.c.delivered_at).where(*_has_key))
-_SELECT_OF_DECISION = Prepared(
+_RECORD_ASKING = update(_outbox).where(*_has_key, _outbox.c.asked_at.is_(None)).values(asked_at=bindparam("now"))
+_SELECT_DELIVERED = select(_outbox.c.delivered_at).where(*_has_key)
+_SELECT_OF_DECISION = (
     select(*_outbox.c["key", "kind", "to", "asked_at", "downtime_seconds"], _people.c.kind)
     .select_from(_outbox)
     .outerjoin(_people, (_people.c.team == _outbox.c.team) & (_people.c.id == _outbox.c.to))
     .where(_outbox.c.team == bindparam("by_team"), _outbox.c.decision == bindparam("by_decision"))
     .where(_outbox.c.asked_at.is_not(None))
 )
-_ADD_DOWNTIME = Prepared(
+_ADD_DOWNTIME = (
     update(_outbox)
     .where(*_has_key)
     .values(downtime_seconds=func.coalesce(_outbox.c.downtime_seconds, bindparam("none")) + bindparam("seconds"))

@@ -8,7 +8,7 @@ from datetime import date, datetime
 from sqlalchemy import bindparam, or_, select, text
 
 from storage import tables as t
-from storage.database.connection import Prepared
+from storage.database.connection import Upsert
 from storage.facts.acts import ASKING, REQUESTS
 from storage.facts.base import table_of
 from storage.facts.digests import Reminder, Shown, Standing, ToldLine
@@ -17,7 +17,7 @@ from storage.queries.next_check import NextCheckQueries
 _line_columns = tuple(name for name in ToldLine.field_names if name != "number")
 _r, _l, _outbox = table_of(Reminder).c, table_of(ToldLine).c, table_of(t.Outbox).c
 
-_INSERT_REMINDER = Prepared(
+_INSERT_REMINDER = Upsert(
     lambda insert: (
         insert(table_of(Reminder))
         .values({name: bindparam(name) for name in Reminder.field_names})
@@ -25,18 +25,18 @@ _INSERT_REMINDER = Prepared(
         .on_conflict_do_nothing(index_elements=["team", "body", "duty", "kind", "rung_on", "person"])
     )
 )
-_SELECT_REMINDERS = Prepared(
+_SELECT_REMINDERS = (
     Reminder.select()
     .where(_r.person == bindparam("person"), _r.day >= bindparam("first"), _r.day <= bindparam("last"))
     .order_by(_r.number)
 )
-_LOCK_MESSAGE = Prepared(
+_LOCK_MESSAGE = (
     select(_outbox.state, _outbox.data)
     .where(_outbox.team == bindparam("team"), _outbox.key == bindparam("key"))
     .with_for_update()
 )
 _PENDING = "pending"
-_INSERT_LINE = Prepared(
+_INSERT_LINE = Upsert(
     lambda insert: (
         insert(table_of(ToldLine))
         .values({name: bindparam(name) for name in _line_columns})
@@ -44,34 +44,28 @@ _INSERT_LINE = Prepared(
         .on_conflict_do_nothing(index_elements=["team", "person", "day", "body", "duty", "kind"])
     )
 )
-_SELECT_BODY_LINES = Prepared(
+_SELECT_BODY_LINES = (
     ToldLine.select()
     .where(_l.body == bindparam("body"), _l.day >= bindparam("owed_since"))
     .where(or_(_l.day >= bindparam("first"), _l.shown == Shown.OWED))
     .order_by(_l.day, _l.number)
 )
-_SELECT_SETTLED_LINES = Prepared(
+_SELECT_SETTLED_LINES = (
     ToldLine.select()
     .where(_l.person == bindparam("person"), _l.day >= bindparam("first"), _l.day <= bindparam("last"))
     .where(_l.shown == Shown.SETTLED)
     .order_by(_l.due, _l.number)
 )
-_SELECT_STATUS = Prepared(
-    select(_outbox.sent_ts, _outbox.leased_until, _outbox.attempts).where(
-        _outbox.team == bindparam("team"), _outbox.key == bindparam("key")
-    )
+_SELECT_STATUS = select(_outbox.sent_ts, _outbox.leased_until, _outbox.attempts).where(
+    _outbox.team == bindparam("team"), _outbox.key == bindparam("key")
 )
 
 
-_SELECT_READY_AT = Prepared(
-    select(_outbox.ready_at).where(_outbox.team == bindparam("team"), _outbox.key == bindparam("key"))
+_SELECT_READY_AT = select(_outbox.ready_at).where(_outbox.team == bindparam("team"), _outbox.key == bindparam("key"))
+_SELECT_REQUEST_DATA = select(_outbox.key, _outbox.data).where(
+    _outbox.team == bindparam("team"), _outbox.decision == bindparam("decision"), text(REQUESTS)
 )
-_SELECT_REQUEST_DATA = Prepared(
-    select(_outbox.key, _outbox.data).where(
-        _outbox.team == bindparam("team"), _outbox.decision == bindparam("decision"), text(REQUESTS)
-    )
-)
-_SELECT_SENT_REQUESTS = Prepared(
+_SELECT_SENT_REQUESTS = (
     select(_outbox.key, _outbox.sent_ts)
     .where(_outbox.team == bindparam("team"), _outbox.decision == bindparam("decision"), text(ASKING))
     .where(_outbox.to == bindparam("person"), _outbox.sent_ts != "")

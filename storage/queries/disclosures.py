@@ -4,16 +4,13 @@ from __future__ import annotations
 
 from sqlalchemy import bindparam
 
-from storage.database.connection import Prepared
 from storage.facts.base import table_of
 from storage.facts.disclosures import Disclosure
 from storage.queries.scope import TransactionScope
 
 _columns = table_of(Disclosure).c
-_SELECT_BY_BODY = Prepared(Disclosure.select().where(_columns.body == bindparam("body")).order_by(_columns.number))
-_SELECT_BY_INTEREST = Prepared(
-    Disclosure.select().where(_columns.interest == bindparam("interest")).order_by(_columns.number)
-)
+_SELECT_BY_BODY = Disclosure.select().where(_columns.body == bindparam("body")).order_by(_columns.number)
+_SELECT_BY_INTEREST = Disclosure.select().where(_columns.interest == bindparam("interest")).order_by(_columns.number)
 
 
 class DisclosureQueries(TransactionScope):

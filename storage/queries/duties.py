@@ -7,7 +7,6 @@ from typing import Any
 
 from sqlalchemy import bindparam, select, text
 
-from storage.database.connection import Prepared
 from storage.facts.base import table_of
 from storage.facts.duties import DutyDone
 from storage.facts.matters import Marked, SubGroup
@@ -16,31 +15,29 @@ from storage.facts.outcomes import Meeting
 from storage.queries.scope import TransactionScope
 
 _d, _s = table_of(DutyDone).c, table_of(Sitting).c
-_SELECT_DONE = Prepared(
+_SELECT_DONE = (
     DutyDone.select()
     .where(_d.body == bindparam("body"), _d.due_on >= bindparam("since"), _d.undone_at.is_(None))
     .order_by(_d.due_on, _d.number)
 )
-_SELECT_DONE_KEYS = Prepared(
-    select(_d.key).where(_d.team == bindparam("team"), _d.body == bindparam("body"), text("undone_at IS NULL"))
+_SELECT_DONE_KEYS = select(_d.key).where(
+    _d.team == bindparam("team"), _d.body == bindparam("body"), text("undone_at IS NULL")
 )
 _a = table_of(ActionPoint).c
-_SELECT_OPEN_ACTIONS = Prepared(
+_SELECT_OPEN_ACTIONS = (
     ActionPoint.select()
     .where(_a.body == bindparam("body"), _a.done_at.is_(None), _a.removed_at.is_(None))
     .order_by(_a.due, _a.id)
 )
 _m, _g = table_of(Marked).c, table_of(SubGroup).c
-_SELECT_OPEN_MARKS = Prepared(
-    Marked.select().where(_m.body == bindparam("body"), _m.closed_at.is_(None)).order_by(_m.at, _m.id)
-)
-_SELECT_GROUPS = Prepared(
+_SELECT_OPEN_MARKS = Marked.select().where(_m.body == bindparam("body"), _m.closed_at.is_(None)).order_by(_m.at, _m.id)
+_SELECT_GROUPS = (
     SubGroup.select().where(_g.body == bindparam("body"), _g.ended_at.is_(None)).order_by(_g.ends_on, _g.id)
 )
 _earlier = select(table_of(Meeting).c.id).where(
     table_of(Meeting).c.team == _s.team, table_of(Meeting).c.id == _s.meeting, table_of(Meeting).c.earlier.is_not(None)
 )
-_SELECT_SITTINGS = Prepared(Sitting.select().where(_s.body == bindparam("body"), ~_earlier.exists()))
+_SELECT_SITTINGS = Sitting.select().where(_s.body == bindparam("body"), ~_earlier.exists())
 
 
 class DutyQueries(TransactionScope):

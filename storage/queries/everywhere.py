@@ -5,34 +5,29 @@ from __future__ import annotations
 from sqlalchemy import bindparam, func, select, text, update
 
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.facts.base import columns_of, table_of
 from storage.facts.decisions import Body, Decision
 
 _decision = table_of(Decision).c
 _open = select(*Decision.select().selected_columns).where(text("state = 'open'"))
-DUE = Prepared(
-    _open.where(_decision.closes_at <= bindparam("now")).order_by(_decision.closes_at, _decision.team, _decision.id)
+DUE = _open.where(_decision.closes_at <= bindparam("now")).order_by(_decision.closes_at, _decision.team, _decision.id)
+OVERDUE = select(func.count(), func.min(_decision.closes_at, type_=_decision.closes_at.type)).where(
+    text("state = 'open'"), _decision.closes_at <= bindparam("now", type_=_decision.closes_at.type)
 )
-OVERDUE = Prepared(
-    select(func.count(), func.min(_decision.closes_at, type_=_decision.closes_at.type)).where(
-        text("state = 'open'"), _decision.closes_at <= bindparam("now", type_=_decision.closes_at.type)
-    )
-)
-OPEN = Prepared(_open.order_by(_decision.closes_at, _decision.team, _decision.id))
-AWAITING_VETO = Prepared(
+OPEN = _open.order_by(_decision.closes_at, _decision.team, _decision.id)
+AWAITING_VETO = (
     select(*Decision.select().selected_columns)
     .where(text("unsettled"), _decision.veto_until.is_not(None), _decision.unopposed_at.is_(None))
     .order_by(_decision.team, _decision.id)
 )
-BODIES = Prepared(select(*columns_of(Body)).order_by(table_of(Body).c.team, table_of(Body).c.key))
+BODIES = select(*columns_of(Body)).order_by(table_of(Body).c.team, table_of(Body).c.key)
 _office = table_of(t.Offices).c
-BUSY_OFFICERS = Prepared(
+BUSY_OFFICERS = (
     select(_office.team, _office.person)
     .group_by(_office.team, _office.person)
     .having(func.count(_office.body.distinct()) > bindparam("bodies"))
 )
-LAST_BACKUP = Prepared(select(table_of(t.Instance).c.backed_up_at))
-PING = Prepared(update(table_of(t.Instance)).values(clock=bindparam("at")))
-DEMO_OFFSET = Prepared(select(table_of(t.Instance).c.demo_offset))
-SAVE_DEMO_OFFSET = Prepared(update(table_of(t.Instance)).values(demo_offset=bindparam("seconds")))
+LAST_BACKUP = select(table_of(t.Instance).c.backed_up_at)
+PING = update(table_of(t.Instance)).values(clock=bindparam("at"))
+DEMO_OFFSET = select(table_of(t.Instance).c.demo_offset)
+SAVE_DEMO_OFFSET = update(table_of(t.Instance)).values(demo_offset=bindparam("seconds"))

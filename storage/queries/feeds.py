@@ -9,7 +9,7 @@ from typing import NamedTuple
 from sqlalchemy import bindparam, select
 
 from storage.database.batch_reads import among, listed
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection, Sql
 from storage.facts import Consent, OutboxMessage
 from storage.facts.around_meetings import Moving
 from storage.facts.base import Fact, columns_of, table_of
@@ -23,43 +23,41 @@ from storage.queries.claiming import find_message
 from storage.queries.outcomes import OutcomeQueries
 
 _f = table_of(Feed).c
-_SELECT_ACTIVE_FEEDS = Prepared(
+_SELECT_ACTIVE_FEEDS = (
     Feed.select().where(_f.person == bindparam("person"), _f.ended_at.is_(None)).order_by(_f.made_at, _f.id)
 )
 _i = table_of(Issued).c
-_SELECT_ISSUED = Prepared(
+_SELECT_ISSUED = (
     Issued.select()
     .where(_i.body == bindparam("body"), _i.document == bindparam("document"), _i.about == bindparam("about"))
     .order_by(_i.at, _i.id)
 )
-_SELECT_ALL_ISSUED = Prepared(Issued.select().where(_i.body == bindparam("body")).order_by(_i.at, _i.id))
-_SELECT_TREES = Prepared(
+_SELECT_ALL_ISSUED = Issued.select().where(_i.body == bindparam("body")).order_by(_i.at, _i.id)
+_SELECT_TREES = (
     select(_i.tree).distinct().where(_i.team == bindparam("team"), _i.body == bindparam("body")).order_by(_i.tree)
 )
 _l = table_of(Letterhead).c
-_SELECT_LETTERHEAD = Prepared(Letterhead.select().where(_l.body == bindparam("body"), _l.ended_at.is_(None)))
+_SELECT_LETTERHEAD = Letterhead.select().where(_l.body == bindparam("body"), _l.ended_at.is_(None))
 _m = table_of(Meeting).c
 
 
-def _select_for_body(model: type[Fact]) -> Prepared:
+def _select_for_body(model: type[Fact]) -> Sql:
     """Build a query for the rows that belong to any meeting of a body."""
     c = table_of(model).c
-    return Prepared(
-        model.select().where(c.meeting.in_(select(_m.id).where(_m.team == c.team, _m.body == bindparam("body"))))
-    )
+    return model.select().where(c.meeting.in_(select(_m.id).where(_m.team == c.team, _m.body == bindparam("body"))))
 
 
 _SELECT_MOVINGS, _SELECT_AGREEMENTS = _select_for_body(Moving), _select_for_body(Agreement)
 _o = outbox.TABLE.c
-_SELECT_PENDING = Prepared(
-    select(_o.id).where(_o.team == bindparam("team"), _o.key == bindparam("key"), _o.state == outbox.PENDING)
+_SELECT_PENDING = select(_o.id).where(
+    _o.team == bindparam("team"), _o.key == bindparam("key"), _o.state == outbox.PENDING
 )
-_SELECT_SUMMARIES = Prepared(
+_SELECT_SUMMARIES = (
     select(_o.key, _o.kind, _o.to, _o.data, _o.sent_channel, _o.state)
     .where(_o.team == bindparam("team"), _o.body == bindparam("body"), among(_o.to, "people"), among(_o.kind, "kinds"))
     .order_by(_o.number)
 )
-_SELECT_ANY_FEED = Prepared(select(*columns_of(Feed)).where(_f.id == bindparam("feed")))
+_SELECT_ANY_FEED = select(*columns_of(Feed)).where(_f.id == bindparam("feed"))
 
 
 class MessageSummary(NamedTuple):

@@ -26,7 +26,7 @@ from storage import tables as t
 from storage.canonical import moment
 from storage.columns import Instant
 from storage.database.batch_reads import among, listed
-from storage.database.connection import Cursor, DbConnection, Prepared
+from storage.database.connection import Cursor, DbConnection, Sql, build_sql, compile_sql
 from storage.queries.coverage import FINGERPRINTED, WORKING_COLUMNS
 
 Row = tuple[Any, ...]
@@ -36,14 +36,12 @@ BACKLOG = ""
 _table = t.table_of(t.Fingerprints)
 _f = _table.c
 _this = (_f.team == bindparam("by_team"), _f.source == bindparam("by_source"), _f.key == bindparam("by_key"))
-_FIND = Prepared(
-    select(_f.key, _f.salt, _f.digest).where(
-        _f.team == bindparam("team"), _f.source == bindparam("source"), among(_f.key)
-    )
+_FIND = select(_f.key, _f.salt, _f.digest).where(
+    _f.team == bindparam("team"), _f.source == bindparam("source"), among(_f.key)
 )
-_ADD = Prepared(insert(_table).values({column.name: bindparam(column.name) for column in _f}).inline())
-_REPLACE = Prepared(update(_table).where(*_this).values(salt=bindparam("salt"), digest=bindparam("digest")))
-DELETE = Prepared(delete(_table).where(*_this))
+_ADD = insert(_table).values({column.name: bindparam(column.name) for column in _f}).inline()
+_REPLACE = update(_table).where(*_this).values(salt=bindparam("salt"), digest=bindparam("digest"))
+DELETE = delete(_table).where(*_this)
 
 
 class Layout:
@@ -58,7 +56,7 @@ class Layout:
         self._key_positions = [self.names.index(column.name) for column in self.key_columns]
         self._defaults = [_default(column) for column in covered]
         same_key = (column == bindparam(column.name) for column in self.table.primary_key)
-        self.lock_row = Prepared(select(*self.columns).where(*same_key).with_for_update(key_share=True))
+        self.lock_row = select(*self.columns).where(*same_key).with_for_update(key_share=True)
 
     def key_values(self, row: Row) -> dict[str, Any]:
         return {self.names[position]: row[position] for position in self._key_positions}
@@ -118,8 +116,8 @@ def has_backlog(link: DbConnection, team: str) -> bool:
 class _Plan:
     """A write, rewritten to show the rows it changes. `before` is None for an insert that cannot replace a row."""
 
-    before: Prepared | None
-    write: Prepared
+    before: Sql | None
+    write: Sql
     is_delete: bool
     is_upsert: bool
 
@@ -129,15 +127,15 @@ _DIALECTS: dict[str, Dialect] = {}
 
 
 @lru_cache(maxsize=1024)
-def _plan(statement: Prepared, dialect: Dialect, layout: Layout) -> _Plan:
-    built: Any = statement.built(dialect)
-    is_upsert = "DO UPDATE" in statement.ready(dialect).sql
+def _plan(statement: Sql, dialect: Dialect, layout: Layout) -> _Plan:
+    built: Any = build_sql(statement, dialect)
+    is_upsert = "DO UPDATE" in compile_sql(statement, dialect).sql
     if built.is_insert:
         before = layout.lock_row if is_upsert else None
     else:
-        before = Prepared(select(*layout.columns).where(built.whereclause).with_for_update(key_share=True))
+        before = select(*layout.columns).where(built.whereclause).with_for_update(key_share=True)
     write: ClauseElement = built.returning(*layout.columns)
-    return _Plan(before, Prepared(write), built.is_delete, is_upsert)
+    return _Plan(before, write, built.is_delete, is_upsert)
 
 
 @dataclass(slots=True)
@@ -173,7 +171,7 @@ class RowTracker:
         self._changes: dict[str, dict[str, _Change]] = {}
         self._adopted: set[tuple[str, str]] = set()
 
-    def write(self, table: str, statement: Prepared, values: dict[str, Any]) -> Cursor:
+    def write(self, table: str, statement: Sql, values: dict[str, Any]) -> Cursor:
         """Execute a write, and remember each row before and after it."""
         layout, dialect = layout_of(table), _DIALECTS.setdefault(self._link.dialect.name, self._link.dialect)
         plan, changes = _plan(statement, dialect, layout), self._changes.setdefault(table, {})
@@ -182,7 +180,7 @@ class RowTracker:
             # A fingerprint that is already there without its row is left from a deletion by hand, not from a race.
             key = format_key(values[column.name] for column in layout.key_columns)
             may_race = not find_salts(self._link, self._team, table, [key])
-        for row in self._execute(layout, plan.before, values) if plan.before else ():
+        for row in self._execute(layout, plan.before, values) if plan.before is not None else ():
             changes.setdefault(layout.key(row), _Change(row, row))
         written = self._execute(layout, plan.write, values)
         for row in written:
@@ -245,6 +243,6 @@ class RowTracker:
         entry = {"added": sorted(added), "earlier": earlier, "removed": sorted(removed)}
         return {name: value for name, value in entry.items() if value}
 
-    def _execute(self, layout: Layout, statement: Prepared, values: dict[str, Any]) -> list[Row]:
-        rows = self._link.execute(statement.ready(self._link.dialect), values).fetchall()
-        return layout.lock_row.ready(self._link.dialect).read_all(rows)
+    def _execute(self, layout: Layout, statement: Sql, values: dict[str, Any]) -> list[Row]:
+        rows = self._link.execute(compile_sql(statement, self._link.dialect), values).fetchall()
+        return compile_sql(layout.lock_row, self._link.dialect).read_all(rows)

@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from sqlalchemy import bindparam, select, update
 
 from storage import tables as t
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection
 from storage.facts import PersonKind
 from storage.facts.base import table_of
 from storage.facts.decisions import Decision
@@ -22,9 +22,9 @@ MIN_DOWNTIME = timedelta(minutes=5)
 """Anything shorter is a restart, a reconnection or a busy server."""
 
 _instance, _electors, _people = map(table_of, (t.Instance, t.Electors, t.People))
-_LOCK_HEARTBEAT = Prepared(select(_instance.c.heartbeat_at, _instance.c.disconnected_at).with_for_update())
-_STORE_HEARTBEAT = Prepared(update(_instance).values(heartbeat_at=bindparam("at"), disconnected_at=bindparam("since")))
-_SELECT_ELECTOR_KINDS = Prepared(
+_LOCK_HEARTBEAT = select(_instance.c.heartbeat_at, _instance.c.disconnected_at).with_for_update()
+_STORE_HEARTBEAT = update(_instance).values(heartbeat_at=bindparam("at"), disconnected_at=bindparam("since"))
+_SELECT_ELECTOR_KINDS = (
     select(_people.c.kind)
     .select_from(_electors)
     .outerjoin(_people, (_people.c.team == _electors.c.team) & (_people.c.id == _electors.c.person))

@@ -12,7 +12,7 @@ from sqlalchemy import bindparam, delete, insert, select
 
 from bot.rules.facts.findings import Refusal
 from storage import tables as t
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection
 from storage.facts import Act
 
 C = TypeVar("C")
@@ -21,15 +21,11 @@ REJECTIONS = ("Refusal", "FieldErrors")
 _table = t.table_of(t.Inbox)
 _RESULT_CLASSES: dict[str, type] = {}
 
-_FIND = Prepared(
-    select(_table.c.answer_type, _table.c.answer).where(
-        _table.c.team == bindparam("team"), _table.c.request == bindparam("request")
-    )
+_FIND = select(_table.c.answer_type, _table.c.answer).where(
+    _table.c.team == bindparam("team"), _table.c.request == bindparam("request")
 )
-_DELETE = Prepared(
-    delete(_table).where(_table.c.team == bindparam("by_team"), _table.c.request == bindparam("by_request"))
-)
-_INSERT = Prepared(insert(_table).values({c.name: bindparam(c.name) for c in _table.c}))
+_DELETE = delete(_table).where(_table.c.team == bindparam("by_team"), _table.c.request == bindparam("by_request"))
+_INSERT = insert(_table).values({c.name: bindparam(c.name) for c in _table.c})
 
 
 @dataclass(frozen=True, slots=True)

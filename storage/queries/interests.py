@@ -10,7 +10,7 @@ from sqlalchemy import bindparam, insert, select
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import Confirms
 from storage import tables as t
-from storage.database.connection import Prepared
+from storage.database.connection import Upsert
 from storage.facts.base import table_of
 from storage.facts.interests import Confirmation, Interest, InterestEnd, ItemConflict, Round
 from storage.queries.log import AuditLogQueries
@@ -20,10 +20,10 @@ _i, _r, _c = table_of(Interest).c, table_of(Round).c, table_of(Confirmation).c
 _asked, _events, _heads = map(table_of, (t.Asked, t.Events, t.Heads))
 
 _one = Interest.select().where(_i.id == bindparam("by"))
-_LOCK_INTEREST = Prepared(_one.with_for_update())
+_LOCK_INTEREST = _one.with_for_update()
 _is_current = (_i.body == bindparam("body"), _i.ended == InterestEnd.STANDS)
 _SELECT_CURRENT = {
-    person: Prepared(
+    person: (
         Interest.select()
         .where(*_is_current)
         .where(*([_i.person == bindparam("person")] if person else []))
@@ -31,14 +31,12 @@ _SELECT_CURRENT = {
     )
     for person in (False, True)
 }
-_SELECT_ALL = Prepared(Interest.select().where(_i.body == bindparam("body")).order_by(_i.number))
-_SELECT_ENDED = Prepared(
-    Interest.select().where(_i.body == bindparam("body"), _i.ended == InterestEnd.ENDED).order_by(_i.number)
-)
-_SELECT_LATEST_ROUND = Prepared(
+_SELECT_ALL = Interest.select().where(_i.body == bindparam("body")).order_by(_i.number)
+_SELECT_ENDED = Interest.select().where(_i.body == bindparam("body"), _i.ended == InterestEnd.ENDED).order_by(_i.number)
+_SELECT_LATEST_ROUND = (
     Round.select().where(_r.body == bindparam("body"), _r.confirms == bindparam("confirms")).order_by(_r.due_on.desc())
 )
-_ADD_ROUND = Prepared(
+_ADD_ROUND = Upsert(
     lambda insert: (
         insert(table_of(Round))
         .values({n: bindparam(n) for n in Round.field_names})
@@ -46,24 +44,24 @@ _ADD_ROUND = Prepared(
         .on_conflict_do_nothing(index_elements=["team", "body", "confirms", "due_on"])
     )
 )
-_INSERT_ASKED = Prepared(insert(_asked).values({c.name: bindparam(c.name) for c in _asked.c}).inline())
-_SELECT_ASKED = Prepared(
+_INSERT_ASKED = insert(_asked).values({c.name: bindparam(c.name) for c in _asked.c}).inline()
+_SELECT_ASKED = (
     select(_asked.c.person)
     .where(_asked.c.team == bindparam("team"), _asked.c.round == bindparam("round"))
     .order_by(_asked.c.person)
 )
-_SELECT_MEETING_CONFLICTS = Prepared(
+_SELECT_MEETING_CONFLICTS = (
     ItemConflict.select()
     .where(table_of(ItemConflict).c.meeting == bindparam("meeting"))
     .order_by(table_of(ItemConflict).c.number)
 )
-_SELECT_BODY_CONFLICTS = Prepared(
+_SELECT_BODY_CONFLICTS = (
     ItemConflict.select()
     .where(table_of(ItemConflict).c.body == bindparam("body"))
     .order_by(table_of(ItemConflict).c.number)
 )
 _SELECT_CONFIRMATIONS = {
-    asked: Prepared(
+    asked: (
         Confirmation.select()
         .where(_c.body == bindparam("body"))
         .where(*([_c.round == bindparam("asked")] if asked else []))
@@ -72,7 +70,7 @@ _SELECT_CONFIRMATIONS = {
     for asked in (False, True)
 }
 _adoption = _events.alias()
-_SELECT_FIRST_ADOPTION = Prepared(
+_SELECT_FIRST_ADOPTION = (
     select(_events.c.at)
     .join(_heads, (_heads.c.team == _events.c.team) & (_heads.c.origin == _events.c.origin))
     .where(

@@ -9,7 +9,7 @@ from typing import TypeVar
 from sqlalchemy import bindparam, insert, select, update
 
 from storage import tables as t
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection
 from storage.facts.limits import RecentEdits, TokenBucket
 
 R = TypeVar("R")
@@ -17,13 +17,13 @@ _MAX_BUCKETS_USED = 4
 """Overlapping claims never leave so large a debt. It was counted before the clock went back, and is ignored."""
 _counts, _rate = t.table_of(t.EditCounts), t.table_of(t.SendRate)
 _of_team = _counts.c.team == bindparam("by_team")
-_LOCK_EDITS = Prepared(select(_counts.c.recent).where(_of_team).with_for_update())
-_INSERT_EDITS = Prepared(insert(_counts).values(team=bindparam("by_team"), recent=bindparam("recent")))
-_UPDATE_EDITS = Prepared(update(_counts).where(_of_team).values(recent=bindparam("recent")))
-_SELECT_FULL_AT = Prepared(select(_rate.c.full_at))
-_LOCK_FULL_AT = Prepared(select(_rate.c.full_at).with_for_update())
-_INSERT_FULL_AT = Prepared(insert(_rate).values(id=1, full_at=bindparam("full_at")))
-_UPDATE_FULL_AT = Prepared(update(_rate).values(full_at=bindparam("full_at")))
+_LOCK_EDITS = select(_counts.c.recent).where(_of_team).with_for_update()
+_INSERT_EDITS = insert(_counts).values(team=bindparam("by_team"), recent=bindparam("recent"))
+_UPDATE_EDITS = update(_counts).where(_of_team).values(recent=bindparam("recent"))
+_SELECT_FULL_AT = select(_rate.c.full_at)
+_LOCK_FULL_AT = select(_rate.c.full_at).with_for_update()
+_INSERT_FULL_AT = insert(_rate).values(id=1, full_at=bindparam("full_at"))
+_UPDATE_FULL_AT = update(_rate).values(full_at=bindparam("full_at"))
 
 
 class NoTokensError(Exception):

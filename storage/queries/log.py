@@ -15,7 +15,7 @@ from sqlalchemy import bindparam, func, insert, or_, select, text, update
 
 from storage import tables as t
 from storage.canonical import encode, moment, plain
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection, Upsert
 from storage.database.failures import FrozenError
 from storage.facts import AuditEvent
 from storage.facts.acts import STORES_MINUTES
@@ -46,17 +46,15 @@ _PASSES_HOLD = (
 _events, _heads, _texts, _instance = map(table_of, (t.Events, t.Heads, t.Texts, t.Instance))
 
 _of_log = (_heads.c.team == bindparam("team"), _heads.c.origin == bindparam("origin"))
-_READ_HEAD = Prepared(select(_heads.c.size, _heads.c.leaf).where(*_of_log))
-_LOCK_HEAD = Prepared(
-    select(_heads.c.size, _heads.c.leaf, _heads.c.at, _heads.c.lost_since).where(*_of_log).with_for_update()
-)
-_READ_LOST_SINCE = Prepared(select(_heads.c.lost_since).where(*_of_log))
-_FREEZE = Prepared(
+_READ_HEAD = select(_heads.c.size, _heads.c.leaf).where(*_of_log)
+_LOCK_HEAD = select(_heads.c.size, _heads.c.leaf, _heads.c.at, _heads.c.lost_since).where(*_of_log).with_for_update()
+_READ_LOST_SINCE = select(_heads.c.lost_since).where(*_of_log)
+_FREEZE = (
     update(_heads)
     .where(_heads.c.team == bindparam("by_team"), _heads.c.origin == bindparam("by_origin"))
     .values(lost_since=bindparam("since"))
 )
-_CREATE_HEAD = Prepared(
+_CREATE_HEAD = Upsert(
     lambda insert: (
         insert(_heads)
         .values({name: bindparam(name) for name in ("team", "origin", "body", "size", "leaf", "at")})
@@ -64,26 +62,26 @@ _CREATE_HEAD = Prepared(
         .on_conflict_do_nothing(index_elements=["team", "origin"])
     )
 )
-_ADVANCE_HEAD = Prepared(
+_ADVANCE_HEAD = (
     update(_heads)
     .where(_heads.c.team == bindparam("by_team"), _heads.c.origin == bindparam("by_origin"))
     .values(size=bindparam("size"), leaf=bindparam("leaf"), at=bindparam("at"))
 )
-_APPEND = Prepared(insert(_events).values({c.name: bindparam(c.name) for c in _events.c}).inline())
+_APPEND = insert(_events).values({c.name: bindparam(c.name) for c in _events.c}).inline()
 PAGE_SIZE = 1_000
 """Events or texts per query, so that a log of any length is read in constant memory."""
-_SELECT_EVENTS = Prepared(
+_SELECT_EVENTS = (
     AuditEvent.select()
     .where(_events.c.origin == bindparam("origin"), _events.c.seq > bindparam("after"))
     .order_by(_events.c.seq)
     .limit(bindparam("most"))
 )
-_SELECT_BY_TYPE = Prepared(
+_SELECT_BY_TYPE = (
     AuditEvent.select()
     .where(_events.c.origin == bindparam("origin"), _events.c.type == bindparam("type"))
     .order_by(_events.c.seq)
 )
-_SELECT_LAST_OR_EARLIER = Prepared(
+_SELECT_LAST_OR_EARLIER = (
     select(_events.c.at)
     .where(_events.c.team == bindparam("team"), _events.c.origin == bindparam("origin"))
     .where(or_(_events.c.type == bindparam("type"), _events.c.at < bindparam("since")))
@@ -99,31 +97,29 @@ _LAST_EARLIER = (
     .correlate(None)
     .scalar_subquery()
 )
-_SELECT_BY_TYPE_SINCE = Prepared(
+_SELECT_BY_TYPE_SINCE = (
     AuditEvent.select()
     .where(_events.c.team == bindparam("team"), _events.c.origin == bindparam("origin"))
     .where(_events.c.seq > func.coalesce(_LAST_EARLIER, -1), _events.c.type == bindparam("type"))
     .order_by(_events.c.seq)
 )
-_SELECT_STORED_MINUTES = Prepared(
+_SELECT_STORED_MINUTES = (
     AuditEvent.select().where(_events.c.origin == bindparam("origin"), text(STORES_MINUTES)).order_by(_events.c.seq)
 )
-_SELECT_SALTED_TEXT = Prepared(
-    select(_texts.c.salt, _texts.c.words).where(
-        _texts.c.team == bindparam("team"), _texts.c.commitment == bindparam("commitment")
-    )
+_SELECT_SALTED_TEXT = select(_texts.c.salt, _texts.c.words).where(
+    _texts.c.team == bindparam("team"), _texts.c.commitment == bindparam("commitment")
 )
-_COMMIT_TEXT = Prepared(insert(_texts).values({c.name: bindparam(c.name) for c in _texts.c}))
-_SELECT_TEXT = Prepared(
-    select(_texts.c.words).where(_texts.c.team == bindparam("team"), _texts.c.commitment == bindparam("commitment"))
+_COMMIT_TEXT = insert(_texts).values({c.name: bindparam(c.name) for c in _texts.c})
+_SELECT_TEXT = select(_texts.c.words).where(
+    _texts.c.team == bindparam("team"), _texts.c.commitment == bindparam("commitment")
 )
-_SELECT_TEXTS = Prepared(
+_SELECT_TEXTS = (
     select(_texts.c.commitment, _texts.c.salt, _texts.c.words)
     .where(_texts.c.team == bindparam("team"), _texts.c.commitment > bindparam("after"))
     .order_by(_texts.c.commitment)
     .limit(PAGE_SIZE)
 )
-_SELECT_INSTALLATION = Prepared(select(_instance.c.uuid))
+_SELECT_INSTALLATION = select(_instance.c.uuid)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

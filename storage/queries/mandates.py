@@ -8,7 +8,6 @@ from typing import Any
 from sqlalchemy import bindparam, select, text, update
 
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.facts.acting import Mandate, MandateKind, OfferState, ProxyInstruction, ProxyVote
 from storage.facts.base import table_of
 from storage.queries.ballots import parse_action_ts
@@ -18,36 +17,32 @@ _i = table_of(ProxyInstruction).c
 _m, _v, _bodies = table_of(Mandate).c, table_of(ProxyVote).c, table_of(t.Bodies)
 
 _is_active = text("state IN ('offered', 'accepted')")
-_SELECT_ACTIVE = Prepared(
-    Mandate.select().where(_m.body == bindparam("body"), _is_active).order_by(_m.seat, _m.rank, _m.number)
-)
-_SELECT_ALL = Prepared(Mandate.select().where(_m.body == bindparam("body")).order_by(_m.number))
-_SELECT_MEETING_PROXIES = Prepared(
+_SELECT_ACTIVE = Mandate.select().where(_m.body == bindparam("body"), _is_active).order_by(_m.seat, _m.rank, _m.number)
+_SELECT_ALL = Mandate.select().where(_m.body == bindparam("body")).order_by(_m.number)
+_SELECT_MEETING_PROXIES = (
     Mandate.select()
     .where(_m.body == bindparam("body"), text("kind = 'proxy'"), _m.meeting == bindparam("meeting"))
     .order_by(_m.number)
 )
-_SELECT_BY_PERSON = Prepared(
+_SELECT_BY_PERSON = (
     Mandate.select()
     .where((_m.person == bindparam("person")) | (_m.given_by == bindparam("person")), _is_active)
     .order_by(_m.body, _m.seat, _m.rank, _m.number)
 )
-_LOCK_BODY = Prepared(
+_LOCK_BODY = (
     select(_bodies.c.id)
     .where(_bodies.c.team == bindparam("team"), _bodies.c.id == bindparam("body"))
     .with_for_update(key_share=True)
 )
-_SELECT_LIVE_VOTES = Prepared(
-    ProxyVote.select().where(_v.decision == bindparam("decision"), text("live")).order_by(_v.number)
-)
-_SELECT_ALL_VOTES = Prepared(ProxyVote.select().where(_v.decision == bindparam("decision")).order_by(_v.number))
-_SELECT_INSTRUCTIONS = Prepared(ProxyInstruction.select().where(_i.meeting == bindparam("meeting")).order_by(_i.number))
-_END_VOTES = Prepared(
+_SELECT_LIVE_VOTES = ProxyVote.select().where(_v.decision == bindparam("decision"), text("live")).order_by(_v.number)
+_SELECT_ALL_VOTES = ProxyVote.select().where(_v.decision == bindparam("decision")).order_by(_v.number)
+_SELECT_INSTRUCTIONS = ProxyInstruction.select().where(_i.meeting == bindparam("meeting")).order_by(_i.number)
+_END_VOTES = (
     update(table_of(ProxyVote))
     .where(_v.team == bindparam("by_team"), _v.proxy == bindparam("by_proxy"), text("live"))
     .values(live=False, ended=bindparam("why"))
 )
-_MARK_VOTE = Prepared(
+_MARK_VOTE = (
     update(table_of(ProxyVote))
     .where(_v.team == bindparam("by_team"), _v.decision == bindparam("by_decision"), _v.id == bindparam("by_id"))
     .values(live=bindparam("live"), ended=bindparam("ended"))

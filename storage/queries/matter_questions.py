@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Any
 from sqlalchemy import bindparam, func, select
 
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.facts import AgendaItem, Decision
 from storage.facts.base import table_of
 from storage.facts.decisions import IS_ON_RECORD
@@ -22,19 +21,17 @@ _decisions, _items, _questions = table_of(Decision).c, table_of(AgendaItem).c, t
 _meetings = table_of(t.Meetings)
 _since = bindparam("since", type_=_decisions.opened_at.type)
 
-_SELECT_RECENT_DECISIONS = Prepared(
-    Decision.select().where(
-        _decisions.body == bindparam("body"),
-        func.coalesce(_decisions.closed_at, _decisions.closes_at, _decisions.opened_at) >= _since,
-        IS_ON_RECORD,
-    )
+_SELECT_RECENT_DECISIONS = Decision.select().where(
+    _decisions.body == bindparam("body"),
+    func.coalesce(_decisions.closed_at, _decisions.closes_at, _decisions.opened_at) >= _since,
+    IS_ON_RECORD,
 )
-_SELECT_RECENT_ITEMS = Prepared(
+_SELECT_RECENT_ITEMS = (
     AgendaItem.select()
     .join(_meetings, (_meetings.c.team == _items.team) & (_meetings.c.id == _items.meeting))
     .where(_meetings.c.body == bindparam("body"), _meetings.c.held_at >= _since)
 )
-_SELECT_QUESTIONS = Prepared(
+_SELECT_QUESTIONS = (
     MatterQuestion.select()
     .where(_questions.body == bindparam("body"), _questions.later == bindparam("later"))
     .order_by(_questions.typed_at, _questions.id)
@@ -44,7 +41,7 @@ _is_later_removed = (
     .where(_decisions.team == _questions.team, _decisions.id == _questions.later)
     .scalar_subquery()
 )
-_SELECT_OPEN_QUESTIONS = Prepared(
+_SELECT_OPEN_QUESTIONS = (
     MatterQuestion.select()
     .where(_questions.body == bindparam("body"), _questions.answered_at.is_(None), _is_later_removed.is_(None))
     .order_by(_questions.typed_at, _questions.id)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from sqlalchemy import bindparam, select, update
 
-from storage.database.connection import Prepared
 from storage.facts import AgendaItem, Conflict, Decision, InError, ItemConflict, MatterRuling
 from storage.facts.base import table_of
 from storage.facts.decisions import IS_ON_RECORD
@@ -15,30 +14,26 @@ _decisions, _items, _rulings = table_of(Decision), table_of(AgendaItem), table_o
 _conflicts, _item_conflicts = table_of(Conflict), table_of(ItemConflict)
 _matter = bindparam("matter", type_=_decisions.c.matter.type)
 
-_SELECT_DECISIONS = Prepared(Decision.select().where(_decisions.c.matter == _matter))
-_SELECT_MATTER = Prepared(
-    select(_decisions.c.matter).where(
-        _decisions.c.team == bindparam("team"), _decisions.c.id == bindparam("by"), _decisions.c.confidential.is_(None)
-    )
+_SELECT_DECISIONS = Decision.select().where(_decisions.c.matter == _matter)
+_SELECT_MATTER = select(_decisions.c.matter).where(
+    _decisions.c.team == bindparam("team"), _decisions.c.id == bindparam("by"), _decisions.c.confidential.is_(None)
 )
-_SELECT_ITEMS = Prepared(
-    AgendaItem.select().where(_items.c.matter == _matter).order_by(_items.c.proposed_at, _items.c.id)
-)
-_SELECT_CONFLICTS = Prepared(
+_SELECT_ITEMS = AgendaItem.select().where(_items.c.matter == _matter).order_by(_items.c.proposed_at, _items.c.id)
+_SELECT_CONFLICTS = (
     Conflict.select()
     .join(_decisions, (_decisions.c.team == _conflicts.c.team) & (_decisions.c.id == _conflicts.c.decision))
     .where(_decisions.c.matter == _matter)
     .where(IS_ON_RECORD | _conflicts.c.part.is_not(None))  # A ruling can refer to an interest borrowed from a part.
     .order_by(_conflicts.c.number)
 )
-_SELECT_ITEM_CONFLICTS = Prepared(
+_SELECT_ITEM_CONFLICTS = (
     ItemConflict.select()
     .join(_items, (_items.c.team == _item_conflicts.c.team) & (_items.c.id == _item_conflicts.c.item))
     .where(_items.c.matter == _matter, _item_conflicts.c.meeting == _items.c.meeting)
     .order_by(_item_conflicts.c.number)
 )
 _SELECT_DECLARED = tuple(
-    Prepared(
+    (
         select(occasions.c.matter)
         .join_from(entries, occasions, (occasions.c.team == entries.c.team) & (occasions.c.id == entries.c[key]))
         .where(entries.c.team == bindparam("team"), entries.c.declared_by == bindparam("declarer"))
@@ -46,12 +41,12 @@ _SELECT_DECLARED = tuple(
     )
     for entries, occasions, key in ((_conflicts, _decisions, "decision"), (_item_conflicts, _items, "item"))
 )
-_SELECT_INTEREST_RULINGS = Prepared(
+_SELECT_INTEREST_RULINGS = (
     MatterRuling.select().where(_rulings.c.interest == bindparam("interest")).order_by(_rulings.c.number)
 )
-_SELECT_RULINGS = Prepared(MatterRuling.select().where(_rulings.c.matter == _matter).order_by(_rulings.c.number))
+_SELECT_RULINGS = MatterRuling.select().where(_rulings.c.matter == _matter).order_by(_rulings.c.number)
 _MERGES = tuple(
-    Prepared(
+    (
         update(table)
         .where(table.c.team == bindparam("by_team"), table.c.matter == bindparam("source"))
         .values(matter=bindparam("target"))

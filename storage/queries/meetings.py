@@ -11,7 +11,7 @@ from sqlalchemy import bindparam, or_, select, text
 
 from bot.rules.terms.titles import Title
 from storage import tables as t
-from storage.database.connection import Prepared
+from storage.database.connection import Sql
 from storage.facts import ActionPoint, AgendaItem, Agreement, Correction, Invitation, Meeting, Presence, Sitting, Tabled
 from storage.facts.base import Fact, columns_of, table_of
 from storage.facts.meeting_entries import MeetingEntry
@@ -21,17 +21,17 @@ from storage.queries.outcomes import OutcomeQueries
 _WithSittings = tuple[tuple[Meeting, ...], tuple[Sitting, ...]]
 
 
-def of_meeting(model: type[Fact], *order: str) -> Prepared:
+def of_meeting(model: type[Fact], *order: str) -> Sql:
     """Build a query for one meeting's rows, sorted by the named columns. It has the bind parameter `meeting`."""
     columns = table_of(model).c
     query = model.select().where(columns.meeting == bindparam("meeting"))
-    return Prepared(query.order_by(*(columns[name] for name in order)))
+    return query.order_by(*(columns[name] for name in order))
 
 
 _SELECT_ITEMS = of_meeting(AgendaItem, "place", "id")
 _SELECT_AGREEMENTS, _SELECT_PRESENCES = of_meeting(Agreement, "number"), of_meeting(Presence, "number")
 _p = table_of(Presence).c
-_SELECT_ATTENDANCE = Prepared(
+_SELECT_ATTENDANCE = (
     select(_p.seat, _p.person, _p.state, _p.correction)
     .where(_p.team == bindparam("team"), _p.meeting == bindparam("meeting"))
     .order_by(_p.number)
@@ -41,17 +41,15 @@ _tabled, _motion = table_of(Tabled).c, table_of(t.Decisions).c
 _is_removed = (
     select(_motion.is_removed).where(_motion.team == _tabled.team, _motion.id == _tabled.decision).scalar_subquery()
 )
-_SELECT_TABLED = Prepared(
+_SELECT_TABLED = (
     Tabled.select().where(_tabled.meeting == bindparam("meeting"), _is_removed.is_(None)).order_by(_tabled.decision)
 )
 _SELECT_CORRECTIONS = of_meeting(Correction, "number")
 _a = table_of(ActionPoint).c
-_SELECT_ACTIONS = Prepared(
-    ActionPoint.select().where(_a.body == bindparam("body")).order_by(_a.due, _a.entered_at, _a.id)
-)
+_SELECT_ACTIONS = ActionPoint.select().where(_a.body == bindparam("body")).order_by(_a.due, _a.entered_at, _a.id)
 _s = table_of(Sitting).c
-_SELECT_IN_STATE = Prepared(
-    select(_s.meeting).where(_s.team == bindparam("team"), _s.body == bindparam("body"), _s.state == bindparam("state"))
+_SELECT_IN_STATE = select(_s.meeting).where(
+    _s.team == bindparam("team"), _s.body == bindparam("body"), _s.state == bindparam("state")
 )
 LATELY = timedelta(days=400)
 _m = table_of(Meeting).c
@@ -64,10 +62,10 @@ _active = (
     .where(*_in_body, _not_cancelled)
     .order_by(_m.held_at, _m.id)
 )
-_SELECT_ACTIVE, _SELECT_ACTIVE_AFTER = Prepared(_active), Prepared(_active.where(_m.held_at > bindparam("after")))
+_SELECT_ACTIVE, _SELECT_ACTIVE_AFTER = (_active), _active.where(_m.held_at > bindparam("after"))
 _with_sitting = Meeting.select().add_columns(*columns_of(Sitting)).order_by(_m.held_at, _m.id)
 _ever_called = _with_sitting.outerjoin(table_of(Sitting), _same_meeting).where(*_in_body)
-_SELECT_EVER_CALLED = (Prepared(_ever_called),)
+_SELECT_EVER_CALLED = (_ever_called,)
 # These are two queries because an OR across the two tables would join every meeting that was ever held.
 _recent = _ever_called.where(_m.held_at > bindparam("after"))
 _old_unapproved = _with_sitting.join(table_of(Sitting), _same_meeting).where(
@@ -76,32 +74,26 @@ _old_unapproved = _with_sitting.join(table_of(Sitting), _same_meeting).where(
     _m.earlier.is_(None),
     _m.held_at <= bindparam("after"),
 )
-_SELECT_AT_HAND = Prepared(_old_unapproved), Prepared(_recent)
+_SELECT_AT_HAND = (_old_unapproved), _recent
 _unfinished = text("sittings.state IN ('called', 'sitting')")
 _SELECT_LIVE = (
-    Prepared(_old_unapproved.where(_unfinished)),
-    Prepared(_recent.where(or_(_s.state.is_(None), _unfinished, _m.held_at > bindparam("now")))),
+    _old_unapproved.where(_unfinished),
+    _recent.where(or_(_s.state.is_(None), _unfinished, _m.held_at > bindparam("now"))),
 )
-_LOCK_MEETING = Prepared(Meeting.select().where(table_of(Meeting).c.id == bindparam("by")).with_for_update())
-_SELECT_DEFERRED_ITEMS = Prepared(
-    AgendaItem.select().where(
-        table_of(AgendaItem).c.body == bindparam("body"), table_of(AgendaItem).c.deferred_until >= bindparam("day")
-    )
+_LOCK_MEETING = Meeting.select().where(table_of(Meeting).c.id == bindparam("by")).with_for_update()
+_SELECT_DEFERRED_ITEMS = AgendaItem.select().where(
+    table_of(AgendaItem).c.body == bindparam("body"), table_of(AgendaItem).c.deferred_until >= bindparam("day")
 )
-_SELECT_ITEMS_LACKING_AUTHORITY = Prepared(
-    AgendaItem.select().where(
-        table_of(AgendaItem).c.body == bindparam("body"), table_of(AgendaItem).c.authority_seat.is_not(None)
-    )
+_SELECT_ITEMS_LACKING_AUTHORITY = AgendaItem.select().where(
+    table_of(AgendaItem).c.body == bindparam("body"), table_of(AgendaItem).c.authority_seat.is_not(None)
 )
-_SELECT_TASK_ITEMS = Prepared(
+_SELECT_TASK_ITEMS = (
     AgendaItem.select()
     .where(table_of(AgendaItem).c.body == bindparam("body"), table_of(AgendaItem).c.task.is_not(None))
     .order_by(table_of(AgendaItem).c.proposed_at, table_of(AgendaItem).c.id)
 )
-_SELECT_CONFIDENTIAL_ITEMS = Prepared(
-    AgendaItem.select().where(
-        table_of(AgendaItem).c.body == bindparam("body"), table_of(AgendaItem).c.confidential.is_not(None)
-    )
+_SELECT_CONFIDENTIAL_ITEMS = AgendaItem.select().where(
+    table_of(AgendaItem).c.body == bindparam("body"), table_of(AgendaItem).c.confidential.is_not(None)
 )
 
 
@@ -162,7 +154,7 @@ class MeetingQueries(OutcomeQueries):
         """Return at least the meetings at hand that are unfinished or in the future. Most are neither."""
         return self._listed.get((_SELECT_AT_HAND, body)) or self._read_with_sittings(_SELECT_LIVE, body, now=self.now())
 
-    def _read_with_sittings(self, queries: tuple[Prepared, ...], body: str, **values: object) -> _WithSittings:
+    def _read_with_sittings(self, queries: tuple[Sql, ...], body: str, **values: object) -> _WithSittings:
         if (known := self._listed.get((queries, body))) is None:
             values |= {"team": self.team, "body": body, "after": self.now() - LATELY}
             rows, split = (

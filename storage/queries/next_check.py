@@ -8,18 +8,18 @@ from typing import Any
 from sqlalchemy import bindparam, func, or_, select, text, update
 
 from storage import tables as t
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection
 from storage.queries.log import AuditLogQueries
 
 _heads = t.table_of(t.Heads)
 _BODY_KEY = (_heads.c.team, _heads.c.body)
-_PLANNED = Prepared(
+_PLANNED = (
     select(*_BODY_KEY)
     .where(text("body IS NOT NULL"), _heads.c.look_at <= bindparam("now"))
     .order_by(_heads.c.look_at)
     .limit(bindparam("most"))
 )
-_MOVED = Prepared(
+_MOVED = (
     select(*_BODY_KEY)
     .where(
         text("body IS NOT NULL AND size > seen_size"),
@@ -28,23 +28,21 @@ _MOVED = Prepared(
     .order_by(_heads.c.seen_at)
     .limit(bindparam("most"))
 )
-_TOO_FAR = Prepared(
+_TOO_FAR = (
     select(*_BODY_KEY).where(text("body IS NOT NULL"), _heads.c.look_at > bindparam("far")).limit(bindparam("most"))
 )
-_SELECT_NEXT_CHECK = Prepared(
-    select(func.min(_heads.c.look_at, type_=_heads.c.look_at.type)).where(
-        text("body IS NOT NULL"), _heads.c.look_at > bindparam("now")
-    )
+_SELECT_NEXT_CHECK = select(func.min(_heads.c.look_at, type_=_heads.c.look_at.type)).where(
+    text("body IS NOT NULL"), _heads.c.look_at > bindparam("now")
 )
 _this_log = (_heads.c.team == bindparam("by_team"), _heads.c.origin == bindparam("by_origin"))
-_SELECT_LAST_CHECK = Prepared(select(_heads.c.size, _heads.c.seen_at).where(*_this_log))
-_SELECT_UPGRADED_AT = Prepared(select(_heads.c.upgraded_at).where(*_this_log))
-_RECORD_CHECK = Prepared(
+_SELECT_LAST_CHECK = select(_heads.c.size, _heads.c.seen_at).where(*_this_log)
+_SELECT_UPGRADED_AT = select(_heads.c.upgraded_at).where(*_this_log)
+_RECORD_CHECK = (
     update(_heads)
     .where(*_this_log, _heads.c.seen_size <= bindparam("by_size"))
     .values(seen_size=bindparam("seen_size"), seen_at=bindparam("seen_at"), look_at=bindparam("look_at"))
 )
-_POSTPONE_CHECK = Prepared(
+_POSTPONE_CHECK = (
     update(_heads).where(*_this_log).values(seen_size=bindparam("seen_size"), look_at=bindparam("look_at"))
 )
 MAX_PLAN_AHEAD = timedelta(hours=25)

@@ -4,18 +4,15 @@ from __future__ import annotations
 
 from sqlalchemy import bindparam, delete
 
-from storage.database.connection import Prepared
 from storage.facts.base import table_of
 from storage.facts.note_drafts import NoteDraft
 from storage.queries.around_meetings import MeetingDetailQueries
 
 _d = table_of(NoteDraft).c
-_SELECT = Prepared(NoteDraft.select().where(_d.person == bindparam("person")).order_by(_d.meeting, _d.item))
-_SELECT_AT = Prepared(
-    NoteDraft.select().where(_d.meeting == bindparam("meeting")).order_by(_d.stamp, _d.person, _d.item)
-)
-_DELETE = Prepared(
-    delete(table_of(NoteDraft)).where(*(_d[name] == bindparam(name) for name in ("team", "person", "meeting", "item")))
+_SELECT = NoteDraft.select().where(_d.person == bindparam("person")).order_by(_d.meeting, _d.item)
+_SELECT_AT = NoteDraft.select().where(_d.meeting == bindparam("meeting")).order_by(_d.stamp, _d.person, _d.item)
+_DELETE = delete(table_of(NoteDraft)).where(
+    *(_d[name] == bindparam(name) for name in ("team", "person", "meeting", "item"))
 )
 
 

@@ -8,7 +8,6 @@ from sqlalchemy import bindparam, select, text, union_all
 
 from bot.rules.facts.record import Ruling
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.facts import Conflict, Decision, LodgedProxy, Nomination, OfferState
 from storage.facts.base import table_of
 from storage.facts.decisions import IS_ON_RECORD, CastBallotFact
@@ -18,36 +17,32 @@ _mandates, _actions = table_of(t.Mandates), table_of(t.ActionPoints)
 _c, _n, _p = table_of(Conflict).c, table_of(Nomination).c, table_of(LodgedProxy).c
 
 _ON_DECISIONS = Conflict.select().where(_c.is_later.is_(None))
-_SELECT_CONFLICTS = Prepared(_ON_DECISIONS.where(_c.decision == bindparam("decision")).order_by(_c.number))
+_SELECT_CONFLICTS = _ON_DECISIONS.where(_c.decision == bindparam("decision")).order_by(_c.number)
 _d = table_of(Decision).c
-_SELECT_BODY_CONFLICTS = Prepared(
+_SELECT_BODY_CONFLICTS = (
     _ON_DECISIONS.join(table_of(Decision), (_d.team == _c.team) & (_d.id == _c.decision))
     .where(_d.body == bindparam("body"), IS_ON_RECORD)
     .order_by(_c.number)
 )
-_SELECT_BODY_PROXIES = Prepared(
+_SELECT_BODY_PROXIES = (
     LodgedProxy.select()
     .join(table_of(Decision), (_d.team == _p.team) & (_d.id == _p.decision))
     .where(_d.body == bindparam("body"), IS_ON_RECORD)
     .order_by(_p.number)
 )
-_SELECT_PROXIES_BY_GIVER = Prepared(LodgedProxy.select().where(_p.lodged_by == bindparam("person")).order_by(_p.number))
+_SELECT_PROXIES_BY_GIVER = LodgedProxy.select().where(_p.lodged_by == bindparam("person")).order_by(_p.number)
 _ballots = table_of(CastBallotFact).c
-_SELECT_VOTED_ON = Prepared(
-    Decision.select().where(
-        _d.id.in_(
-            union_all(
-                select(_ballots.decision).where(
-                    _ballots.team == bindparam("team"), _ballots.cast_by == bindparam("by")
-                ),
-                select(_p.decision).where(_p.team == bindparam("team"), _p.lodged_by == bindparam("by")),
-            )
+_SELECT_VOTED_ON = Decision.select().where(
+    _d.id.in_(
+        union_all(
+            select(_ballots.decision).where(_ballots.team == bindparam("team"), _ballots.cast_by == bindparam("by")),
+            select(_p.decision).where(_p.team == bindparam("team"), _p.lodged_by == bindparam("by")),
         )
     )
 )
-_SELECT_PROXIES = Prepared(LodgedProxy.select().where(_p.decision == bindparam("decision")).order_by(_p.number))
+_SELECT_PROXIES = LodgedProxy.select().where(_p.decision == bindparam("decision")).order_by(_p.number)
 _SELECT_NOMINATIONS = {
-    (body, decision): Prepared(
+    (body, decision): (
         Nomination.select()
         .where(*([_n.body == bindparam("body")] if body else []))
         .where(*([_n.decision == bindparam("decision")] if decision else []))
@@ -58,21 +53,19 @@ _SELECT_NOMINATIONS = {
 }
 
 _decisions = table_of(Decision).c
-_SELECT_OPEN_NOMINATIONS = Prepared(
+_SELECT_OPEN_NOMINATIONS = (
     Nomination.select()
     .where(_n.person == bindparam("person"), _n.state == OfferState.ACCEPTED)
     .where(_n.decision.in_(select(_decisions.id).where(_decisions.team == bindparam("team"), text("state = 'open'"))))
     .order_by(_n.number)
 )
-_SELECT_BODIES_ASKING = Prepared(
-    union_all(
-        *(
-            select(table.c.body).where(table.c.team == bindparam("team"), column == bindparam("person"), text(open_))
-            for table, column, open_ in (
-                (table_of(Nomination), _n.person, "state = 'offered'"),
-                (_mandates, _mandates.c.person, "state = 'offered'"),
-                (_actions, _actions.c.owner, "done_at IS NULL AND removed_at IS NULL"),
-            )
+_SELECT_BODIES_ASKING = union_all(
+    *(
+        select(table.c.body).where(table.c.team == bindparam("team"), column == bindparam("person"), text(open_))
+        for table, column, open_ in (
+            (table_of(Nomination), _n.person, "state = 'offered'"),
+            (_mandates, _mandates.c.person, "state = 'offered'"),
+            (_actions, _actions.c.owner, "done_at IS NULL AND removed_at IS NULL"),
         )
     )
 )

@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import Column, bindparam, or_, select, union
 
 from storage import tables as t
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection, Sql
 from storage.tables import METADATA
 
 _installation = t.table_of(t.Installations).c
@@ -18,15 +18,15 @@ _members = select(_installation.team).where(
 )
 
 
-def _select_teams(columns: Iterable[Column[Any]]) -> Prepared:
+def _select_teams(columns: Iterable[Column[Any]]) -> Sql:
     """Build a query for the organisation's workspaces that have the value `wanted` in any of these columns."""
     wanted: Any = bindparam("wanted")
     queries = [select(c.table.c.team).where(c.table.c.team.in_(_members), c == wanted) for c in columns]
-    return Prepared(union(*queries) if len(queries) > 1 else queries[0])
+    return union(*queries) if len(queries) > 1 else queries[0]
 
 
 _NOT_RECORDS = {t.table_of(kind).name for kind in (t.Outbox, t.People)}
-_SELECT_WORKSPACES = Prepared(_members)
+_SELECT_WORKSPACES = _members
 _SELECT_BY_ID = _select_teams(
     table.c.id
     for table in METADATA.tables.values()

@@ -15,7 +15,7 @@ from sqlalchemy import Table, and_, bindparam, case, delete, literal_column, or_
 
 from storage import tables as t
 from storage.database.batch_reads import among, listed
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection, Upsert
 from storage.facts import OutboxMessage
 from storage.facts.acts import ASKING, UNKNOWN, WITHHELD, Redraw
 
@@ -76,22 +76,22 @@ def _refresh(insert: Any) -> Any:
     )
 
 
-_POST = Prepared(lambda insert: _insert(insert).on_conflict_do_nothing(index_elements=["team", "key"]))
-_POST_AT = Prepared(
+_POST = Upsert(lambda insert: _insert(insert).on_conflict_do_nothing(index_elements=["team", "key"]))
+_POST_AT = Upsert(
     lambda insert: (
         _insert(insert)
         .values(sent_channel=bindparam("sent_channel"), sent_ts=bindparam("sent_ts"))
         .on_conflict_do_nothing(index_elements=["team", "key"])
     )
 )
-_POST_TWO = Prepared(
+_POST_TWO = Upsert(
     lambda insert: (
         insert(TABLE)
         .values([{name: _bind(name, row) for name in _PLACED_COLUMNS} | _INITIAL_STATE for row in range(2)])
         .on_conflict_do_nothing(index_elements=["team", "key"])
     )
 )
-_SHARE = Prepared(_refresh)
+_SHARE = Upsert(_refresh)
 
 _now = bindparam("now", type_=TABLE.c.ready_at.type)
 _holds_lease = (
@@ -108,7 +108,7 @@ _forgotten_meanwhile = and_(
     bindparam("sent_hash", type_=TABLE.c.sent_hash.type) != literal_column(f"'{WITHHELD}'"),
 )
 """The message may have been deleted in Slack while it was being sent, so the next edit must still be sent."""
-_MARK_SENT = Prepared(
+_MARK_SENT = (
     update(TABLE)
     .where(*_holds_lease)
     .values(
@@ -124,12 +124,12 @@ _MARK_SENT = Prepared(
         state=case((TABLE.c.version == bindparam("by_version", type_=TABLE.c.version.type), "sent"), else_="pending"),
     )
 )
-_POSTPONE = Prepared(
+_POSTPONE = (
     update(TABLE)
     .where(*_holds_lease)
     .values(ready_at=bindparam("until"), leased_until=bindparam("rest_until"), why=bindparam("why"), state="pending")
 )
-_POSTPONE_UNSENT = Prepared(
+_POSTPONE_UNSENT = (
     update(TABLE)
     .where(*_holds_lease)
     .values(
@@ -140,7 +140,7 @@ _POSTPONE_UNSENT = Prepared(
         tried_at=bindparam("before"),
     )
 )
-_DELAY_EDIT = Prepared(
+_DELAY_EDIT = (
     update(TABLE)
     .where(*_holds_lease)
     .values(
@@ -158,7 +158,7 @@ _DELAY_EDIT = Prepared(
         tried_at=bindparam("before"),
     )
 )
-_DEAD_LETTER = Prepared(
+_DEAD_LETTER = (
     update(TABLE)
     .where(*_holds_lease)
     .values(
@@ -168,16 +168,14 @@ _DEAD_LETTER = Prepared(
         state=case((TABLE.c.version == bindparam("by_version", type_=TABLE.c.version.type), "buried"), else_="pending"),
     )
 )
-_GIVE_UP = Prepared(
+_GIVE_UP = (
     update(TABLE)
     .where(*_holds_lease, _same_recipient)
     .values(leased_until=None, sent_hash=FORGOTTEN_HASH, why=bindparam("why"), state="buried")
 )
-_SAVE_DATA = Prepared(update(TABLE).where(*_holds_lease).values(data=bindparam("data")))
-_RENEW = Prepared(update(TABLE).where(*_holds_lease).values(leased_until=bindparam("until")))
-_RENEW_ASIDE = Prepared(
-    update(TABLE).where(*_holds_lease).values(ready_at=bindparam("until"), leased_until=TABLE.c.tried_at)
-)
+_SAVE_DATA = update(TABLE).where(*_holds_lease).values(data=bindparam("data"))
+_RENEW = update(TABLE).where(*_holds_lease).values(leased_until=bindparam("until"))
+_RENEW_ASIDE = update(TABLE).where(*_holds_lease).values(ready_at=bindparam("until"), leased_until=TABLE.c.tried_at)
 """Keeps other senders off a message by its `ready_at`. Unlike `leased_until`, that does not hold back its recipient."""
 _was_sent = TABLE.c.sent_ts != _EMPTY
 _waiting: Any = TABLE.c.state == PENDING
@@ -203,46 +201,42 @@ def build_redraw_values(redraw: Any) -> dict[str, Any]:
 REDRAW_VALUES = build_redraw_values(literal_column(str(Redraw.OWN.value)))
 _sent_or_waiting = (TABLE.c.team == bindparam("by_team"), IS_SENT_OR_WAITING)
 _requests_about_decision = (*_sent_or_waiting, TABLE.c.decision == bindparam("by_decision"), text(ASKING))
-_REDRAW = Prepared(update(TABLE).where(*_requests_about_decision).values(REDRAW_VALUES))
-_REDRAW_TO = Prepared(
-    update(TABLE).where(*_requests_about_decision, TABLE.c.to == bindparam("by_to")).values(REDRAW_VALUES)
-)
+_REDRAW = update(TABLE).where(*_requests_about_decision).values(REDRAW_VALUES)
+_REDRAW_TO = update(TABLE).where(*_requests_about_decision, TABLE.c.to == bindparam("by_to")).values(REDRAW_VALUES)
 _is_held = and_(TABLE.c.state == PENDING, TABLE.c.taken == _ZERO, TABLE.c.ready_at > _now)
-_RELEASE = Prepared(
+_RELEASE = (
     update(TABLE)
     .where(TABLE.c.team == bindparam("by_team"), among(TABLE.c.key, "by_keys"), _is_held)
     .values(ready_at=_now)
 )
-_DISCARD = Prepared(delete(TABLE).where(TABLE.c.team == bindparam("by_team"), among(TABLE.c.key, "by_keys"), _is_held))
+_DISCARD = delete(TABLE).where(TABLE.c.team == bindparam("by_team"), among(TABLE.c.key, "by_keys"), _is_held)
 _of_key = (*_sent_or_waiting, TABLE.c.key == bindparam("by_key"))
-_REDRAW_ONE = Prepared(update(TABLE).where(*_of_key).values(REDRAW_VALUES))
-_REDRAW_PLACE = Prepared(
+_REDRAW_ONE = update(TABLE).where(*_of_key).values(REDRAW_VALUES)
+_REDRAW_PLACE = (
     update(TABLE)
     .where(TABLE.c.team == bindparam("by_team"), TABLE.c.to == bindparam("by_to"), _was_sent)
     .where(TABLE.c.sent_channel == bindparam("by_channel"), TABLE.c.sent_ts == bindparam("by_ts"))
     .values({**REDRAW_VALUES, "sent_hash": literal_column(f"'{UNKNOWN}'")})
 )
-_FIND_LOCATION = Prepared(select(TABLE.c.sent_channel, TABLE.c.sent_ts).where(*_of_key, _was_sent))
-_DETACH = Prepared(update(TABLE).where(*_of_key).values(sent_channel="", sent_ts="", state="sent"))
-_PLACE = Prepared(
-    update(TABLE).where(*_holds_lease).values(sent_channel=bindparam("sent_channel"), sent_ts=bindparam("sent_ts"))
-)
+_FIND_LOCATION = select(TABLE.c.sent_channel, TABLE.c.sent_ts).where(*_of_key, _was_sent)
+_DETACH = update(TABLE).where(*_of_key).values(sent_channel="", sent_ts="", state="sent")
+_PLACE = update(TABLE).where(*_holds_lease).values(sent_channel=bindparam("sent_channel"), sent_ts=bindparam("sent_ts"))
 _select_summaries = select(TABLE.c.key, TABLE.c.to, TABLE.c.data).where(TABLE.c.team == bindparam("by_team"))
-_SELECT_OF_KIND = Prepared(
-    _select_summaries.where(TABLE.c.decision == bindparam("by_decision"), TABLE.c.kind == bindparam("by_kind"))
+_SELECT_OF_KIND = _select_summaries.where(
+    TABLE.c.decision == bindparam("by_decision"), TABLE.c.kind == bindparam("by_kind")
 )
-_SELECT_IN_CHANNEL = Prepared(
-    _select_summaries.where(TABLE.c.decision == bindparam("by_decision"), TABLE.c.to == bindparam("by_to"))
+_SELECT_IN_CHANNEL = _select_summaries.where(
+    TABLE.c.decision == bindparam("by_decision"), TABLE.c.to == bindparam("by_to")
 )
-_SELECT_OF_MEETING = Prepared(_select_summaries.where(TABLE.c.meeting == bindparam("by_meeting")))
-_SELECT_HELD = Prepared(
+_SELECT_OF_MEETING = _select_summaries.where(TABLE.c.meeting == bindparam("by_meeting"))
+_SELECT_HELD = (
     select(TABLE.c.key, TABLE.c.data, TABLE.c.ready_at)
     .where(TABLE.c.team == bindparam("by_team"), TABLE.c.meeting == bindparam("by_meeting"))
     .where(TABLE.c.kind == bindparam("by_kind"), _is_held)
     .order_by(TABLE.c.number)
 )
-_REPLACE_DATA = Prepared(update(TABLE).where(*_of_key).values(data=bindparam("data")))
-_RENAME = Prepared(
+_REPLACE_DATA = update(TABLE).where(*_of_key).values(data=bindparam("data"))
+_RENAME = (
     update(TABLE)
     .where(TABLE.c.team == bindparam("by_team"), TABLE.c.key == bindparam("by_key"), TABLE.c.taken > _ZERO)
     .values(key=bindparam("key"))

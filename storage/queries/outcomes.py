@@ -9,7 +9,6 @@ from itertools import takewhile
 from sqlalchemy import bindparam, delete, select, union_all
 
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.facts import Meeting, Ratification, Signature
 from storage.facts.base import table_of
 from storage.facts.earlier import EarlierDecision
@@ -17,33 +16,31 @@ from storage.queries.mandates import MandateQueries
 
 _s, _m, _r = table_of(Signature).c, table_of(Meeting).c, table_of(Ratification).c
 
-_SELECT_SIGNATURE = Prepared(Signature.select().where(_s.decision == bindparam("decision")).order_by(_s.number.desc()))
-_SELECT_RATIFICATIONS = Prepared(Ratification.select().where(_r.decision == bindparam("decision")).order_by(_r.number))
-_SELECT_BY_MEETING = Prepared(Ratification.select().where(_r.meeting == bindparam("meeting")).order_by(_r.number))
+_SELECT_SIGNATURE = Signature.select().where(_s.decision == bindparam("decision")).order_by(_s.number.desc())
+_SELECT_RATIFICATIONS = Ratification.select().where(_r.decision == bindparam("decision")).order_by(_r.number)
+_SELECT_BY_MEETING = Ratification.select().where(_r.meeting == bindparam("meeting")).order_by(_r.number)
 _since_adopted = (_m.body == bindparam("body"), _m.earlier.is_(None))
 _of_body = Meeting.select().where(*_since_adopted).order_by(_m.held_at, _m.id)
-_SELECT_MEETINGS = Prepared(_of_body)
-_SELECT_MEETINGS_AFTER = Prepared(_of_body.where(_m.held_at > bindparam("after")))
+_SELECT_MEETINGS = _of_body
+_SELECT_MEETINGS_AFTER = _of_body.where(_m.held_at > bindparam("after"))
 
 _d = table_of(EarlierDecision).c
-_SELECT_EARLIER_DECISIONS = Prepared(
+_SELECT_EARLIER_DECISIONS = (
     EarlierDecision.select().where(_d.body == bindparam("body")).order_by(_d.decided_on.desc(), _d.id)
 )
-_DELETE_EARLIER_DECISION = Prepared(
-    delete(table_of(EarlierDecision)).where(_d.team == bindparam("by_team"), _d.id == bindparam("by"))
+_DELETE_EARLIER_DECISION = delete(table_of(EarlierDecision)).where(
+    _d.team == bindparam("by_team"), _d.id == bindparam("by")
 )
-_SELECT_EARLIER_MEETINGS = Prepared(
+_SELECT_EARLIER_MEETINGS = (
     Meeting.select().where(_m.body == bindparam("body"), _m.earlier.is_not(None)).order_by(_m.held_at, _m.id)
 )
 _IMPORTED_TABLES = (t.EarlierDecisions, t.ActionPoints, t.Interests, t.Budgets)
-_SELECT_IMPORT_MARKS = Prepared(
-    union_all(
-        *(
-            select(table.c.earlier).where(
-                table.c.team == bindparam("team"), table.c.body == bindparam("body"), table.c.earlier.is_not(None)
-            )
-            for table in map(table_of, _IMPORTED_TABLES)
+_SELECT_IMPORT_MARKS = union_all(
+    *(
+        select(table.c.earlier).where(
+            table.c.team == bindparam("team"), table.c.body == bindparam("body"), table.c.earlier.is_not(None)
         )
+        for table in map(table_of, _IMPORTED_TABLES)
     )
 )
 

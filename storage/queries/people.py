@@ -8,12 +8,12 @@ from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import bindparam, delete, select
+from sqlalchemy import bindparam, delete, insert, select
 
 from storage import tables as t
 from storage.canonical import canonical
 from storage.database.batch_reads import among, listed
-from storage.database.connection import Prepared
+from storage.database.connection import Sql, Upsert
 from storage.facts import Body, Person
 from storage.facts.base import table_of
 from storage.queries.scope import TransactionScope
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 _seats, _attend, _offices, _terms, _names = map(table_of, (t.Seats, t.Attendances, t.Offices, t.Terms, t.FormerNames))
 
-_PUT_PERSON = Prepared(
+_PUT_PERSON = Upsert(
     lambda insert: (
         (row := insert(table_of(Person)).values({n: bindparam(n) for n in Person.field_names}))
         .inline()
@@ -35,19 +35,19 @@ _PUT_PERSON = Prepared(
         )
     )
 )
-_SELECT_PEOPLE = Prepared(Person.select().where(among(table_of(Person).c.id)))
-_SELECT_BY_KEY = Prepared(Body.select().where(table_of(Body).c.key == bindparam("key")))
-_SELECT_BY_CHANNEL = Prepared(
+_SELECT_PEOPLE = Person.select().where(among(table_of(Person).c.id))
+_SELECT_BY_KEY = Body.select().where(table_of(Body).c.key == bindparam("key"))
+_SELECT_BY_CHANNEL = (
     Body.select().where(table_of(Body).c.channel == bindparam("channel")).order_by(table_of(Body).c.key)
 )
-_SELECT_BODIES = Prepared(Body.select().order_by(table_of(Body).c.key))
-_PUT_NAME = Prepared(lambda insert: insert(_names).values({c.name: bindparam(c.name) for c in _names.c}).inline())
-_SELECT_NAMES_AT = Prepared(
+_SELECT_BODIES = Body.select().order_by(table_of(Body).c.key)
+_PUT_NAME = insert(_names).values({c.name: bindparam(c.name) for c in _names.c}).inline()
+_SELECT_NAMES_AT = (
     select(_names.c.person, _names.c.name)
     .where(_names.c.team == bindparam("team"), among(_names.c.person), _names.c.until > bindparam("at"))
     .order_by(_names.c.until.desc())
 )
-_PUT_TERMS = Prepared(
+_PUT_TERMS = Upsert(
     lambda insert: (
         insert(_terms)
         .values(team=bindparam("team"), sha=bindparam("sha"), words=bindparam("words"))
@@ -55,14 +55,12 @@ _PUT_TERMS = Prepared(
         .on_conflict_do_nothing(index_elements=["team", "sha"])
     )
 )
-_SELECT_TERMS = Prepared(
-    select(_terms.c.words).where(_terms.c.team == bindparam("team"), _terms.c.sha == bindparam("sha"))
-)
+_SELECT_TERMS = select(_terms.c.words).where(_terms.c.team == bindparam("team"), _terms.c.sha == bindparam("sha"))
 
 
-def _prepare_upsert(table: Any, place: str) -> Prepared:
+def _prepare_upsert(table: Any, place: str) -> Sql:
     """Build an upsert that puts a person in one of a body's places, replacing any current holder."""
-    return Prepared(
+    return Upsert(
         lambda insert: (
             (row := insert(table).values({c.name: bindparam(c.name) for c in table.c}))
             .inline()
@@ -71,14 +69,14 @@ def _prepare_upsert(table: Any, place: str) -> Prepared:
     )
 
 
-def _select_for_body(table: Any, place: str) -> Prepared:
+def _select_for_body(table: Any, place: str) -> Sql:
     conditions = (table.c.team == bindparam("team"), table.c.body == bindparam("body"))
-    return Prepared(select(table.c[place], table.c.person).where(*conditions).order_by(table.c[place]))
+    return select(table.c[place], table.c.person).where(*conditions).order_by(table.c[place])
 
 
-def _select_for_person(table: Any, place: str) -> Prepared:
+def _select_for_person(table: Any, place: str) -> Sql:
     conditions = (table.c.team == bindparam("team"), table.c.person == bindparam("person"))
-    return Prepared(select(table.c.body, table.c[place]).where(*conditions).order_by(table.c.body, table.c[place]))
+    return select(table.c.body, table.c[place]).where(*conditions).order_by(table.c.body, table.c[place])
 
 
 _PUT_SEAT, _SELECT_HOLDERS, _SELECT_SEATS = (
@@ -88,7 +86,7 @@ _PUT_SEAT, _SELECT_HOLDERS, _SELECT_SEATS = (
 )
 _PUT_ATTENDEE, _SELECT_ATTENDEES = _prepare_upsert(_attend, "attendee"), _select_for_body(_attend, "attendee")
 _SELECT_OFFICERS, _SELECT_OFFICES = _select_for_body(_offices, "office"), _select_for_person(_offices, "office")
-_INSERT_OFFICER = Prepared(
+_INSERT_OFFICER = Upsert(
     lambda insert: (
         insert(_offices)
         .values({c.name: bindparam(c.name) for c in _offices.c})
@@ -96,7 +94,7 @@ _INSERT_OFFICER = Prepared(
         .on_conflict_do_nothing(index_elements=["team", "body", "office", "person"])
     )
 )
-_DELETE_OFFICER = Prepared(delete(_offices).where(*[column == bindparam(column.name) for column in _offices.c]))
+_DELETE_OFFICER = delete(_offices).where(*[column == bindparam(column.name) for column in _offices.c])
 
 
 @lru_cache(maxsize=512)

@@ -6,19 +6,18 @@ from typing import Any
 
 from sqlalchemy import bindparam, text
 
-from storage.database.connection import Prepared
 from storage.facts.base import table_of
 from storage.facts.petitions import Backing, Petition
 from storage.queries.scope import TransactionScope
 
 _pt, _bk = table_of(Petition).c, table_of(Backing).c
-_SELECT_OPEN_PETITIONS = Prepared(
+_SELECT_OPEN_PETITIONS = (
     Petition.select()
     .where(_pt.body == bindparam("body"), text("answered_at IS NULL"))
     .order_by(_pt.asked_at, _pt.id)
 )  # fmt: skip
-_SELECT_PETITIONS = Prepared(Petition.select().where(_pt.body == bindparam("body")).order_by(_pt.asked_at, _pt.id))
-_SELECT_BACKINGS = Prepared(Backing.select().where(_bk.petition == bindparam("petition")).order_by(_bk.at, _bk.id))
+_SELECT_PETITIONS = Petition.select().where(_pt.body == bindparam("body")).order_by(_pt.asked_at, _pt.id)
+_SELECT_BACKINGS = Backing.select().where(_bk.petition == bindparam("petition")).order_by(_bk.at, _bk.id)
 
 
 class PetitionQueries(TransactionScope):

@@ -7,7 +7,6 @@ from typing import Any
 
 from sqlalchemy import bindparam, delete, select
 
-from storage.database.connection import Prepared
 from storage.facts.base import table_of
 from storage.facts.record_corrections import CorrectionState, RecordCorrection
 from storage.queries.meetings import of_meeting
@@ -15,21 +14,19 @@ from storage.queries.scope import TransactionScope
 
 _c = table_of(RecordCorrection).c
 _SELECT_OF_MEETING = of_meeting(RecordCorrection, "number")
-_SELECT_WAITING_MEETINGS = Prepared(
+_SELECT_WAITING_MEETINGS = (
     select(_c.meeting)
     .where(_c.team == bindparam("by_team"), _c.body == bindparam("by_body"), _c.state == CorrectionState.WAITING)
     .distinct()
     .order_by(_c.meeting)
 )
-_SELECT_APPLIED_SINCE = Prepared(
+_SELECT_APPLIED_SINCE = (
     RecordCorrection.select()
     .where(_c.body == bindparam("body"), _c.state == CorrectionState.APPLIED, _c.settled_at > bindparam("since"))
     .order_by(_c.number)
 )
-_DELETE_DRAFT = Prepared(
-    delete(table_of(RecordCorrection)).where(
-        _c.team == bindparam("by_team"), _c.id == bindparam("by_id"), _c.state == CorrectionState.DRAFT
-    )
+_DELETE_DRAFT = delete(table_of(RecordCorrection)).where(
+    _c.team == bindparam("by_team"), _c.id == bindparam("by_id"), _c.state == CorrectionState.DRAFT
 )
 
 

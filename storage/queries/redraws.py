@@ -13,7 +13,7 @@ from sqlalchemy import Boolean, and_, bindparam, case, func, literal_column, or_
 
 from storage import tables as t
 from storage.database.batch_reads import among, listed
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection, Sql
 from storage.facts.acts import OutboxMessage, Redraw
 from storage.message_kinds import list_kinds
 from storage.message_traits import Edits, Privacy, Sending
@@ -40,7 +40,7 @@ _decisions, _items, _tabled, _answers = (
 )
 
 
-def _prepare_related() -> Prepared:
+def _prepare_related() -> Sql:
     """Build the query for the decisions and meetings whose messages show something of these ones."""
     is_decision: Any = literal_column("'decision'")
     is_meeting: Any = literal_column("'meeting'")
@@ -53,15 +53,13 @@ def _prepare_related() -> Prepared:
     is_closed: Any = literal_column("'closed'")
     label = case((_decisions.closed_at.is_(None), is_decision), else_=is_closed)
     decisions = select(label, _decisions.id).where(_decisions.team == _team)
-    return Prepared(
-        union(
-            decisions.where(among(_decisions.id, "decisions")),
-            decisions.where(_decisions.matter.in_(matters)),
-            decisions.where(_decisions.id.in_(business), _decisions.unsettled.is_(True)),
-            select(is_meeting, _items.meeting).where(_items.team == _team, _items.matter.in_(matters)),
-            select(is_meeting, _tabled.meeting).where(_tabled.team == _team, among(_tabled.decision, "decisions")),
-            select(is_meeting, _answers.meeting).where(_answers.team == _team, among(_answers.decision, "decisions")),
-        )
+    return union(
+        decisions.where(among(_decisions.id, "decisions")),
+        decisions.where(_decisions.matter.in_(matters)),
+        decisions.where(_decisions.id.in_(business), _decisions.unsettled.is_(True)),
+        select(is_meeting, _items.meeting).where(_items.team == _team, _items.matter.in_(matters)),
+        select(is_meeting, _tabled.meeting).where(_tabled.team == _team, among(_tabled.decision, "decisions")),
+        select(is_meeting, _answers.meeting).where(_answers.team == _team, among(_answers.decision, "decisions")),
     )
 
 
@@ -118,7 +116,7 @@ def _select_unsigned() -> Any:
     )
 
 
-def _prepare_mark_all() -> Prepared:
+def _prepare_mark_all() -> Sql:
     numbers = select(_o.number).where(_o.team == _team).correlate(None)
     crowded = (
         select(_o.decision)
@@ -141,12 +139,12 @@ def _prepare_mark_all() -> Prepared:
     to_channel = text("""substr("to", 1, 1) IN ('C', 'G')""")
     others: Any = literal_column(str(Redraw.OTHERS.value))
     redraw = case((or_(_to_party, to_channel, among(_o.key, "by_keys")), _OWN), else_=others)
-    return Prepared(update(TABLE).where(_o.number.in_(marked), IS_SENT_OR_WAITING).values(build_redraw_values(redraw)))
+    return update(TABLE).where(_o.number.in_(marked), IS_SENT_OR_WAITING).values(build_redraw_values(redraw))
 
 
 _MARK_ALL = _prepare_mark_all()
 _MARK_OWN = {
-    name: Prepared(
+    name: (
         update(TABLE)
         .where(_o.team == _team, _o[name] == bindparam("by_subject"), _to_party, _follows, IS_SENT_OR_WAITING)
         .values(build_redraw_values(_OWN))
@@ -155,7 +153,7 @@ _MARK_OWN = {
 }
 
 
-def _prepare_mark_changed_vote(is_recipient: Any) -> Prepared:
+def _prepare_mark_changed_vote(is_recipient: Any) -> Sql:
     """Leave out earlier receipts by the index alone, so that a ballot costs the same however many came before it."""
     numbers = select(_o.number).where(_o.team == _team).correlate(None)
     theirs = numbers.where(_o.decision == bindparam("by_subject"), is_recipient, _follows)
@@ -166,22 +164,20 @@ def _prepare_mark_changed_vote(is_recipient: Any) -> Prepared:
     )
     # Where transactions overlap, the row's lock is what stops a sender from rendering it before this vote commits.
     needs_mark = or_(bindparam("locks_rows", type_=Boolean), ~IS_UNCLAIMED, _o.redraw > _OWN)
-    return Prepared(
-        update(TABLE).where(_o.number.in_(marked), IS_SENT_OR_WAITING, needs_mark).values(build_redraw_values(_OWN))
-    )
+    return update(TABLE).where(_o.number.in_(marked), IS_SENT_OR_WAITING, needs_mark).values(build_redraw_values(_OWN))
 
 
 _MARK_CHANGED_VOTE = _prepare_mark_changed_vote(_to_party)
 _MARK_CHANGED_OWN_VOTE = _prepare_mark_changed_vote(_o.to == bindparam("by_voter"))
 
 
-def _prepare_mark_after_sending(*conditions: Any) -> Prepared:
+def _prepare_mark_after_sending(*conditions: Any) -> Sql:
     """Skip locked rows. The sender already holds its message's row, so waiting could deadlock with a ballot."""
     linked = select(_o.number).where(_o.team == _team, *conditions)
     was_claimed = _o.taken > literal_column("0")
     numbers = linked.where(was_claimed, IS_SENT_OR_WAITING).with_for_update(skip_locked=True).correlate(None)
     others: Any = literal_column(str(Redraw.OTHERS.value))
-    return Prepared(update(TABLE).where(_o.number.in_(numbers)).values(build_redraw_values(others)))
+    return update(TABLE).where(_o.number.in_(numbers)).values(build_redraw_values(others))
 
 
 _MARK_LINKED = _prepare_mark_after_sending(
@@ -206,7 +202,7 @@ _MARK_ANNOUNCED = (
 )
 
 
-def _prepare_mark_quoting() -> Prepared:
+def _prepare_mark_quoting() -> Sql:
     decisions = (_decisions.team == _team, among(_decisions.id, "by_subjects"))
     bodies = union_all(
         select(_decisions.body).where(*decisions),
@@ -220,7 +216,7 @@ def _prepare_mark_quoting() -> Prepared:
     is_private = text("""substr("to", 1, 1) NOT IN ('C', 'G')""")
     others: Any = literal_column(str(Redraw.OTHERS.value))
     marked = update(TABLE).where(_o.team == _team, is_quoting, is_private, IS_SENT_OR_WAITING)
-    return Prepared(marked.values(build_redraw_values(others)))
+    return marked.values(build_redraw_values(others))
 
 
 def _is_one_of(kinds: tuple[str, ...]) -> Any:
@@ -336,7 +332,7 @@ def mark_announced(link: DbConnection, team: str, data: Mapping[str, object]) ->
             link.posted = True
 
 
-def _mark(link: DbConnection, statement: Prepared, team: str, **values: object) -> None:
+def _mark(link: DbConnection, statement: Sql, team: str, **values: object) -> None:
     """On PostgreSQL this is written after the audit log's head is locked, so two transactions cannot deadlock."""
     link.at_the_end(("mark", team, repr(values)), statement, by_team=team, **values)
     link.posted = True

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from sqlalchemy import and_, bindparam, literal_column, or_, select, update
 
 from storage.database.batch_reads import among, listed
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection
 from storage.facts.acts import REPEATED, REPEATED_TASKS, TASKS, OutboxMessage, Redraw, omit_repeated
 from storage.message_kinds import get_kind, has_trait, list_kinds
 from storage.message_traits import Request
@@ -56,14 +56,14 @@ _BY_KIND = {kind: request for request in _REQUESTS for kind in request.kinds}
 
 _o = TABLE.c
 _SELECT_POSTED = {
-    request.subject: Prepared(
+    request.subject: (
         select(_o.key, _o.kind, _o.data)
         .where(_o.team == bindparam("by_team"), _o[request.subject] == bindparam("by_subject"))
         .where(_o.to == bindparam("by_to"), among(_o.kind, "by_kinds"), _o.sent_channel == bindparam("by_channel"))
     )
     for request in _REQUESTS
 }
-_SELECT_DIGESTS = Prepared(
+_SELECT_DIGESTS = (
     select(_o.key, _o.data)
     .where(_o.team == bindparam("by_team"), _o.to == bindparam("by_to"), _o.sent_channel == bindparam("by_channel"))
     .where(_o.kind == literal_column("'digest'"))
@@ -73,7 +73,7 @@ _SELECT_DIGESTS = Prepared(
 _earlier = TABLE.alias("earlier").c
 _is_on_its_way = and_(_o.state == PENDING, or_(_o.attempts > literal_column("0"), _o.ready_at <= bindparam("now")))
 _SELECT_NEWER = {
-    subject: Prepared(
+    subject: (
         select(_o.kind, _o.data)
         .where(_earlier.team == bindparam("by_team"), _earlier.key == bindparam("by_key"))
         .where(_o.team == _earlier.team, _o[subject] == _earlier[subject], _o.to == _earlier.to)
@@ -83,9 +83,9 @@ _SELECT_NEWER = {
     for subject in _SELECT_POSTED
 }
 _select_data = select(_o.data).where(_o.team == bindparam("by_team"), _o.key == bindparam("by_key"))
-_LOCK = Prepared(_select_data.with_for_update())
-_LOCK_IF_FREE = Prepared(_select_data.with_for_update(skip_locked=True))
-_RETIRE = Prepared(
+_LOCK = _select_data.with_for_update()
+_LOCK_IF_FREE = _select_data.with_for_update(skip_locked=True)
+_RETIRE = (
     update(TABLE)
     .where(_o.team == bindparam("by_team"), _o.key == bindparam("by_key"))
     .values(data=bindparam("data"), **build_redraw_values(literal_column(str(Redraw.OTHERS.value))))

@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import and_, bindparam, delete, insert, select, union_all, update
 
 from storage import tables as t
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection, Sql, Upsert
 from storage.queries.deliveries import record_delivery
 from storage.queries.log import AuditLogQueries
 from storage.queries.outbox import FORGOTTEN_HASH, PENDING
@@ -20,16 +20,16 @@ from storage.tables import METADATA
 _o, _counters = OUTBOX.c, t.table_of(t.Counters)
 _installations = t.table_of(t.Installations)
 _ours = _o.team == bindparam("by_team")
-_MARK_POSSIBLY_SENT = Prepared(
+_MARK_POSSIBLY_SENT = (
     update(OUTBOX).where(_ours, _o.state == PENDING, _o.tried_at.is_(None)).values(tried_at=_o.ready_at)
 )
-_FORGET_HASHES = Prepared(update(OUTBOX).where(_ours).values(sent_hash=FORGOTTEN_HASH))
-_RELOCATE = Prepared(
+_FORGET_HASHES = update(OUTBOX).where(_ours).values(sent_hash=FORGOTTEN_HASH)
+_RELOCATE = (
     update(OUTBOX)
     .where(_ours, _o.key == bindparam("by_key"))
     .values(sent_channel=bindparam("channel"), sent_ts=bindparam("ts"), state="sent", leased_until=None, tried_at=None)
 )
-_RAISE_COUNTER = Prepared(
+_RAISE_COUNTER = Upsert(
     lambda insert: (
         insert(_counters)
         .values({column.name: bindparam(column.name) for column in _counters.c})
@@ -42,25 +42,25 @@ _RAISE_COUNTER = Prepared(
     )
 )
 _heads = t.table_of(t.Heads).c
-_SELECT_HOLDS = Prepared(
-    select(_heads.body, _heads.lost_since).where(_heads.team == bindparam("team"), _heads.lost_since.is_not(None))
+_SELECT_HOLDS = select(_heads.body, _heads.lost_since).where(
+    _heads.team == bindparam("team"), _heads.lost_since.is_not(None)
 )
-_DELETE_INSTALLATION = Prepared(delete(_installations).where(_installations.c.team == bindparam("by_team")))
+_DELETE_INSTALLATION = delete(_installations).where(_installations.c.team == bindparam("by_team"))
 
 
 @cache
-def _find_anywhere() -> Prepared:
+def _find_anywhere() -> Sql:
     tables = [
         table for table in METADATA.sorted_tables if {"team", "id"} <= set(table.c.keys()) and table is not OUTBOX
     ]
     queries = (
         select(table.c.id).where(table.c.team == bindparam("team"), table.c.id == bindparam("id")) for table in tables
     )
-    return Prepared(union_all(*queries))
+    return union_all(*queries)
 
 
 @cache
-def _find_owners() -> Prepared:
+def _find_owners() -> Sql:
     """Build the query for the body of whichever row has an ID. A row names its body, its decision or its meeting."""
     bodies = t.table_of(t.Bodies).c
     parents = {"decision": t.table_of(t.Decisions), "meeting": t.table_of(t.Meetings)}
@@ -74,7 +74,7 @@ def _find_owners() -> Prepared:
         else:
             continue
         queries.append(query.where(table.c.team == bindparam("team"), table.c.id == bindparam("id")))
-    return Prepared(union_all(*queries))
+    return union_all(*queries)
 
 
 def read_holds(link: DbConnection, team: str) -> dict[str, datetime]:
@@ -113,7 +113,7 @@ class RestoreQueries(AuditLogQueries):
         self._own(row["team"])
         self._link.change(_DELETE_INSTALLATION, by_team=self.team)
         statement = insert(_installations).values({name: bindparam(name) for name in row}).inline()
-        self._link.change(Prepared(statement), **row)
+        self._link.change(statement, **row)
 
     def has_id(self, ident: str) -> bool:
         """Return whether anything in the workspace has this ID."""

@@ -14,7 +14,7 @@ from sqlalchemy import bindparam, insert, select, update
 from bot.rules.terms.titles import Title
 from storage import tables as t
 from storage.database.batch_reads import among, listed
-from storage.database.connection import DbConnection, Prepared
+from storage.database.connection import DbConnection, Sql, Upsert
 from storage.facts import Act
 from storage.facts.base import Fact, table_of
 
@@ -26,7 +26,7 @@ _CROCKFORD = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ" * 8
 
 
 _translations_table = table_of(t.Translations)
-_ADD_TRANSLATION = Prepared(
+_ADD_TRANSLATION = Upsert(
     lambda insert: (
         insert(_translations_table)
         .values({c.name: bindparam(c.name) for c in _translations_table.c})
@@ -34,30 +34,28 @@ _ADD_TRANSLATION = Prepared(
         .on_conflict_do_nothing(index_elements=["team", "id"])
     )
 )
-_FIND_TRANSLATIONS = Prepared(
-    select(_translations_table.c.id, _translations_table.c.words).where(
-        _translations_table.c.team == bindparam("team"), among(_translations_table.c.id)
-    )
+_FIND_TRANSLATIONS = select(_translations_table.c.id, _translations_table.c.words).where(
+    _translations_table.c.team == bindparam("team"), among(_translations_table.c.id)
 )
 
 
 @cache
-def build_find(model: type[Fact]) -> Prepared:
-    return Prepared(model.select_by_id())
+def build_find(model: type[Fact]) -> Sql:
+    return model.select_by_id()
 
 
 @cache
-def build_insert(model: type[Fact]) -> Prepared:
-    return Prepared(insert(table_of(model)).values({name: bindparam(name) for name in model.field_names}).inline())
+def build_insert(model: type[Fact]) -> Sql:
+    return insert(table_of(model)).values({name: bindparam(name) for name in model.field_names}).inline()
 
 
 @lru_cache(maxsize=256)
-def _build_update(model: type[Fact], names: tuple[str, ...]) -> Prepared:
+def _build_update(model: type[Fact], names: tuple[str, ...]) -> Sql:
     if unknown := set(names) - set(model.field_names):
         raise AttributeError(f"{model.__name__} has no {', '.join(sorted(unknown))}")
     table = table_of(model)
     conditions = (table.c.team == bindparam("by_team"), table.c[model.id_field] == bindparam("by"))
-    return Prepared(update(table).where(*conditions).values({name: bindparam(name) for name in names}))
+    return update(table).where(*conditions).values({name: bindparam(name) for name in names})
 
 
 def update_row(link: DbConnection, model: type[Fact], team: str, by: str, changes: dict[str, Any]) -> None:
@@ -139,10 +137,10 @@ class TransactionScope:
         code = _random_code(6)
         return f"{code[:4]}-{code[4:]}"
 
-    def _one(self, model: type[R], statement: Prepared, **values: Any) -> R | None:
+    def _one(self, model: type[R], statement: Sql, **values: Any) -> R | None:
         return self._link.fact(model, statement, team=self.team, **values)
 
-    def _all(self, model: type[R], statement: Prepared, **values: Any) -> tuple[R, ...]:
+    def _all(self, model: type[R], statement: Sql, **values: Any) -> tuple[R, ...]:
         return self._link.facts(model, statement, team=self.team, **values)
 
     def _find(self, model: type[R], by: str) -> R | None:

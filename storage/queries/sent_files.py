@@ -8,21 +8,20 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import bindparam, case, literal_column, or_, select, update
 
-from storage.database.connection import Prepared
 from storage.queries.outbox import PENDING, TABLE
 from storage.queries.scope import TransactionScope
 
 IS_FILE: Any = TABLE.c.kind == literal_column("'file'")
 _o = TABLE.c
 _is_pending: Any = _o.state == PENDING
-_SELECT = Prepared(
+_SELECT = (
     select(_o.key, _o.to, _o.data, _o.ready_at, _o.sent_channel, _o.sent_ts, _o.state)
     .where(_o.team == bindparam("by_team"), _o.body == bindparam("by_body"), IS_FILE)
     .where(or_(~_is_pending, _o.taken > literal_column("0")))
     .order_by(_o.number)
     .with_for_update()
 )
-_DETACH = Prepared(
+_DETACH = (
     update(TABLE)
     .where(_o.team == bindparam("by_team"), _o.key == bindparam("by_key"))
     .values(

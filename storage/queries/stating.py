@@ -8,7 +8,6 @@ from typing import Any
 from sqlalchemy import bindparam, delete, null, select, text, union_all, update
 
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.facts.base import table_of
 from storage.facts.guidance import Guidance
 from storage.facts.proposals import Proposal
@@ -19,46 +18,38 @@ _m, _a = table_of(MoneyWord).c, table_of(RuleAnswer).c
 _s, _p, _r = table_of(Statement).c, table_of(Step).c, table_of(RecordedVote).c
 _outbox = table_of(t.Outbox)
 
-_SELECT_RULE_ANSWERS = Prepared(RuleAnswer.select().where(_a.decision == bindparam("decision")).order_by(_a.number))
+_SELECT_RULE_ANSWERS = RuleAnswer.select().where(_a.decision == bindparam("decision")).order_by(_a.number)
 _of_decision = Statement.select().where(_s.decision == bindparam("decision"))
-_SELECT_STATEMENTS = Prepared(_of_decision.order_by(_s.number))
-_SELECT_CURRENT = Prepared(_of_decision.where(text("ended = ''")).order_by(_s.number))
+_SELECT_STATEMENTS = _of_decision.order_by(_s.number)
+_SELECT_CURRENT = _of_decision.where(text("ended = ''")).order_by(_s.number)
 _decisions, _ballots = table_of(t.Decisions), table_of(t.Ballots)
-_SELECT_ANSWERED = Prepared(
-    union_all(
-        *(
-            select(table.c.decision, table.c.seat)
-            .join(_decisions, (_decisions.c.team == table.c.team) & (_decisions.c.id == table.c.decision))
-            .where(table.c.team == bindparam("team"), _decisions.c.body == bindparam("body"), text(counts))
-            for table, counts in (
-                (_ballots, "live"),
-                (table_of(Statement), "ended = '' AND kind IN ('agree', 'concern', 'block')"),
-            )
+_SELECT_ANSWERED = union_all(
+    *(
+        select(table.c.decision, table.c.seat)
+        .join(_decisions, (_decisions.c.team == table.c.team) & (_decisions.c.id == table.c.decision))
+        .where(table.c.team == bindparam("team"), _decisions.c.body == bindparam("body"), text(counts))
+        for table, counts in (
+            (_ballots, "live"),
+            (table_of(Statement), "ended = '' AND kind IN ('agree', 'concern', 'block')"),
         )
     )
 )
-_SELECT_COMMENTS = Prepared(
+_SELECT_COMMENTS = (
     Comment.select().where(table_of(Comment).c.decision == bindparam("decision")).order_by(table_of(Comment).c.number)
 )
-_SELECT_STEPS = Prepared(Step.select().where(_p.decision == bindparam("decision")).order_by(_p.at))
-_DELETE_HOLD = Prepared(
-    delete(table_of(Step)).where(
-        _p.team == bindparam("by_team"), _p.decision == bindparam("by_decision"), _p.kind == StepKind.TO_CONFIRM
-    )
+_SELECT_STEPS = Step.select().where(_p.decision == bindparam("decision")).order_by(_p.at)
+_DELETE_HOLD = delete(table_of(Step)).where(
+    _p.team == bindparam("by_team"), _p.decision == bindparam("by_decision"), _p.kind == StepKind.TO_CONFIRM
 )
-_SELECT_MONEY_WORDS = Prepared(MoneyWord.select().where(_m.decision == bindparam("decision")).order_by(_m.number))
-_SELECT_COUNTS = Prepared(
+_SELECT_MONEY_WORDS = MoneyWord.select().where(_m.decision == bindparam("decision")).order_by(_m.number)
+_SELECT_COUNTS = (
     StoredCount.select()
     .where(table_of(StoredCount).c.decision == bindparam("decision"))
     .order_by(table_of(StoredCount).c.number)
 )
-_SELECT_RECORDED = Prepared(
-    RecordedVote.select().where(_r.decision == bindparam("decision")).order_by(_r.at, _r.ballot)
-)
-_SELECT_RECORDED_FOR = Prepared(
-    RecordedVote.select().where(_r.person == bindparam("person")).order_by(_r.at, _r.ballot)
-)
-_RECORD_OBJECTION = Prepared(
+_SELECT_RECORDED = RecordedVote.select().where(_r.decision == bindparam("decision")).order_by(_r.at, _r.ballot)
+_SELECT_RECORDED_FOR = RecordedVote.select().where(_r.person == bindparam("person")).order_by(_r.at, _r.ballot)
+_RECORD_OBJECTION = (
     update(table_of(RecordedVote))
     .where(
         _r.team == bindparam("by_team"), _r.decision == bindparam("by_decision"), _r.ballot == bindparam("by_ballot")
@@ -66,27 +57,25 @@ _RECORD_OBJECTION = Prepared(
     .values(objected_at=bindparam("objected_at"), objection=bindparam("objection"), claim=bindparam("claim"))
     .values(withdrawn_at=null())
 )
-_WITHDRAW_OBJECTION = Prepared(
+_WITHDRAW_OBJECTION = (
     update(table_of(RecordedVote))
     .where(
         _r.team == bindparam("by_team"), _r.decision == bindparam("by_decision"), _r.ballot == bindparam("by_ballot")
     )
     .values(withdrawn_at=bindparam("withdrawn_at"), overruled_by=bindparam("overruled_by"))
 )
-_SELECT_CARD = Prepared(
-    select(_outbox.c.decision).where(
-        _outbox.c.team == bindparam("team"),
-        _outbox.c.sent_channel == bindparam("channel"),
-        _outbox.c.sent_ts == bindparam("ts"),
-        text("kind = 'card'"),
-    )
+_SELECT_CARD = select(_outbox.c.decision).where(
+    _outbox.c.team == bindparam("team"),
+    _outbox.c.sent_channel == bindparam("channel"),
+    _outbox.c.sent_ts == bindparam("ts"),
+    text("kind = 'card'"),
 )
 
-_SELECT_GUIDANCE = Prepared(
+_SELECT_GUIDANCE = (
     Guidance.select().where(table_of(Guidance).c.body == bindparam("body")).order_by(table_of(Guidance).c.number)
 )
-_SELECT_PROPOSAL_BY_DECISION = Prepared(Proposal.select().where(table_of(Proposal).c.decision == bindparam("decision")))
-_SELECT_OPEN_PROPOSALS = Prepared(
+_SELECT_PROPOSAL_BY_DECISION = Proposal.select().where(table_of(Proposal).c.decision == bindparam("decision"))
+_SELECT_OPEN_PROPOSALS = (
     Proposal.select()
     .where(table_of(Proposal).c.body == bindparam("body"), text("answered_at IS NULL"))
     .order_by(table_of(Proposal).c.proposed_at, table_of(Proposal).c.id)

@@ -9,7 +9,6 @@ from typing import NamedTuple
 from sqlalchemy import bindparam, delete, select
 
 from storage.database.batch_reads import among, listed
-from storage.database.connection import Prepared
 from storage.queries.outbox import TABLE
 from storage.queries.scope import TransactionScope
 
@@ -18,16 +17,12 @@ _messages = (
     select(_c.key, _c.kind, _c.to, _c.data, _c.ready_at, _c.taken).where(_c.team == bindparam("team")).order_by(_c.key)
 )
 _SELECT = {
-    (subject, locks): Prepared(
-        (_messages.with_for_update() if locks else _messages).where(_c[subject] == bindparam("by"))
-    )
+    (subject, locks): ((_messages.with_for_update() if locks else _messages).where(_c[subject] == bindparam("by")))
     for subject in ("decision", "meeting")
     for locks in (False, True)
 }
-_DISCARD = Prepared(
-    delete(TABLE).where(
-        _c.team == bindparam("by_team"), _c.decision == bindparam("by_decision"), _c.taken == 0, ~among(_c.kind, "kept")
-    )
+_DISCARD = delete(TABLE).where(
+    _c.team == bindparam("by_team"), _c.decision == bindparam("by_decision"), _c.taken == 0, ~among(_c.kind, "kept")
 )
 
 

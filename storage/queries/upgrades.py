@@ -5,13 +5,12 @@ from __future__ import annotations
 from sqlalchemy import bindparam, delete, select
 
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.queries.scope import TransactionScope
 
 _PENDING = t.table_of(t.PendingUpgrades)
 _KEY = (_PENDING.c.team, _PENDING.c.step, _PENDING.c.subject)
-PENDING_UPGRADES = Prepared(select(*_KEY).order_by(*_KEY))
-_DELETE = Prepared(delete(_PENDING).where(*(column == bindparam(column.name) for column in _KEY)))
+PENDING_UPGRADES = select(*_KEY).order_by(*_KEY)
+_DELETE = delete(_PENDING).where(*(column == bindparam(column.name) for column in _KEY))
 
 
 class UpgradeQueries(TransactionScope):

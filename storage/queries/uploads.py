@@ -5,26 +5,25 @@ from __future__ import annotations
 from sqlalchemy import bindparam, delete, select
 
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.facts.base import table_of
 from storage.facts.uploads import Upload, UploadFile
 from storage.queries.scope import TransactionScope
 
 _u, _i = table_of(Upload).c, table_of(t.IssuedFiles).c
-_SELECT_UPLOADS = Prepared(Upload.select().where(_u.body == bindparam("body")).order_by(_u.added_at, _u.id))
+_SELECT_UPLOADS = Upload.select().where(_u.body == bindparam("body")).order_by(_u.added_at, _u.id)
 _DELETE = [
-    Prepared(delete(table).where(table.c.team == bindparam("by_team"), table.c.id == bindparam("by")))
+    delete(table).where(table.c.team == bindparam("by_team"), table.c.id == bindparam("by"))
     for table in (table_of(Upload), table_of(UploadFile))
 ]
 _SELECT_HOLDERS = {
-    table.name: Prepared(
+    table.name: (
         select(table.c.id, table.c.uploads).where(
             table.c.team == bindparam("team"), table.c.body == bindparam("body"), table.c.uploads.is_not(None)
         )
     )
     for table in (table_of(t.Decisions), table_of(t.Proposals))
 }
-_SELECT_LISTINGS = Prepared(
+_SELECT_LISTINGS = (
     select(_i.tree)
     .distinct()
     .where(

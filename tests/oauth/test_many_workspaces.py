@@ -14,12 +14,11 @@ from bot.app import Quorate
 from bot.oauth.accounts import AbsentError
 from bot.oauth.vault import Tokens, Vault, WrongKeyError
 from storage import tables as t
-from storage.database.connection import Prepared
 from tests.oauth.installing import cards, install, team
 from tests.support.cluster import open_cluster
 from tests.support.waiting import until
 
-_EVERYTHING = Prepared(select(*t.table_of(t.Installations).c))
+_EVERYTHING = select(*t.table_of(t.Installations).c)
 
 
 async def test_each_workspace_has_its_own_messages_and_its_own_votes(bot, slacks):

@@ -19,7 +19,6 @@ from bot.services.restore.acceptance import accept_loss
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.settings import Settings, SettingsError, build_settings, read_settings
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.database.failures import FrozenError
 from storage.facts import Act
 from storage.store import open_store
@@ -28,7 +27,7 @@ from tests.support.commands import ROOT
 from tests.support.databases import postgres_url, sqlite_url
 from tests.support.storage.looking import has_current_schema
 
-_OWED = Prepared(select(t.table_of(t.Outbox).c.kind))
+_OWED = select(t.table_of(t.Outbox).c.kind)
 
 
 def test_a_backup_has_all_that_was_committed_while_somebody_goes_on_writing(tmp_path, capsys):

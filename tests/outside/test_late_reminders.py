@@ -21,7 +21,6 @@ from bot.services.duties.single_task import RemindOwners, remind_owners
 from bot.services.meetings.moving import MoveMeeting, move_meeting
 from bot.services.reminders.reminders import digest_key, not_gone
 from bot.services.reminders.tomorrow import TellOfMeetings, tell_of_meetings
-from storage.database.connection import Prepared
 from storage.queries.outbox import TABLE
 from tests.support.outside.post_room import NIA, open_post_room
 from tests.support.services.meeting_world import HELD, LEAD, called
@@ -191,7 +190,7 @@ async def test_a_reminder_that_an_earlier_release_gave_up_stays_unsent_when_its_
     world = room.world
     decision = await world.opened()
     await world.store.claim(50, world.now, outbox.LEASE_SECONDS)
-    leave = Prepared(update(TABLE).where(TABLE.c.reminder).values(state=literal_column(f"'{state}'")))
+    leave = update(TABLE).where(TABLE.c.reminder).values(state=literal_column(f"'{state}'"))
     await world.store._write(lambda link: link.change(leave), repeatable=True)
     await world.do(lambda tx, _: tx.redraw(decision=decision), Query, SECRETARY)
     assert len(await list_sent(room, november(24, 10))) == count

@@ -19,7 +19,8 @@ from bot.services.record.rules_input import load_facts
 from bot.services.votes.ballots import BallotCast
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
-from storage.database.connection import DbConnection, Prepared
+from storage.database import connection
+from storage.database.connection import DbConnection
 from tests.bench.large_meeting import open_story
 from tests.support.databases import sqlite_url
 from tests.support.services.alternates.naming import answer, name
@@ -35,9 +36,9 @@ def statements(monkeypatch):
     """Collect the SQL that reaches the driver, apart from starting and ending transactions."""
     executed, execute = [], DbConnection.execute
 
-    def record(connection, compiled, values):
+    def record(link, compiled, values):
         executed.append(compiled.sql)
-        return execute(connection, compiled, values)
+        return execute(link, compiled, values)
 
     monkeypatch.setattr(DbConnection, "execute", record)
     return executed
@@ -167,8 +168,8 @@ async def test_a_decisions_facts_are_loaded_once_while_reads_are_batched(world, 
 
 
 async def test_a_second_store_compiles_no_statement_again(tmp_path, monkeypatch):
-    compiled, compile_statement = [], Prepared._compile
-    monkeypatch.setattr(Prepared, "_compile", lambda *given: compiled.append(given) or compile_statement(*given))
+    compiled, compile_statement = [], connection._compile
+    monkeypatch.setattr(connection, "_compile", lambda *given: compiled.append(given) or compile_statement(*given))
     for store in ("first", "second"):
         compiled.clear()
         (folder := tmp_path / store).mkdir()

@@ -5,12 +5,11 @@ from __future__ import annotations
 from sqlalchemy import bindparam, update
 
 from storage import tables as t
-from storage.database.connection import Prepared
 from tests.support.services.reminded import acted
 from tests.support.services.world import TEAM
 
 _heads = t.table_of(t.Heads)
-_MARK = Prepared(update(_heads).where(_heads.c.team == TEAM).values(upgraded_at=bindparam("moment")))
+_MARK = update(_heads).where(_heads.c.team == TEAM).values(upgraded_at=bindparam("moment"))
 
 
 async def mark_upgraded(world) -> None:

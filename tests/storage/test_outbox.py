@@ -7,6 +7,7 @@ from datetime import timedelta
 
 import pytest
 
+from storage.database.connection import compile_sql
 from storage.facts.acts import UNKNOWN, WITHHELD
 from storage.queries import claiming, redraws
 from storage.store import open_store
@@ -220,7 +221,7 @@ async def test_no_workspace_waits_behind_another(posting):
 )
 async def test_claiming_looks_at_what_is_pending_and_not_at_what_was_sent(posting, url, asked, index):
     explain = "EXPLAIN QUERY PLAN " if url.startswith("sqlite") else "EXPLAIN "
-    ready = getattr(claiming, asked).ready(posting._engine.database.dialect)
+    ready = compile_sql(getattr(claiming, asked), posting._engine.database.dialect)
     text = ready.sql.replace(" FOR UPDATE OF outbox SKIP LOCKED", "")
     text = re.sub(r"%\((now|far)\)s", "now()", text)
     text = re.sub(r"%\(\w+\)s|\?", "1", text)
@@ -233,7 +234,7 @@ async def test_claiming_looks_at_what_is_pending_and_not_at_what_was_sent(postin
 async def test_a_persons_messages_about_a_subject_are_found_by_its_index(posting, url, subject):
     explain = "EXPLAIN QUERY PLAN " if url.startswith("sqlite") else "EXPLAIN "
     empty = "" if url.startswith("sqlite") else ("&" if "?" in url else "?") + "options=-cenable_seqscan%3Doff"
-    text = redraws._MARK_OWN[subject].ready(posting._engine.database.dialect).sql.replace("%(version_1)s", "1")
+    text = compile_sql(redraws._MARK_OWN[subject], posting._engine.database.dialect).sql.replace("%(version_1)s", "1")
     text = re.sub(r"%\(\w+\)s|\?", "'[]'", text)
     plan = " ".join(str(row) for row in execute(url + empty, explain + text))
     assert f"ix_outbox_{subject}" in plan, plan
@@ -252,7 +253,7 @@ async def test_a_persons_messages_about_a_subject_are_found_by_its_index(posting
 )
 def test_sqlite_finds_the_messages_to_redraw_by_their_indexes(tmp_path, statement, steps):
     url = sqlite_url(tmp_path)
-    text = statement.ready(open_store(url)._engine.database.dialect).sql.replace("?", "1")
+    text = compile_sql(statement, open_store(url)._engine.database.dialect).sql.replace("?", "1")
     plan = str(execute(url, f"EXPLAIN QUERY PLAN {text}"))
     assert all(step in plan for step in steps), plan
     assert not re.search(r"SCAN (?!json_each)|\(team=\?\)", plan), plan
@@ -330,5 +331,5 @@ async def test_a_crowds_receipts_are_left_alone_unless_the_change_is_about_their
 @pytest.mark.parametrize("statement", [claiming._SELECT_BY_ID, claiming._SELECT_ABOUT], ids=["by ID", "by subject"])
 def test_sqlite_finds_a_persons_own_messages_by_their_index(tmp_path, statement):
     url = sqlite_url(tmp_path)
-    text = statement.ready(open_store(url)._engine.database.dialect).sql.replace("?", "'x'")
+    text = compile_sql(statement, open_store(url)._engine.database.dialect).sql.replace("?", "'x'")
     assert "ix_outbox_recipient" in str(execute(url, f"EXPLAIN QUERY PLAN {text}"))

@@ -15,7 +15,6 @@ from bot.evidence.verifier.main import verify as verify_file
 from bot.rules.parsing.agendas import SUB_ITEM
 from bot.services.bodies.erasure import Erase, WordsErased, erase
 from bot.services.read_models.explanation import VerifyQuery, verify
-from storage.database.connection import Prepared
 from storage.proof.erasing import OF_TEAM, TYPED
 from storage.proof.text_columns import is_json
 from storage.tables import METADATA
@@ -44,7 +43,7 @@ async def world(request, tmp_path):
 
 async def read_values(world, table, column):
     rows = METADATA.tables[table]
-    statement = Prepared(select(rows.c[column]).where(rows.c.team == TEAM).order_by(*rows.primary_key))
+    statement = select(rows.c[column]).where(rows.c.team == TEAM).order_by(*rows.primary_key)
     return [value for (value,) in await world.store._read(lambda link: link.rows(statement)) if value]
 
 

@@ -51,7 +51,6 @@ from bot.text import tongues
 from bot.views.messages import render
 from bot.writers import written
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.facts import DraftState, MinutesState, OfferState, SittingState
 from storage.queries.inbox import find_result
 from tests.storage.helpers.released_go_on import (
@@ -95,7 +94,7 @@ async def reader(request, tmp_path):
 
 
 async def select_rows(world, *columns):
-    query = Prepared(select(*columns))
+    query = select(*columns)
     return await world.store._read(lambda link: link.rows(query))
 
 

@@ -6,7 +6,6 @@ from bot.services.deadlines.due_votes import close_due
 from bot.services.deadlines.vetoes import end_veto
 from bot.services.decisions.closing import close_decision
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.queries.deliveries import REQUEST_KINDS
 from tests.support.neighbour import NEIGHBOUR
 
@@ -17,7 +16,7 @@ _outbox, _decisions = map(t.table_of, (t.Outbox, t.Decisions))
 _opened_at = select(_decisions.c.opened_at).where(
     _decisions.c.team == _outbox.c.team, _decisions.c.id == _outbox.c.decision
 )
-_DELIVER = Prepared(
+_DELIVER = (
     update(_outbox)
     .where(_outbox.c.team != NEIGHBOUR, _outbox.c.asked_at.is_(None))
     .where(or_(*(_outbox.c.kind == kind for kind in sorted(REQUEST_KINDS))))

@@ -9,7 +9,6 @@ from pathlib import Path
 from sqlalchemy import make_url, select
 
 from bot.papers.kept import said_in, unpacked
-from storage.database.connection import Prepared
 from storage.tables import METADATA
 
 
@@ -30,7 +29,7 @@ async def read_columns(store, team):
     """Return all the text of each `table.column` in one workspace, in lower case."""
     columns = {}
     for table in (table for table in METADATA.sorted_tables if "team" in table.c):
-        statement = Prepared(select(table).where(table.c.team == team))
+        statement = select(table).where(table.c.team == team)
         rows = await store._read(lambda link, statement=statement: link.run(statement, {}).fetchall())
         for column, values in zip(table.c, zip(*rows, strict=True), strict=False):
             columns[f"{table.name}.{column.name}"] = "\0".join(map(_readable, set(values))).lower()

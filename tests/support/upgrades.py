@@ -6,9 +6,8 @@ from sqlalchemy import insert
 
 from bot.upgrades.runner import upgrade_data
 from storage import tables
-from storage.database.connection import Prepared
 
-_ADD = Prepared(insert(tables.table_of(tables.PendingUpgrades)))
+_ADD = insert(tables.table_of(tables.PendingUpgrades))
 
 
 async def mark_pending(store, team, step, subject):

@@ -20,7 +20,6 @@ from bot.services.decisions.proposals import Propose, propose
 from bot.services.decisions.spending_notices import _list_responsible
 from bot.views.messages import RENDER
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.facts.record_corrections import Hold
 from tests.model.counting import PMG
 from tests.services.conflicts.helpers.disputes import closed
@@ -275,7 +274,7 @@ async def test_someone_who_has_left_is_told_to_stop_but_reads_nothing_confidenti
 async def upgrade(world):
     """Forget what an earlier release did not store, and start again."""
     states = t.table_of(t.AnnouncedStates)
-    await run(world, lambda tx: tx._link.change(Prepared(delete(states).where(states.c.team == tx.team))))
+    await run(world, lambda tx: tx._link.change(delete(states).where(states.c.team == tx.team)))
     before = await world.parcels()
     await run_upgrade(world.store, "states")
     assert await world.parcels() == before

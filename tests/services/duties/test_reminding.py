@@ -17,7 +17,6 @@ from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.reminders import LEAD, Call, _is_needless_repeat, into_digest
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.store import open_store
 from tests.services.duties.helpers.reminding import GP, LEADING
 from tests.services.duties.owing import owed
@@ -201,9 +200,7 @@ async def test_a_crash_before_the_look_is_noted_enters_nothing_twice(tmp_path, m
 async def rung_by_rung(world, about):
     """All that was entered about duties whose key begins so."""
     c = t.table_of(t.Reminders).c
-    asked = Prepared(
-        select(c.duty, c.person, c.kind, c.day).where(c.team == TEAM, c.duty.startswith(about)).order_by(c.number)
-    )
+    asked = select(c.duty, c.person, c.kind, c.day).where(c.team == TEAM, c.duty.startswith(about)).order_by(c.number)
     return await world.store._read(lambda link: link.rows(asked))
 
 

@@ -12,7 +12,6 @@ from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.decisions.form import zone_of
 from bot.services.decisions.vote_reminders import Remind, remind
 from storage import tables as t
-from storage.database.connection import Prepared
 from tests.support.services.reminded import lives_in
 from tests.support.services.world import PEOPLE, TEAM
 
@@ -28,9 +27,7 @@ async def reminded(world, decision, moment):
     world.now = moment
     await world.store.run(remind, Remind(act=world.act("", ""), decision=decision))
     c = t.table_of(t.Outbox).c
-    asked = Prepared(
-        select(c.to, c.ready_at).where(c.team == TEAM, c.key.startswith("reminder:"), c.key.endswith(":1d"))
-    )
+    asked = select(c.to, c.ready_at).where(c.team == TEAM, c.key.startswith("reminder:"), c.key.endswith(":1d"))
     return dict(await world.store._read(lambda link: link.rows(asked)))
 
 

@@ -18,7 +18,7 @@ from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
 from bot.services.votes.my_votes import VotesQuery, my_votes
 from storage import tables as t
-from storage.database.connection import DbConnection
+from storage.database.connection import DbConnection, compile_sql
 from storage.database.pipelined_reads import PipelinedConnection
 from tests.services.duties.owing import owed
 from tests.support.services.conflicts.conflicts import declare
@@ -39,7 +39,7 @@ def statements(monkeypatch):
     found, run = [], DbConnection.run
 
     def running(link, statement, values):
-        found.append(statement.ready(link.dialect).sql)
+        found.append(compile_sql(statement, link.dialect).sql)
         return run(link, statement, values)
 
     monkeypatch.setattr(DbConnection, "run", running)

@@ -10,7 +10,6 @@ from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from storage import tables as t
-from storage.database.connection import Prepared
 from tests.support.services.votes.recording import takes_down
 from tests.support.services.world import PEOPLE, TEAM, Query
 
@@ -55,7 +54,7 @@ async def test_the_log_still_proves_each_ballot(either):
     decision = await voted(either)
     assert (await either.ask(verify, VerifyQuery, "")).problems == ()
     texts = t.table_of(t.Texts)
-    gone = Prepared(texts.delete().where(texts.c.team == TEAM, texts.c.words == "against"))
+    gone = texts.delete().where(texts.c.team == TEAM, texts.c.words == "against")
 
     def lose(tx, _):
         tx._link.change(gone)

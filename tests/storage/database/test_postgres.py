@@ -9,7 +9,6 @@ from psycopg import errors
 from sqlalchemy import literal, select
 
 from storage.database import postgres
-from storage.database.connection import Prepared
 from storage.database.failures import ForgetfulError, NotStoredError
 from storage.store import open_store
 from tests.storage.database.helpers.postgres import KILL_OTHERS, url, voting
@@ -148,7 +147,7 @@ async def test_a_database_set_to_forget_is_overruled(url):
 
 
 async def test_a_server_that_does_not_sync_is_refused(url, monkeypatch):
-    monkeypatch.setattr(postgres, "_FSYNC", Prepared(select(literal("off"))))
+    monkeypatch.setattr(postgres, "_FSYNC", select(literal("off")))
     store = open_store(url)
     with pytest.raises(ForgetfulError, match="fsync"):
         await store.start()

@@ -18,7 +18,6 @@ from bot.rules.facts.record import Channel
 from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.facts import Act
 from storage.store import Store
 from tests.bench import SECRET, TEAM
@@ -86,7 +85,7 @@ async def rows(store: Store, table: Any, *names: str, **where: Any) -> list[dict
     statement = select(*[schema.c[name] for name in names]).where(
         *[schema.c[key] == value for key, value in where.items()]
     )
-    results = await store._read(lambda connection: connection.rows(Prepared(statement)))
+    results = await store._read(lambda connection: connection.rows(statement))
     return [dict(zip(names, row, strict=True)) for row in results]
 
 

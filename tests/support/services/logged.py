@@ -6,7 +6,7 @@ import re
 from contextlib import contextmanager
 from typing import Any
 
-from storage.database.connection import DbConnection
+from storage.database.connection import DbConnection, compile_sql
 from storage.transaction import Transaction
 from tests.support.lost_events import ADVICE, is_accounted_for
 
@@ -74,7 +74,7 @@ def hold_to_the_log(monkeypatch: Any) -> list[str]:
         begin(tx, connection, *args, **kwargs)
 
     def running(connection: Any, statement: Any, values: Any) -> Any:
-        table = statement.ready(connection.dialect).changes
+        table = compile_sql(statement, connection.dialect).changes
         cursor = run(connection, statement, values)
         if table is not None and table not in APART and cursor.rowcount:
             changed.setdefault(id(connection), set()).add(table)

@@ -11,7 +11,6 @@ from bot.jobs import sweep
 from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.reminders.digests import DigestQuery, digest
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.facts import ActionPoint, Person
 from tests.support.services.world import PEOPLE, TEAM, Query
 
@@ -65,7 +64,7 @@ async def lives_in(world: Any, person: str, zone: str) -> None:
 async def goes_to(world: Any, moment: datetime) -> None:
     """Advance the clock to `moment`, running the sweep at each time that it is scheduled for."""
     await sweep(world.store)
-    query = Prepared(select(_heads.c.look_at).where(_heads.c.look_at.is_not(None)).order_by(_heads.c.look_at))
+    query = select(_heads.c.look_at).where(_heads.c.look_at.is_not(None)).order_by(_heads.c.look_at)
     while (planned := (await world.store._read(lambda connection: connection.row(query)))[0]) <= moment:
         world.now = max(world.now, planned)
         await sweep(world.store)
@@ -82,7 +81,7 @@ async def jumps_to(world: Any, moment: datetime) -> None:
 async def entered(world: Any, key: str) -> list[tuple[str, str, date]]:
     """Return the recipient, kind and digest date of each reminder recorded for a duty."""
     c = _reminders.c
-    query = Prepared(select(c.person, c.kind, c.day).where(c.team == TEAM, c.duty == key).order_by(c.number))
+    query = select(c.person, c.kind, c.day).where(c.team == TEAM, c.duty == key).order_by(c.number)
     return [
         (person, kind.value, day)
         for person, kind, day in await world.store._read(lambda connection: connection.rows(query))
@@ -92,7 +91,7 @@ async def entered(world: Any, key: str) -> list[tuple[str, str, date]]:
 async def list_digests_only_about(world: Any, key: str) -> list[tuple[str, date]]:
     """Return the (person, day) of each digest that was sent for this task and no other."""
     c = _reminders.c
-    query = Prepared(select(c.person, c.day, c.duty).where(c.team == TEAM).order_by(c.number))
+    query = select(c.person, c.day, c.duty).where(c.team == TEAM).order_by(c.number)
     rows = await world.store._read(lambda connection: connection.rows(query))
     shared = {(person, day) for person, day, duty in rows if duty != key}
     return [(person, day) for person, day, duty in rows if duty == key and (person, day) not in shared]
@@ -101,9 +100,7 @@ async def list_digests_only_about(world: Any, key: str) -> list[tuple[str, date]
 async def digests(world: Any, person: str, team: str = TEAM) -> dict[str, datetime]:
     """Return the time at which each of a person's digests is due to be sent, keyed by date."""
     c = _outbox.c
-    query = Prepared(
-        select(c.data, c.ready_at).where(c.team == team, c.kind == "digest", c.to == person).order_by(c.ready_at)
-    )
+    query = select(c.data, c.ready_at).where(c.team == team, c.kind == "digest", c.to == person).order_by(c.ready_at)
     rows = await world.store._read(lambda connection: connection.rows(query))
     return {str(data["day"]): at for data, at in rows}
 

@@ -25,7 +25,6 @@ from bot.services.read_models.register import BriefQuery, brief
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.terms.strict_yaml import read_yaml
 from storage import tables as t
-from storage.database.connection import Prepared
 from storage.facts import Act, Meeting, Person, PersonKind
 from storage.store import Store, open_store
 from tests.support.deliveries import AT_DEADLINE, assume_delivered
@@ -73,11 +72,11 @@ FILL = {
 
 _OUTBOX = t.table_of(t.Outbox)
 _MESSAGE_COLUMNS = ("kind", "to", "key", "decision", "data", "reminder", "version")
-_SELECT_MESSAGES = Prepared(
+_SELECT_MESSAGES = (
     select(*[_OUTBOX.c[n] for n in _MESSAGE_COLUMNS]).where(_OUTBOX.c.team != NEIGHBOUR).order_by(_OUTBOX.c.number)
 )
 _FACTS = {
-    table.name: Prepared(select(table).where(table.c.team != NEIGHBOUR))
+    table.name: select(table).where(table.c.team != NEIGHBOUR)
     for table in map(
         t.table_of, (t.Decisions, t.Ballots, t.Conflicts, t.Nominations, t.Proxies, t.Signatures, t.Ratifications)
     )

@@ -3,7 +3,6 @@ from __future__ import annotations
 from sqlalchemy import Text, select, type_coerce
 
 from bot.services.bodies.erasure import Erase, erase
-from storage.database.connection import Prepared
 from storage.tables import METADATA
 from tests.support.services.world import SEATS, SECRETARY
 
@@ -20,7 +19,7 @@ async def everything(world):
     """All that any table holds, as text."""
     found = {}
     for table in METADATA.sorted_tables:
-        asked = Prepared(select(*(type_coerce(one, Text()) for one in table.columns)))
+        asked = select(*(type_coerce(one, Text()) for one in table.columns))
         rows = await world.store._read(lambda link, asked=asked: link.rows(asked))
         found[table.name] = repr(rows)
     return found
