@@ -21,7 +21,6 @@ from storage.queries.channels import ChannelQueries
 from storage.queries.decision_search import DecisionSearchQueries
 from storage.queries.deliveries import DeliveryQueries
 from storage.queries.digests import DigestQueries
-from storage.queries.disclosures import DisclosureQueries
 from storage.queries.duties import DutyQueries
 from storage.queries.feeds import FeedQueries
 from storage.queries.interests import InterestQueries
@@ -47,7 +46,6 @@ class Transaction(
     NoteDraftQueries,
     DeliveryQueries,
     SentFileQueries,
-    DisclosureQueries,
     MatterQuestionQueries,
     StatementQueries,
     BudgetQueries,

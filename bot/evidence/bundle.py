@@ -17,7 +17,7 @@ from bot.rules.parsing.currencies import STERLING
 from bot.services.bodies.interviews import list_cases
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
 from bot.services.registers.evidence import has_confidential_business
-from storage.facts import Act, DecisionState
+from storage.facts import Act, Checkpoint, DecisionState
 from storage.proof import phrases
 
 if TYPE_CHECKING:
@@ -115,7 +115,7 @@ def _write_bundle(tx: Transaction, body: Body, file: ZipFile) -> None:
     for sha in sorted({row.terms for row in decisions.values()} | {row.terms for row in tx.versions(body.id)}):
         file.writestr(f"terms/{sha}.json", tx.terms_as_written(sha))
     _write_cases(tx, body, file)
-    taken = (f"{row.size} {row.root} {row.words} {row.at.isoformat()}\n" for row in tx.checkpoints(body.id))
+    taken = (f"{row.size} {row.root} {row.words} {row.at.isoformat()}\n" for row in tx.all(Checkpoint, body=body.id))
     file.writestr("checkpoints.txt", _CHECKPOINTS + "".join(taken))
     file.writestr("words.txt", phrases.SOURCE.read_bytes())
     file.writestr("verify.py", verifier())

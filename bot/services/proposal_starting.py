@@ -12,7 +12,7 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.decisions.opening import open_decision
 from bot.services.decisions.proposals import build_opening
 from bot.services.read_models.register import BodiesQuery, bodies_to_open_in
-from storage.facts.proposals import BY_MEETING, BY_URGENT_VOTE
+from storage.facts.proposals import BY_MEETING, BY_URGENT_VOTE, Proposal
 
 if TYPE_CHECKING:
     from bot.services.common.fields import FieldErrors
@@ -21,7 +21,6 @@ if TYPE_CHECKING:
     from bot.services.decisions.proposal import OpeningBrief
     from bot.services.decisions.proposals import ProposalQuery
     from bot.services.votes.seconding import ToBeSeconded
-    from storage.facts.proposals import Proposal
     from storage.transaction import Transaction
 
 
@@ -29,7 +28,7 @@ def start_proposal(
     tx: Transaction, command: ProposalQuery
 ) -> Opened | ToBeSeconded | ActionHeld | Refusal | FieldErrors:
     """Open the proposal's decision. Field errors say why it can no longer be started as it is."""
-    proposal = tx.proposal(command.proposal)
+    proposal = tx.get(Proposal, command.proposal)
     if proposal is None or proposal.route == BY_MEETING:
         return refuse_unknown("no-such-offer")
     (opening,) = bodies_to_open_in(tx, BodiesQuery(act=command.act, body=proposal.body))

@@ -21,14 +21,13 @@ from bot.services.setup.role_ids import keep_role_ids
 from bot.terms.ten_answers import is_from_ten_questions, recover_answers
 from bot.text import words
 from bot.upgrades.pending import PendingUpgrade, complete
-from storage.facts import Act, DraftState
+from storage.facts import Act, Draft, DraftState
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from bot.services.read_models.drafts import DraftBrief
     from bot.text import Words
-    from storage.facts import Draft
     from storage.store import Store
     from storage.transaction import Transaction
 
@@ -38,7 +37,7 @@ _NEVER_ASKED = ("time_zone", "holidays", "currency", "year_start_month")
 
 async def convert_draft(store: Store, pending: PendingUpgrade) -> None:
     """Convert an open draft. One that awaits approval must stay as it was sent, so its step stays pending."""
-    draft = await store.read(lambda tx, query: tx.draft(query.subject), pending)
+    draft = await store.read(lambda tx, query: tx.get(Draft, query.subject), pending)
     if draft is not None and draft.state is DraftState.SUBMITTED:
         return
     terms = None

@@ -89,6 +89,8 @@ class Mandate(Fact):
     keeps_votes: bool | None = None
     """Set once it is ended or declined. Before 0.8.0 it was not, and the member was told that their votes had gone."""
 
+    has_own_methods = True
+
     @property
     def exception_ids(self) -> frozenset[str]:
         return frozenset(self.exceptions.split(",") if self.exceptions else ())
@@ -143,6 +145,8 @@ class ProxyVote(Fact):
     ended: str = ""
     """Why the vote no longer counts: `superseded` or `recused`."""
 
+    has_own_methods = True
+
 
 class ProxyVotes(ProxyVote, Numbered, table=True):
     __table_args__ = (
@@ -183,6 +187,8 @@ class LodgedProxy(Fact):
     """If the member's word may be needed, what stands without it: a `Choice`, `NO_VOTE` or `ASSUMED`."""
     is_binding: bool | None = None
     """The member chose the vote, so no cover overrides it. It is not set on what closed before 0.8.0."""
+
+    order_by = ("number",)
 
     @property
     def is_withdrawal(self) -> bool:
@@ -233,6 +239,8 @@ class ProxyInstruction(Fact):
     """A result that depends on it waits for the member."""
     titles: Mapping[str, str] | None = column(Document(), default=None)
     """The titles that the item and its parts had when it was lodged, by ID. None before 0.5.0."""
+
+    order_by = ("number",)
 
 
 class ProxyInstructions(ProxyInstruction, Numbered, table=True):

@@ -126,8 +126,6 @@ class AuditEvent(Fact):
     at: datetime = column(Instant())
     bytes: builtins.bytes
 
-    id_field = "seq"
-
 
 class Events(AuditEvent, table=True):
     team: str = Field(primary_key=True)
@@ -158,7 +156,7 @@ class Checkpoint(Fact):
     closes: str | None = None
     """The decision whose closing caused this checkpoint, if any."""
 
-    id_field = "size"
+    order_by = ("size",)
 
 
 class Checkpoints(Checkpoint, table=True):

@@ -64,6 +64,8 @@ class Browser(Fact):
     seen_at: datetime = column(Instant())
     ended_at: datetime | None = column(Instant(), default=None)
 
+    order_by = ("made_at", "id")
+
 
 class Browsers(Browser, table=True):
     __table_args__ = (Index(None, "team", "digest"), Index(None, "team", "person"))

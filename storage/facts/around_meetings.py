@@ -84,6 +84,8 @@ class Sending(Fact):
     is_withdrawn: bool | None = None
     """The nomination was recorded by mistake, and another took its place before the Chair had answered."""
 
+    has_own_methods = True
+
 
 class Sendings(Sending, Numbered, table=True):
     __table_args__ = (owned("meetings", "meeting"), UniqueConstraint("team", "id"), Index(None, "team", "meeting"))
@@ -241,6 +243,8 @@ class NothingDeclared(Fact):
     person: str
     at: datetime = column(Instant())
 
+    order_by = ("number",)
+
 
 class NilReturns(NothingDeclared, Numbered, table=True):
     __table_args__ = (owned("meetings", "meeting"), UniqueConstraint("team", "id"), Index(None, "team", "meeting"))
@@ -258,6 +262,8 @@ class ViewShared(Fact):
     words: str = column(Text())
     at: datetime = column(Instant())
 
+    order_by = ("number",)
+
 
 class ViewsShared(ViewShared, Numbered, table=True):
     __table_args__ = (owned("meetings", "meeting"), UniqueConstraint("team", "id"), Index(None, "team", "meeting"))
@@ -274,6 +280,8 @@ class MinutesCopy(Fact):
     way: CopyWay = column(Words(CopyWay))
     copied_by: str
     at: datetime = column(Instant())
+
+    order_by = ("number",)
 
 
 class MinutesCopies(MinutesCopy, Numbered, table=True):

@@ -105,6 +105,10 @@ class Fact(Row):
 
     id_field: ClassVar[str] = "id"
     """The field that identifies a row within its workspace."""
+    order_by: ClassVar[tuple[str, ...]] = ()
+    """The columns by which `tx.all` sorts. Without them, only a named query can list the rows."""
+    has_own_methods: ClassVar[bool] = False
+    """Whether reading or writing a row involves more than the row, so that `tx.get`, `add` and `update` refuse it."""
     uncompared: ClassVar[tuple[str, ...]] = ()
     """The fields that equality ignores."""
     field_names: ClassVar[tuple[str, ...]]

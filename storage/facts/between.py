@@ -83,6 +83,8 @@ class SentUp(Fact):
     concern: str | None = column(Text(), default=None)
     """The sender's concerns about money or progress, and what is being done about them."""
 
+    order_by = ("at", "id")
+
 
 class SentUps(SentUp, table=True):
     __table_args__ = (

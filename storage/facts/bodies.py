@@ -145,7 +145,7 @@ class Version(Fact):
     has_exact_reminders: bool | None = True
     """None if it was stored before 0.8.0, when the reminders of a task's last week were sent as one."""
 
-    id_field = "body"
+    order_by = ("version",)
 
 
 class Versions(Version, table=True):
@@ -168,8 +168,6 @@ class AdoptedInterview(Fact):
     interview: Mapping[str, object] = column(Document())
     cases: Mapping[str, object] = column(Document())
     """The answers to the worked examples, as a list under the key `cases`, like a file of cases."""
-
-    id_field = "body"
 
 
 class Interviews(AdoptedInterview, table=True):

@@ -242,6 +242,7 @@ class Decision(Fact):
     """By an office's seat, the seat of the person who had taken that office when the vote closed."""
 
     uncompared = ("matter",)
+    has_own_methods = True
 
     @classmethod
     def select(cls) -> Select[Any]:
@@ -394,6 +395,8 @@ class CastBallotFact(Fact):
     """The reason for voting against, if the terms ask for one and it was given."""
     on_web: bool = flag(default=False)
     """Whether the voter cast it on the web page, and not in Slack."""
+
+    has_own_methods = True
 
 
 class Ballots(CastBallotFact, Numbered, table=True):

@@ -31,6 +31,8 @@ class Disclosure(Fact):
     message: str = ""
     """The outbox key of the notice."""
 
+    order_by = ("number",)
+
 
 class Disclosures(Disclosure, Numbered, table=True):
     __table_args__ = (

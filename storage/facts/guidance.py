@@ -24,6 +24,8 @@ class Guidance(Fact):
     entered_by: str
     entered_at: datetime = column(Instant())
 
+    order_by = ("number",)
+
 
 class Guidances(Guidance, Numbered, table=True):
     __table_args__ = (UniqueConstraint("team", "id"), owned("bodies", "body"), Index(None, "team", "body"))

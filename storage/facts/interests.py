@@ -62,6 +62,8 @@ class Interest(Fact):
     earlier: str | None = None
     """Identifies the imported row, if this was recorded before the body used Quorate."""
 
+    order_by = ("number",)
+
     @property
     def has_declaration_date(self) -> bool:
         """False for an imported interest with no date, whose `declared_at` is only the moment of its import.
@@ -246,6 +248,8 @@ class MatterRuling(Fact):
     """The bar that it replaced, if only its recorder says that the member took part."""
     is_mistake: bool | None = None
     """It removes a recorder's entry or replaces its words, so the member withdrew nothing."""
+
+    order_by = ("number",)
 
 
 class MatterRulings(MatterRuling, Numbered, table=True):

@@ -32,6 +32,8 @@ class Issued(Fact):
     person: str
     at: datetime = column(Instant())
 
+    order_by = ("at", "id")
+
 
 class IssuedFiles(Issued, table=True):
     __tablename__ = "issued"

@@ -36,6 +36,8 @@ class MatterQuestion(Fact):
     answered_by: str | None = None
     answered_at: datetime | None = column(Instant(), default=None)
 
+    order_by = ("typed_at", "id")
+
     @property
     def interested_person(self) -> str:
         """The person who typed it, if they may not review it: it is their own "No", or their own chair's action."""

@@ -45,6 +45,8 @@ class MeetingEntry(Fact):
     deputy_seats: str | None = None
     """The seats of the unconfirmed deputies on whom it depends, separated by spaces."""
 
+    order_by = ("number",)
+
     @property
     def awaited_deputies(self) -> tuple[str, ...]:
         return tuple((self.deputy_seats or "").split())

@@ -278,6 +278,7 @@ class AgendaItem(Fact):
     """What names it while it is confidential and has no number. Show it through `label_items`."""
 
     uncompared = ("matter",)
+    has_own_methods = True
 
     @property
     def titles(self) -> tuple[str, ...]:
@@ -307,6 +308,8 @@ class Agreement(Fact):
     seat: str
     person: str
     at: datetime = column(Instant())
+
+    order_by = ("number",)
 
 
 class Agreements(Agreement, Numbered, table=True):

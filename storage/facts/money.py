@@ -35,6 +35,8 @@ class Budget(Fact):
     corrects: str | None = None
     """The imported budget whose name, source, period and amount this row replaces. Queries apply it and omit it."""
 
+    has_own_methods = True
+
 
 class Budgets(Budget, Numbered, table=True):
     __table_args__ = (
@@ -82,6 +84,8 @@ class BudgetMove(Fact):
     reason: str = column(Text())
     moved_by: str
     at: datetime = column(Instant())
+
+    order_by = ("number",)
 
 
 class BudgetMoves(BudgetMove, Numbered, table=True):

@@ -27,7 +27,7 @@ class NoteDraft(Fact):
     hands: str | None = column(Text(), default=None)
     """The numbers or names that are being entered for a show of hands, as JSON."""
 
-    id_field = "person"
+    order_by = ("meeting", "item")
 
     @property
     def base(self) -> str:

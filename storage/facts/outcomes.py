@@ -22,8 +22,6 @@ class Signature(Fact):
     voided_by: str | None = None
     """If set, this row is no answer. It marks the correction after which the earlier answers no longer count."""
 
-    id_field = "decision"
-
 
 class Signatures(Signature, Numbered, table=True):
     __table_args__ = (owned("decisions", "decision"), Index(None, "team", "decision"))
@@ -67,8 +65,6 @@ class Ratification(Fact):
     If it has a `vote`, it is an answer that is set aside: the meeting gave it at `at`, but it decides nothing on the
     corrected record. A later row with the same time replaces it, and a row with no `vote` straight after removes it.
     """
-
-    id_field = "decision"
 
 
 class Ratifications(Ratification, Numbered, table=True):

@@ -44,6 +44,8 @@ class Petition(Fact):
     became: str = ""
     """The ID of the meeting or decision that resulted."""
 
+    order_by = ("asked_at", "id")
+
 
 class Petitions(Petition, table=True):
     __table_args__ = (
@@ -65,6 +67,8 @@ class Backing(Fact):
     seat: str
     person: str
     at: datetime = column(Instant())
+
+    order_by = ("at", "id")
 
 
 class Backings(Backing, table=True):

@@ -107,6 +107,8 @@ class Comment(Fact):
     """Its author was told that it was confidential. It stays so, even if the vote is made public."""
     at: datetime = column(Instant())
 
+    order_by = ("number",)
+
 
 class Comments(Comment, Numbered, table=True):
     __table_args__ = (owned("decisions", "decision"), UniqueConstraint("team", "id"), Index(None, "team", "decision"))
@@ -124,7 +126,7 @@ class Step(Fact):
     """For a casting vote, the choice that was made."""
     words: str = column(Text(), default="")
 
-    id_field = "decision"
+    order_by = ("at",)
 
 
 class Steps(Step, table=True):
@@ -157,6 +159,8 @@ class MoneyWord(Fact):
     """The maximum amount, or None if it is unknown."""
     budget: str | None = None
     """The ID of the budget that the member chose, "-" if they chose none, or None if they were not asked."""
+
+    order_by = ("number",)
 
 
 class MoneyWords(MoneyWord, Numbered, table=True):
@@ -192,7 +196,7 @@ class RecordedVote(Fact):
     overruled_by: str | None = None
     """The ID of the meeting that ended the objection by keeping the record. `withdrawn_at` is then set too."""
 
-    id_field = "ballot"
+    order_by = ("at", "ballot")
 
     @property
     def by_show_of_hands(self) -> bool:
@@ -233,6 +237,8 @@ class StoredCount(Fact):
     seats: str = column(Text())
     """The seats that could vote when it was entered, separated by commas."""
 
+    order_by = ("number",)
+
     @property
     def count(self) -> UnnamedCount | None:
         count = UnnamedCount(votes_for=self.votes_for, votes_against=self.votes_against, abstentions=self.abstentions)
@@ -268,6 +274,8 @@ class RuleAnswer(Fact):
     reason: str = column(Text())
     person: str
     at: datetime = column(Instant())
+
+    order_by = ("number",)
 
 
 class RuleAnswers(RuleAnswer, Numbered, table=True):

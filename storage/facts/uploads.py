@@ -32,6 +32,8 @@ class Upload(Fact):
     decision: str | None = None
     """The latest vote that it was attached to, which decides who may read it. None until that vote starts."""
 
+    has_own_methods = True
+
 
 class Uploads(Upload, table=True):
     __table_args__ = (owned("bodies", "body"), Index(None, "team", "body"))

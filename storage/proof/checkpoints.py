@@ -19,7 +19,6 @@ from storage.queries.log import AuditLogQueries
 
 _c, _e = table_of(Checkpoint).c, table_of(AuditEvent).c
 _of_body = Checkpoint.select().where(_c.body == bindparam("body"))
-_SELECT_ALL = _of_body.order_by(_c.size)
 _SELECT_LATEST = _of_body.order_by(_c.size.desc()).limit(literal_column("1"))
 _SELECT_BY_DECISION = Checkpoint.select().where(_c.closes == bindparam("closes")).order_by(_c.size)
 _SELECT_FIRST_AFTER = _of_body.where(_c.at >= bindparam("after")).order_by(_c.size).limit(literal_column("1"))
@@ -86,10 +85,6 @@ class CheckpointQueries(AuditLogQueries):
 
     def latest_checkpoint(self, body: str) -> Checkpoint | None:
         return self._one(Checkpoint, _SELECT_LATEST, body=body)
-
-    def checkpoints(self, body: str) -> tuple[Checkpoint, ...]:
-        """Return all of a body's checkpoints, oldest first."""
-        return self._all(Checkpoint, _SELECT_ALL, body=body)
 
     def checkpoint_closing(self, decision: str) -> Checkpoint | None:
         """Return the checkpoint taken when a decision closed, or None if it closed before checkpoints existed."""

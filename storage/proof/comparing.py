@@ -15,6 +15,7 @@ from sqlalchemy import bindparam, select
 
 from storage import tables as t
 from storage.database.connection import Sql, compile_sql
+from storage.facts import Checkpoint
 from storage.proof.checkpoints import grown, root_of
 from storage.proof.phrases import phrase
 from storage.proof.showing import LogExportQueries
@@ -103,7 +104,7 @@ class ComparisonQueries(BodyQueries, LogExportQueries):
 
     def checkpoint_problems(self, body: str) -> list[str]:
         """Check that each stored checkpoint, and the verification codes of the recent ones, follow from the log."""
-        checkpoints = {checkpoint.size: checkpoint for checkpoint in self.checkpoints(body)}
+        checkpoints = {checkpoint.size: checkpoint for checkpoint in self.all(Checkpoint, body=body)}
         recent, problems = set(sorted(checkpoints)[-RECENT_CODES:]), []
         peaks: list[bytes] = []
         for size, (_, _, entry) in enumerate(self.written(body), 1):

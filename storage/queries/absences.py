@@ -20,24 +20,9 @@ _SELECT_CHOICES = CoverChoice.select().where(among(_c.subject, "subjects")).orde
 class AbsenceQueries(MandateQueries):
     """Transaction methods for absences. Writers hold the lock of `lock_mandates`."""
 
-    def add_absence(self, absence: Absence) -> None:
-        self._add(absence)
-
-    def absence(self, absence: str) -> Absence | None:
-        return self._find(Absence, absence)
-
     def absences(self, body: str) -> tuple[Absence, ...]:
         """Return a body's absences that were not cut short, including past and future ones, oldest first."""
         return self._all(Absence, _SELECT_UNENDED, body=body)
-
-    def end_absence(self, absence: str) -> None:
-        self._update(Absence, absence, ended_at=self.now())
-
-    def set_absence_meetings(self, absence: str, meetings: str) -> None:
-        self._update(Absence, absence, meetings=meetings)
-
-    def add_cover_choice(self, choice: CoverChoice) -> None:
-        self._add(choice)
 
     def cover_choices(self, subjects: Collection[str]) -> tuple[CoverChoice, ...]:
         """Return the entries about these absences, meetings, votes and interests, oldest first."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import bindparam, delete, select, update
 
@@ -24,7 +24,6 @@ _SELECT_BY_EMAIL = _in_force.where(_a.email == bindparam("email"))
 _SELECT_EVER = Address.select().where(_a.person == bindparam("person"))
 _SELECT_ENTERED_BY = Address.select().where(_a.entered_by == bindparam("person"), _a.entered_at > bindparam("since"))
 _SELECT_BROWSER = Browser.select().where(_b.digest == bindparam("digest"), _b.ended_at.is_(None))
-_SELECT_BROWSERS = Browser.select().where(_b.person == bindparam("person")).order_by(_b.made_at, _b.id)
 _LOCK_CODE = Code.select().where(_c.lookup == bindparam("lookup")).with_for_update(key_share=True)
 _SELECT_CODES = Code.select().where(_c.person == bindparam("person"), _c.made_at > bindparam("since"))
 _SELECT_SIGNED_IN = select(_b.person).where(_b.team == bindparam("team"), _b.ended_at.is_(None))
@@ -56,12 +55,6 @@ def read_links(link: DbConnection, team: str) -> dict[str, str]:
 class AddressQueries(TransactionScope):
     """Transaction methods for people who take part by email."""
 
-    def add_address(self, address: Address) -> None:
-        self._add(address)
-
-    def update_address(self, address: str, **changes: Any) -> None:
-        self._update(Address, address, **changes)
-
     def addresses(self) -> tuple[Address, ...]:
         """Return every address that is in force in the workspace, oldest first."""
         return self._all(Address, _SELECT_IN_FORCE)
@@ -81,25 +74,9 @@ class AddressQueries(TransactionScope):
         """Return the addresses that someone entered after a given time, including those that have ended."""
         return self._all(Address, _SELECT_ENTERED_BY, person=person, since=since)
 
-    def add_browser(self, browser: Browser) -> None:
-        self._add(browser)
-
-    def update_browser(self, browser: str, **changes: Any) -> None:
-        self._update(Browser, browser, **changes)
-
     def browser_by_digest(self, digest: str) -> Browser | None:
         """Return the browser whose cookie has this hash, unless it was signed out. It may have expired."""
         return self._one(Browser, _SELECT_BROWSER, digest=digest)
-
-    def browsers_of(self, person: str) -> tuple[Browser, ...]:
-        """Return a person's browsers, oldest first, including those that have ended or expired."""
-        return self._all(Browser, _SELECT_BROWSERS, person=person)
-
-    def add_code(self, code: Code) -> None:
-        self._add(code)
-
-    def update_code(self, code: str, **changes: Any) -> None:
-        self._update(Code, code, **changes)
 
     def lock_code(self, lookup: str) -> Code | None:
         """Return a code and lock it, so that guesses made at the same time are all counted."""
@@ -107,10 +84,6 @@ class AddressQueries(TransactionScope):
 
     def codes_of(self, person: str, since: datetime) -> tuple[Code, ...]:
         return self._all(Code, _SELECT_CODES, person=person, since=since)
-
-    def address(self, address: str) -> Address | None:
-        """Return an address by its ID, even if it has ended."""
-        return self._find(Address, address)
 
     def people_with_browsers(self) -> set[str]:
         """Return everyone who has a browser that was not signed out. It may have expired."""
@@ -121,24 +94,12 @@ class AddressQueries(TransactionScope):
         for statement in _END_ALL:
             self._link.change(statement, by_team=self.team, ended_at=self.now())
 
-    def add_address_change(self, change: AddressChange) -> None:
-        self._add(change)
-
-    def update_address_change(self, change: str, **changes: Any) -> None:
-        self._update(AddressChange, change, **changes)
-
     def address_changes(self) -> tuple[AddressChange, ...]:
         """Return the open requests."""
         return self._all(AddressChange, _SELECT_OPEN_CHANGES)
 
     def lock_address_change(self, change: str) -> AddressChange | None:
         return self._one(AddressChange, _LOCK_CHANGE, id=change)
-
-    def add_account_link(self, link: AccountLink) -> None:
-        self._add(link)
-
-    def end_account_link(self, link: str, at: datetime) -> None:
-        self._update(AccountLink, link, ended_at=at)
 
     def account_links(self) -> tuple[AccountLink, ...]:
         """Return the links that are in force."""

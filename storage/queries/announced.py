@@ -37,9 +37,6 @@ _SELECT_MISSING = (
 
 
 class AnnouncedStateQueries(TransactionScope):
-    def announced_state(self, decision: str) -> AnnouncedState | None:
-        return self._find(AnnouncedState, decision)
-
     def store_announced_state(self, state: AnnouncedState) -> bool:
         """Store the next version of a state. Return False if another transaction has done so since it was read."""
         self._own(state.team)

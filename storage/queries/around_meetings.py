@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Any
 
 from sqlalchemy import bindparam, select
 
@@ -12,12 +11,9 @@ from storage.facts.around_meetings import (
     Denial,
     InvitationChange,
     InvitationState,
-    MinutesCopy,
     Moving,
-    NothingDeclared,
     Pass,
     Sending,
-    ViewShared,
 )
 from storage.facts.base import table_of
 from storage.facts.meetings import Invitation
@@ -31,8 +27,7 @@ _SELECT_BODY_SENDINGS = Sending.select().where(_s.meeting.in_(_of_body)).order_b
 _d = table_of(Denial).c
 _SELECT_DENIALS = Denial.select().where(_d.decision == bindparam("decision")).order_by(_d.number)
 _SELECT_MOVINGS, _SELECT_CHANGES = of_meeting(Moving, "number"), of_meeting(InvitationChange, "number")
-_SELECT_NIL_RETURNS, _SELECT_VIEWS = of_meeting(NothingDeclared, "number"), of_meeting(ViewShared, "number")
-_SELECT_COPIES, _SELECT_MEETING_DENIALS = of_meeting(MinutesCopy, "number"), of_meeting(Denial, "number")
+_SELECT_MEETING_DENIALS = of_meeting(Denial, "number")
 _p = table_of(Pass).c
 _SELECT_WANTED_PASSES = Pass.select().where(_p.body == bindparam("body"), _p.wanted.is_(True)).order_by(_p.id)
 _SELECT_GUEST_PASS = (
@@ -49,12 +44,6 @@ def _drop_settled(rows: tuple[Denial, ...]) -> tuple[Denial, ...]:
 
 class MeetingDetailQueries(MeetingQueries):
     """Transaction methods for a meeting's supporting records."""
-
-    def move_meeting(self, meeting: str, held: datetime) -> None:
-        self._update(Meeting, meeting, held_at=held)
-
-    def add_moving(self, moving: Moving) -> None:
-        self._add(moving)
 
     def movings(self, meeting: str) -> tuple[Moving, ...]:
         """Return a meeting's changes of date, oldest first."""
@@ -82,9 +71,6 @@ class MeetingDetailQueries(MeetingQueries):
         """Return the sendings of all of a body's meetings, oldest first."""
         return self._all(Sending, _SELECT_BODY_SENDINGS, body=body)
 
-    def add_denial(self, denial: Denial) -> None:
-        self._add(denial)
-
     def denials(self, decision: str) -> tuple[Denial, ...]:
         """Return members' objections to how they were counted on a decision: the latest per seat and meeting."""
         rows = _drop_settled(self._all(Denial, _SELECT_DENIALS, decision=decision))
@@ -102,9 +88,6 @@ class MeetingDetailQueries(MeetingQueries):
     def settled_denials(self, meeting: str) -> tuple[Denial, ...]:
         """Return the rows that ended objections about a meeting."""
         return tuple(row for row in self._all(Denial, _SELECT_MEETING_DENIALS, meeting=meeting) if row.settled_by)
-
-    def add_chairing(self, chairing: Chairing) -> None:
-        self._add(chairing)
 
     def last_noted(self, meeting: str) -> tuple[datetime, ...]:
         """Return the times of a meeting's latest attendance, deputy and chairing records, where it has any."""
@@ -147,21 +130,9 @@ class MeetingDetailQueries(MeetingQueries):
             invitation for invitation in invitations if states.get(invitation.id) is not InvitationState.TAKEN_BACK
         )
 
-    def invitation(self, invitation: str) -> Invitation | None:
-        return self._find(Invitation, invitation)
-
     def invitations_ever(self, meeting: str) -> tuple[Invitation, ...]:
         """Return all of a meeting's invitations, including those that are withdrawn."""
         return super().invitations(meeting)
-
-    def add_invitation_change(self, change: InvitationChange) -> None:
-        self._add(change)
-
-    def add_pass(self, one: Pass) -> None:
-        self._add(one)
-
-    def pass_(self, ident: str) -> Pass | None:
-        return self._find(Pass, ident)
 
     def pass_of(self, meeting: str, person: str) -> Pass | None:
         """Return the record of a guest's channel access for a meeting."""
@@ -170,27 +141,3 @@ class MeetingDetailQueries(MeetingQueries):
     def passes_wanted(self, body: str) -> tuple[Pass, ...]:
         """Return the passes of the guests who should be in a body's channel now."""
         return self._all(Pass, _SELECT_WANTED_PASSES, body=body)
-
-    def update_pass(self, ident: str, **changes: Any) -> None:
-        self._update(Pass, ident, **changes)
-
-    def add_nothing_declared(self, fact: NothingDeclared) -> None:
-        self._add(fact)
-
-    def nothing_declared(self, meeting: str) -> tuple[NothingDeclared, ...]:
-        """Return members' statements that they have nothing to declare at a meeting."""
-        return self._all(NothingDeclared, _SELECT_NIL_RETURNS, meeting=meeting)
-
-    def add_view(self, view: ViewShared) -> None:
-        self._add(view)
-
-    def views_shared(self, meeting: str) -> tuple[ViewShared, ...]:
-        """Return the views that absent members shared for a meeting, oldest first."""
-        return self._all(ViewShared, _SELECT_VIEWS, meeting=meeting)
-
-    def add_copy(self, copy: MinutesCopy) -> None:
-        self._add(copy)
-
-    def copies(self, meeting: str) -> tuple[MinutesCopy, ...]:
-        """Return the records of who was sent a copy of a meeting's minutes, and when."""
-        return self._all(MinutesCopy, _SELECT_COPIES, meeting=meeting)

@@ -26,14 +26,13 @@ from storage.facts.bodies import (
 )
 from storage.queries.people import PeopleQueries
 
-_d, _v, _a, _c = table_of(Draft).c, table_of(Version).c, table_of(Appointment).c, table_of(Contact).c
+_d, _a, _c = table_of(Draft).c, table_of(Appointment).c, table_of(Contact).c
 _seats, _attendances = table_of(t.Seats), table_of(t.Attendances)
 
 _is_active = or_(_d.state == DraftState.OPEN, _d.state == DraftState.SUBMITTED)
 _SELECT_ACTIVE_DRAFTS = Draft.select().where(_is_active).order_by(_d.started_at, _d.id)
 _LOCK_DRAFT = Draft.select().where(_d.id == bindparam("by")).with_for_update()
 _LOCK_BODY = Body.select().where(table_of(Body).c.id == bindparam("by")).with_for_update()
-_SELECT_VERSIONS = Version.select().where(_v.body == bindparam("body")).order_by(_v.version)
 _SELECT_APPOINTMENTS = (
     Appointment.select().where(_a.body == bindparam("body"), _a.ended_why != NEVER_BEGAN).order_by(_a.number)
 )
@@ -51,7 +50,6 @@ _SELECT_INTERVIEW = (
 
 _p, _s = table_of(ParentNamed).c, table_of(SentUp).c
 _SELECT_PARENTS = ParentNamed.select().where(_p.body == bindparam("body")).order_by(_p.number)
-_SELECT_SENT = SentUp.select().where(_s.body == bindparam("body")).order_by(_s.at, _s.id)
 _SELECT_RECEIVED = SentUp.select().where(_s.parent == bindparam("body")).order_by(_s.at, _s.id)
 
 _h = table_of(Handover).c
@@ -76,16 +74,10 @@ _REMOVE_SEAT, _REMOVE_ATTENDEE = _prepare_delete(_seats, "seat"), _prepare_delet
 class BodyQueries(PeopleQueries):
     """Transaction methods for setting up and changing bodies."""
 
-    def add_draft(self, draft: Draft) -> None:
-        self._add(draft)
-
-    def draft(self, draft: str) -> Draft | None:
-        return self._find(Draft, draft)
-
     def lock_draft(self, draft: str) -> Draft | None:
         """Return a draft, locking it against concurrent changes until this transaction commits."""
         if not (self._writing and self._link.locks_rows):
-            return self.draft(draft)
+            return self.get(Draft, draft)
         return self._one(Draft, _LOCK_DRAFT, by=draft)
 
     def lock_body(self, body: str) -> Body | None:
@@ -98,33 +90,17 @@ class BodyQueries(PeopleQueries):
         """Return the drafts that are open or await a second person, oldest first."""
         return self._all(Draft, _SELECT_ACTIVE_DRAFTS)
 
-    def update_draft(self, draft: str, **changes: Any) -> None:
-        self._update(Draft, draft, **changes)
-
-    def add_version(self, version: Version) -> None:
-        """Store the next version of a body's terms. The terms themselves must already be stored."""
-        self._add(version)
-
     def versions(self, body: str) -> tuple[Version, ...]:
         """Return every version of a body's terms, oldest first."""
-        return self._all(Version, _SELECT_VERSIONS, body=body)
-
-    def add_interview(self, interview: AdoptedInterview) -> None:
-        self._add(interview)
+        return self.all(Version, body=body)
 
     def latest_interview(self, body: str, version: int) -> AdoptedInterview | None:
         """Return the interview for this version of a body's terms, or else for the nearest earlier one."""
         return next(iter(self._all(AdoptedInterview, _SELECT_INTERVIEW, body=body, version=version)), None)
 
-    def add_appointment(self, appointment: Appointment) -> None:
-        self._add(appointment)
-
     def appointments(self, body: str) -> tuple[Appointment, ...]:
         """Return a body's past, current and future appointments in order of entry, but no cancelled one."""
         return self._all(Appointment, _SELECT_APPOINTMENTS, body=body)
-
-    def update_appointment(self, appointment: str, **changes: Any) -> None:
-        self._update(Appointment, appointment, **changes)
 
     def begin_appointment(self, appointment: str) -> None:
         """Mark an appointment as current, once its first day has arrived."""
@@ -146,12 +122,6 @@ class BodyQueries(PeopleQueries):
         """Remove the person who holds an attendee's place in a body."""
         self._link.change(_REMOVE_ATTENDEE, team=self.team, body=body, place=attendee)
 
-    def add_handover(self, handover: Handover) -> None:
-        self._add(handover)
-
-    def handover(self, handover: str) -> Handover | None:
-        return self._find(Handover, handover)
-
     def handovers(self, body: str) -> tuple[Handover, ...]:
         """Return a body's handovers that await a second person, oldest first."""
         return self._all(Handover, _SELECT_PENDING_HANDOVERS, body=body)
@@ -159,43 +129,21 @@ class BodyQueries(PeopleQueries):
     def agreed_handovers(self, body: str) -> tuple[Handover, ...]:
         return self._all(Handover, _SELECT_AGREED_HANDOVERS, body=body)
 
-    def answer_handover(self, handover: str, state: HandoverState, by: str, at: datetime) -> None:
-        self._update(Handover, handover, state=state, answered_by=by, answered_at=at)
-
-    def add_contact(self, contact: Contact) -> None:
-        self._add(contact)
-
     def contacts(self, body: str, office: str = "") -> tuple[Contact, ...]:
         """Return a body's current external office holders, optionally for one office only."""
         return tuple(
             contact for contact in self._all(Contact, _SELECT_CONTACTS, body=body) if office in ("", contact.office)
         )
 
-    def end_contact(self, contact: str, at: datetime) -> None:
-        self._update(Contact, contact, ended_at=at)
-
     def everybody(self) -> tuple[Person, ...]:
         """Return every known person in the workspace, sorted by name."""
         return self._all(Person, _SELECT_PEOPLE)
-
-    def name_parent(self, named: ParentNamed) -> None:
-        self._add(named)
 
     def parent_named(self, body: str) -> ParentNamed | None:
         """Return the latest record of a body's parent, or None if no parent has been named."""
         named = self._all(ParentNamed, _SELECT_PARENTS, body=body)
         return named[-1] if named else None
 
-    def add_sent_up(self, sent: SentUp) -> None:
-        self._add(sent)
-
-    def sent_up(self, body: str) -> tuple[SentUp, ...]:
-        """Return the papers that a body sent to its parent, oldest first."""
-        return self._all(SentUp, _SELECT_SENT, body=body)
-
     def sent_here(self, body: str) -> tuple[SentUp, ...]:
         """Return the papers that other bodies sent to this body, oldest first."""
         return self._all(SentUp, _SELECT_RECEIVED, body=body)
-
-    def update_sent_up(self, sent: str, **changes: Any) -> None:
-        self._update(SentUp, sent, **changes)

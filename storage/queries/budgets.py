@@ -10,7 +10,7 @@ from sqlalchemy import String, bindparam, exists, func, literal_column, or_, sel
 from storage import tables as t
 from storage.facts.base import table_of
 from storage.facts.decisions import Decision
-from storage.facts.money import Budget, BudgetMove, Funding
+from storage.facts.money import Budget, Funding
 from storage.queries.scope import TransactionScope
 
 if TYPE_CHECKING:
@@ -63,9 +63,6 @@ _HAS_AMOUNTS = select(
         ),
     )
 )
-_m = table_of(BudgetMove).c
-_SELECT_MOVES = BudgetMove.select().where(_m.decision == bindparam("decision")).order_by(_m.number)
-_SELECT_BODY_MOVES = BudgetMove.select().where(_m.body == bindparam("body")).order_by(_m.number)
 
 
 class BudgetQueries(TransactionScope):
@@ -89,23 +86,9 @@ class BudgetQueries(TransactionScope):
         """Return whether a body has a budget, or any cost that was proposed, decided, reported or imported."""
         return any(found for (found,) in self._link.rows(_HAS_AMOUNTS, team=self.team, body=body))
 
-    def add_funding(self, funding: Funding) -> None:
-        self._add(funding)
-
     def funding(self, decision: Decision) -> Funding | None:
         """Return how a decision is funded. A decision without an amount needs no query."""
         return self._find(Funding, decision.id) if decision.amount_pence else None
-
-    def add_budget_move(self, move: BudgetMove) -> None:
-        self._add(move)
-
-    def budget_moves(self, decision: str) -> tuple[BudgetMove, ...]:
-        """Return the moves of a decision's spending between budgets, oldest first."""
-        return self._all(BudgetMove, _SELECT_MOVES, decision=decision)
-
-    def body_budget_moves(self, body: str) -> tuple[BudgetMove, ...]:
-        """Return every move between a body's budgets, oldest first."""
-        return self._all(BudgetMove, _SELECT_BODY_MOVES, body=body)
 
     def reclassified_decisions(self, body: str) -> tuple[str, ...]:
         """Return the IDs of a body's decisions of which a member has said that they involve spending."""

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -131,9 +130,6 @@ class ChannelQueries(AuditLogQueries):
         self._link.posted = True
         return 0 if row is None else int(row[0])
 
-    def add_practice(self, practice: Practice) -> None:
-        self._add(practice)
-
     def practice_in(self, body: str) -> Practice | None:
         """Return a body's current practice vote, if any."""
         return self._one(Practice, _SELECT_PRACTICE, body=body)
@@ -141,9 +137,6 @@ class ChannelQueries(AuditLogQueries):
     def lock_practice(self, practice: str) -> Practice | None:
         """Return a practice vote and lock it until this transaction commits. Return None if it has been deleted."""
         return self._one(Practice, _LOCK_PRACTICE if self._link.locks_rows else build_find(Practice), by=practice)
-
-    def update_practice(self, practice: str, answers: Mapping[str, object]) -> None:
-        self._update(Practice, practice, answers=answers)
 
     def drop_practice(self, practice: str) -> None:
         """Delete a finished practice vote, leaving no record of it."""

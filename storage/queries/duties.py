@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import date, datetime
-from typing import Any
 
 from sqlalchemy import bindparam, select, text
 
@@ -43,12 +42,6 @@ _SELECT_SITTINGS = Sitting.select().where(_s.body == bindparam("body"), ~_earlie
 class DutyQueries(TransactionScope):
     """Transaction methods for completed duties and the records that duties are derived from."""
 
-    def add_duty_done(self, done: DutyDone) -> None:
-        self._add(done)
-
-    def duty_done(self, done: str) -> DutyDone | None:
-        return self._find(DutyDone, done)
-
     def duties_done(self, body: str, since: date) -> tuple[DutyDone, ...]:
         """Return the duties due from `since` on that are marked as done or not needed, by due date."""
         return self._all(DutyDone, _SELECT_DONE, body=body, since=since)
@@ -69,28 +62,10 @@ class DutyQueries(TransactionScope):
         """Return a body's unfinished actions by due date, with undated actions first."""
         return self._all(ActionPoint, _SELECT_OPEN_ACTIONS, body=body)
 
-    def add_mark(self, mark: Marked) -> None:
-        self._add(mark)
-
-    def mark(self, mark: str) -> Marked | None:
-        return self._find(Marked, mark)
-
     def marks_open(self, body: str) -> tuple[Marked, ...]:
         """Return a body's open risks and matters for attention, oldest first."""
         return self._all(Marked, _SELECT_OPEN_MARKS, body=body)
 
-    def update_mark(self, mark: str, **changes: Any) -> None:
-        self._update(Marked, mark, **changes)
-
-    def add_sub_group(self, group: SubGroup) -> None:
-        self._add(group)
-
-    def sub_group(self, group: str) -> SubGroup | None:
-        return self._find(SubGroup, group)
-
     def sub_groups(self, body: str) -> tuple[SubGroup, ...]:
         """Return a body's active sub-groups, ordered by end date."""
         return self._all(SubGroup, _SELECT_GROUPS, body=body)
-
-    def update_sub_group(self, group: str, **changes: Any) -> None:
-        self._update(SubGroup, group, **changes)

@@ -27,12 +27,6 @@ _SELECT_ACTIVE_FEEDS = (
     Feed.select().where(_f.person == bindparam("person"), _f.ended_at.is_(None)).order_by(_f.made_at, _f.id)
 )
 _i = table_of(Issued).c
-_SELECT_ISSUED = (
-    Issued.select()
-    .where(_i.body == bindparam("body"), _i.document == bindparam("document"), _i.about == bindparam("about"))
-    .order_by(_i.at, _i.id)
-)
-_SELECT_ALL_ISSUED = Issued.select().where(_i.body == bindparam("body")).order_by(_i.at, _i.id)
 _SELECT_TREES = (
     select(_i.tree).distinct().where(_i.team == bindparam("team"), _i.body == bindparam("body")).order_by(_i.tree)
 )
@@ -79,9 +73,6 @@ def feed_of(link: DbConnection, feed: str) -> Feed | None:
 class FeedQueries(MeetingDetailQueries):
     """Transaction methods for calendar feeds and issued files."""
 
-    def add_feed(self, feed: Feed) -> None:
-        self._add(feed)
-
     def feeds_of(self, person: str) -> tuple[Feed, ...]:
         """Return a person's active calendar feeds."""
         return self._all(Feed, _SELECT_ACTIVE_FEEDS, person=person)
@@ -90,16 +81,6 @@ class FeedQueries(MeetingDetailQueries):
         """Revoke a calendar feed, so that its URL stops working."""
         self._update(Feed, feed, ended_at=at)
 
-    def add_issued(self, file: Issued) -> None:
-        self._add(file)
-
-    def issued(self, body: str, document: str, about: str) -> tuple[Issued, ...]:
-        """Return every issued file of a document, in any language and format, oldest first."""
-        return self._all(Issued, _SELECT_ISSUED, body=body, document=document, about=about)
-
-    def all_issued(self, body: str) -> tuple[Issued, ...]:
-        return self._all(Issued, _SELECT_ALL_ISSUED, body=body)
-
     def papers_kept(self, body: str) -> tuple[str, ...]:
         """Return the distinct references (`Issued.tree`) to the stored text of a body's issued documents."""
         return tuple(tree for (tree,) in self._link.rows(_SELECT_TREES, team=self.team, body=body))
@@ -107,9 +88,6 @@ class FeedQueries(MeetingDetailQueries):
     def letterhead(self, body: str) -> Letterhead | None:
         """Return the current Word template for a body's papers, if any."""
         return self._one(Letterhead, _SELECT_LETTERHEAD, body=body)
-
-    def add_letterhead(self, letterhead: Letterhead) -> None:
-        self._add(letterhead)
 
     def end_letterhead(self, ident: str, at: datetime) -> None:
         """Retire a letterhead and delete its file."""

@@ -31,7 +31,6 @@ _SELECT_CURRENT = {
     )
     for person in (False, True)
 }
-_SELECT_ALL = Interest.select().where(_i.body == bindparam("body")).order_by(_i.number)
 _SELECT_ENDED = Interest.select().where(_i.body == bindparam("body"), _i.ended == InterestEnd.ENDED).order_by(_i.number)
 _SELECT_LATEST_ROUND = (
     Round.select().where(_r.body == bindparam("body"), _r.confirms == bindparam("confirms")).order_by(_r.due_on.desc())
@@ -89,25 +88,15 @@ _SELECT_FIRST_ADOPTION = (
 class InterestQueries(AuditLogQueries):
     """Transaction methods for interests and annual confirmations."""
 
-    def add_interest(self, interest: Interest) -> None:
-        self._add(interest)
-
-    def interest(self, interest: str) -> Interest | None:
-        return self._find(Interest, interest)
-
     def lock_interest(self, interest: str) -> Interest | None:
         """Return an interest, locking it against concurrent changes until this transaction commits."""
         if not (self._writing and self._link.locks_rows):
-            return self.interest(interest)
+            return self.get(Interest, interest)
         return self._one(Interest, _LOCK_INTEREST, by=interest)
 
     def interests(self, body: str, person: str | None = None) -> tuple[Interest, ...]:
         """Return the current declarations in a body, optionally for one person, oldest first."""
         return self._all(Interest, _SELECT_CURRENT[person is not None], body=body, person=person)
-
-    def all_interests(self, body: str) -> tuple[Interest, ...]:
-        """Return every declaration in a body, including those that have ended or been replaced."""
-        return self._all(Interest, _SELECT_ALL, body=body)
 
     def interests_ended(self, body: str) -> tuple[Interest, ...]:
         """Return the interests that a body's members declared and later reported as ended."""
@@ -127,9 +116,6 @@ class InterestQueries(AuditLogQueries):
             self._link.change(_INSERT_ASKED, team=self.team, round=made.id, person=person)
         return True
 
-    def round(self, made: str) -> Round | None:
-        return self._find(Round, made)
-
     def latest_round(self, body: str, confirms: Confirms) -> Round | None:
         """Return a body's latest round of one kind of confirmation, or None if there has been none."""
         return self._one(Round, _SELECT_LATEST_ROUND, body=body, confirms=confirms)
@@ -142,18 +128,9 @@ class InterestQueries(AuditLogQueries):
         """Record that the chair has been told who missed a round's deadline."""
         self._update(Round, made, told_at=at)
 
-    def add_confirmation(self, confirmation: Confirmation) -> None:
-        self._add(confirmation)
-
     def confirmations(self, body: str, asked: str | None = None) -> tuple[Confirmation, ...]:
         """Return a body's confirmations, oldest first. `asked` limits them to the round with that ID."""
         return self._all(Confirmation, _SELECT_CONFIRMATIONS[asked is not None], body=body, asked=asked)
-
-    def add_item_conflict(self, conflict: ItemConflict) -> None:
-        self._add(conflict)
-
-    def item_conflict(self, conflict: str) -> ItemConflict | None:
-        return self._find(ItemConflict, conflict)
 
     def item_conflicts(self, meeting: str, item: str | None = None) -> tuple[ItemConflict, ...]:
         """Return the interests declared on a meeting's agenda items, or on one item, oldest first."""

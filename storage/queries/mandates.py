@@ -8,12 +8,11 @@ from typing import Any
 from sqlalchemy import bindparam, select, text, update
 
 from storage import tables as t
-from storage.facts.acting import Mandate, MandateKind, OfferState, ProxyInstruction, ProxyVote
+from storage.facts.acting import Mandate, MandateKind, OfferState, ProxyVote
 from storage.facts.base import table_of
 from storage.queries.ballots import parse_action_ts
 from storage.queries.offers import OfferQueries
 
-_i = table_of(ProxyInstruction).c
 _m, _v, _bodies = table_of(Mandate).c, table_of(ProxyVote).c, table_of(t.Bodies)
 
 _is_active = text("state IN ('offered', 'accepted')")
@@ -36,7 +35,6 @@ _LOCK_BODY = (
 )
 _SELECT_LIVE_VOTES = ProxyVote.select().where(_v.decision == bindparam("decision"), text("live")).order_by(_v.number)
 _SELECT_ALL_VOTES = ProxyVote.select().where(_v.decision == bindparam("decision")).order_by(_v.number)
-_SELECT_INSTRUCTIONS = ProxyInstruction.select().where(_i.meeting == bindparam("meeting")).order_by(_i.number)
 _END_VOTES = (
     update(table_of(ProxyVote))
     .where(_v.team == bindparam("by_team"), _v.proxy == bindparam("by_proxy"), text("live"))
@@ -93,13 +91,6 @@ class MandateQueries(OfferQueries):
         if changes.get("state") in (OfferState.ENDED, OfferState.DECLINED):
             changes["keeps_votes"] = True
         self._update(Mandate, mandate, **changes)
-
-    def add_proxy_instruction(self, instruction: ProxyInstruction) -> None:
-        self._add(instruction)
-
-    def proxy_instructions(self, meeting: str) -> tuple[ProxyInstruction, ...]:
-        """Return every instruction that was given to a proxy for a meeting, oldest first."""
-        return self._all(ProxyInstruction, _SELECT_INSTRUCTIONS, meeting=meeting)
 
     def add_proxy_vote(self, vote: ProxyVote) -> ProxyVote:
         """Store a free proxy's vote, superseding its previous vote, and return it as stored.

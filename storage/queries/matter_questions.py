@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import bindparam, func, select
 
@@ -31,11 +31,6 @@ _SELECT_RECENT_ITEMS = (
     .join(_meetings, (_meetings.c.team == _items.team) & (_meetings.c.id == _items.meeting))
     .where(_meetings.c.body == bindparam("body"), _meetings.c.held_at >= _since)
 )
-_SELECT_QUESTIONS = (
-    MatterQuestion.select()
-    .where(_questions.body == bindparam("body"), _questions.later == bindparam("later"))
-    .order_by(_questions.typed_at, _questions.id)
-)
 _is_later_removed = (
     select(_decisions.is_removed)
     .where(_decisions.team == _questions.team, _decisions.id == _questions.later)
@@ -59,19 +54,6 @@ class MatterQuestionQueries(MatterQueries):
         """Return the agenda items of a body's meetings at or after a moment, in no particular order."""
         return self._noted(self._all(AgendaItem, _SELECT_RECENT_ITEMS, body=body, since=since))
 
-    def add_matter_question(self, question: MatterQuestion) -> None:
-        self._add(question)
-
-    def matter_question(self, question: str) -> MatterQuestion | None:
-        return self._find(MatterQuestion, question)
-
-    def matter_questions(self, body: str, later: str) -> tuple[MatterQuestion, ...]:
-        """Return the questions about a decision or agenda item, oldest first."""
-        return self._all(MatterQuestion, _SELECT_QUESTIONS, body=body, later=later)
-
     def open_matter_questions(self, body: str) -> tuple[MatterQuestion, ...]:
         """Return a body's unanswered questions, oldest first, except those about a motion that was removed."""
         return self._all(MatterQuestion, _SELECT_OPEN_QUESTIONS, body=body)
-
-    def update_matter_question(self, question: str, **changes: Any) -> None:
-        self._update(MatterQuestion, question, **changes)

@@ -41,9 +41,6 @@ _SELECT_DECLARED = tuple(
     )
     for entries, occasions, key in ((_conflicts, _decisions, "decision"), (_item_conflicts, _items, "item"))
 )
-_SELECT_INTEREST_RULINGS = (
-    MatterRuling.select().where(_rulings.c.interest == bindparam("interest")).order_by(_rulings.c.number)
-)
 _SELECT_RULINGS = MatterRuling.select().where(_rulings.c.matter == _matter).order_by(_rulings.c.number)
 _MERGES = tuple(
     (
@@ -85,16 +82,9 @@ class MatterQueries(MeetingQueries):
         """Record how the request to withdraw an interest stands, in one occasion's entry."""
         self._update(type(entry), entry.id, in_error=state)
 
-    def add_matter_ruling(self, ruling: MatterRuling) -> None:
-        self._add(ruling)
-
     def matter_rulings(self, matter: str) -> tuple[MatterRuling, ...]:
         """Return the rulings on a matter's interests, in the order they were given."""
         return self._all(MatterRuling, _SELECT_RULINGS, matter=matter)
-
-    def interest_rulings(self, interest: str) -> tuple[MatterRuling, ...]:
-        """Return the rulings on one interest, in every matter that shares it, in the order they were given."""
-        return self._all(MatterRuling, _SELECT_INTEREST_RULINGS, interest=interest)
 
     def merge_matters(self, source: str, target: str) -> None:
         """Make everything that belongs to the matter `source` belong to `target`."""

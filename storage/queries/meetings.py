@@ -12,7 +12,7 @@ from sqlalchemy import bindparam, or_, select, text
 from bot.rules.terms.titles import Title
 from storage import tables as t
 from storage.database.connection import Sql
-from storage.facts import ActionPoint, AgendaItem, Agreement, Correction, Invitation, Meeting, Presence, Sitting, Tabled
+from storage.facts import ActionPoint, AgendaItem, Correction, Invitation, Meeting, Presence, Sitting, Tabled
 from storage.facts.base import Fact, columns_of, table_of
 from storage.facts.meeting_entries import MeetingEntry
 from storage.facts.meetings import ItemState, PresenceState, SittingState
@@ -29,14 +29,14 @@ def of_meeting(model: type[Fact], *order: str) -> Sql:
 
 
 _SELECT_ITEMS = of_meeting(AgendaItem, "place", "id")
-_SELECT_AGREEMENTS, _SELECT_PRESENCES = of_meeting(Agreement, "number"), of_meeting(Presence, "number")
+_SELECT_PRESENCES = of_meeting(Presence, "number")
 _p = table_of(Presence).c
 _SELECT_ATTENDANCE = (
     select(_p.seat, _p.person, _p.state, _p.correction)
     .where(_p.team == bindparam("team"), _p.meeting == bindparam("meeting"))
     .order_by(_p.number)
 )
-_SELECT_INVITATIONS, _SELECT_ENTRIES = of_meeting(Invitation, "number"), of_meeting(MeetingEntry, "number")
+_SELECT_INVITATIONS = of_meeting(Invitation, "number")
 _tabled, _motion = table_of(Tabled).c, table_of(t.Decisions).c
 _is_removed = (
     select(_motion.is_removed).where(_motion.team == _tabled.team, _motion.id == _tabled.decision).scalar_subquery()
@@ -180,7 +180,7 @@ class MeetingQueries(OutcomeQueries):
 
     def sitting(self, meeting: str) -> Sitting | None:
         """Return a meeting's state, or None if the meeting has only been entered and nothing else has happened."""
-        return self._find(Sitting, meeting)
+        return self.get(Sitting, meeting)
 
     def sitting_now(self, body: str) -> str | None:
         """Return the ID of the body's meeting that is in progress, if any."""
@@ -189,12 +189,6 @@ class MeetingQueries(OutcomeQueries):
             return next((sitting.meeting for sitting in sittings if sitting.state is SittingState.SITTING), None)
         rows = self._link.rows(_SELECT_IN_STATE, team=self.team, body=body, state="sitting")
         return str(rows[0][0]) if rows else None
-
-    def add_sitting(self, sitting: Sitting) -> None:
-        self._add(sitting)
-
-    def update_sitting(self, meeting: str, **changes: Any) -> None:
-        self._update(Sitting, meeting, **changes)
 
     def add_item(self, item: AgendaItem) -> None:
         self._add(replace(item, matter=item.matter or item.id))
@@ -242,15 +236,6 @@ class MeetingQueries(OutcomeQueries):
         if isinstance(note := changes.get("note"), Title):
             changes["translated"] = self._translate(note) or None
         self._update(AgendaItem, item, **changes)
-
-    def add_agreement(self, agreement: Agreement) -> None:
-        self._add(agreement)
-
-    def agreements(self, meeting: str) -> tuple[Agreement, ...]:
-        return self._all(Agreement, _SELECT_AGREEMENTS, meeting=meeting)
-
-    def add_presence(self, presence: Presence) -> None:
-        self._add(presence)
 
     def presences(self, meeting: str, until: datetime | None = None) -> tuple[Presence, ...]:
         """Return the latest attendance record for each seat, or each person without one, up to the time `until`."""
@@ -313,51 +298,26 @@ class MeetingQueries(OutcomeQueries):
         present = (PresenceState.PRESENT, PresenceState.ACTING)
         return {row.seat: row.person for row in self.presences(meeting, until) if row.state in present}
 
-    def add_invitation(self, invitation: Invitation) -> None:
-        self._add(invitation)
-
     def invitations(self, meeting: str) -> tuple[Invitation, ...]:
         """Return a meeting's invitations to agenda items, oldest first."""
         return self._all(Invitation, _SELECT_INVITATIONS, meeting=meeting)
 
-    def add_tabled(self, tabled: Tabled) -> None:
-        self._add(tabled)
-
     def tabled(self, decision: str) -> Tabled | None:
         """Return the record of the meeting that a decision was put to, or None if it was not taken at a meeting."""
-        return self._find(Tabled, decision)
+        return self.get(Tabled, decision)
 
     def tabled_at(self, meeting: str) -> tuple[Tabled, ...]:
         """Return a meeting's motions by their random IDs. That is the order for locks, not the order they were put."""
         return self._all(Tabled, _SELECT_TABLED, meeting=meeting)
 
-    def add_meeting_entry(self, entry: MeetingEntry) -> None:
-        self._add(entry)
-
-    def meeting_entry(self, entry: str) -> MeetingEntry | None:
-        return self._find(MeetingEntry, entry)
-
-    def meeting_entries(self, meeting: str) -> tuple[MeetingEntry, ...]:
-        """Return what a write-up recorded for a second person to confirm, other than motions, oldest first."""
-        return self._all(MeetingEntry, _SELECT_ENTRIES, meeting=meeting)
-
     def answer_meeting_entry(self, entry: str, person: str, *, is_correct: bool) -> None:
         answer = {"is_correct": is_correct, "answered_by": person, "answered_at": self.now()}
         self._update(MeetingEntry, entry, **answer)
-
-    def clear_entry_nominee(self, entry: str) -> None:
-        self._update(MeetingEntry, entry, nominee=None)
 
     def set_awaited_deputies(self, entry: MeetingEntry, seats: tuple[str, ...]) -> MeetingEntry:
         updated = replace(entry, deputy_seats=" ".join(seats) or None)
         self._update(MeetingEntry, entry.id, deputy_seats=updated.deputy_seats)
         return updated
-
-    def add_action(self, action: ActionPoint) -> None:
-        self._add(action)
-
-    def action(self, action: str) -> ActionPoint | None:
-        return self._find(ActionPoint, action)
 
     def actions(self, body: str) -> tuple[ActionPoint, ...]:
         """Return a body's actions by due date, with undated actions first. Removed actions are left out."""
@@ -371,13 +331,7 @@ class MeetingQueries(OutcomeQueries):
         self._update(ActionPoint, action.id, **{name: getattr(action, name) for name in names})
 
     def finish_action(self, action: str, at: datetime | None, meeting: str | None = None) -> None:
-        self.update_action(action, done_at=at, done_meeting=meeting)
-
-    def update_action(self, action: str, **changes: Any) -> None:
-        self._update(ActionPoint, action, **changes)
-
-    def add_correction(self, correction: Correction) -> None:
-        self._add(correction)
+        self.update(ActionPoint, action, done_at=at, done_meeting=meeting)
 
     def corrections(self, meeting: str) -> tuple[Correction, ...]:
         return self._all(Correction, _SELECT_CORRECTIONS, meeting=meeting)

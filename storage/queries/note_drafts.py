@@ -9,7 +9,6 @@ from storage.facts.note_drafts import NoteDraft
 from storage.queries.around_meetings import MeetingDetailQueries
 
 _d = table_of(NoteDraft).c
-_SELECT = NoteDraft.select().where(_d.person == bindparam("person")).order_by(_d.meeting, _d.item)
 _SELECT_AT = NoteDraft.select().where(_d.meeting == bindparam("meeting")).order_by(_d.stamp, _d.person, _d.item)
 _DELETE = delete(table_of(NoteDraft)).where(
     *(_d[name] == bindparam(name) for name in ("team", "person", "meeting", "item"))
@@ -18,9 +17,6 @@ _DELETE = delete(table_of(NoteDraft)).where(
 
 class NoteDraftQueries(MeetingDetailQueries):
     """Transaction methods for drafts of notes. Lock the meeting before changing one."""
-
-    def note_drafts(self, person: str) -> tuple[NoteDraft, ...]:
-        return self._all(NoteDraft, _SELECT, person=person)
 
     def note_drafts_at(self, meeting: str) -> tuple[NoteDraft, ...]:
         """Return everyone's drafts for a meeting, with the last to be typed last."""

@@ -40,7 +40,6 @@ _SELECT_VOTED_ON = Decision.select().where(
         )
     )
 )
-_SELECT_PROXIES = LodgedProxy.select().where(_p.decision == bindparam("decision")).order_by(_p.number)
 _SELECT_NOMINATIONS = {
     (body, decision): (
         Nomination.select()
@@ -74,12 +73,6 @@ _SELECT_BODIES_ASKING = union_all(
 class OfferQueries(BallotQueries):
     """Transaction methods for conflicts, nominations and proxies, which are all listed oldest first."""
 
-    def add_conflict(self, conflict: Conflict) -> None:
-        self._add(conflict)
-
-    def conflict(self, conflict: str) -> Conflict | None:
-        return self._find(Conflict, conflict)
-
     def conflicts(self, decision: str) -> tuple[Conflict, ...]:
         return self._all(Conflict, _SELECT_CONFLICTS, decision=decision)
 
@@ -96,25 +89,10 @@ class OfferQueries(BallotQueries):
         """Record that the person with this interest has taken a seat, or has been succeeded in it."""
         self._update(Conflict, conflict, seat=seat, bars_seat=bars_seat)
 
-    def add_nomination(self, nomination: Nomination) -> None:
-        self._add(nomination)
-
-    def nomination(self, nomination: str) -> Nomination | None:
-        return self._find(Nomination, nomination)
-
     def nominations(self, body: str | None = None, decision: str | None = None) -> tuple[Nomination, ...]:
         """Return nominations, filtered by body, decision or both. Filtering by decision leaves out standing ones."""
         statement = _SELECT_NOMINATIONS[body is not None, decision is not None]
         return self._all(Nomination, statement, body=body, decision=decision)
-
-    def answer_nomination(self, nomination: str, state: OfferState, at: datetime) -> None:
-        self._update(Nomination, nomination, state=state, answered_at=at)
-
-    def mark_nomination_voted(self, nomination: str) -> None:
-        self._update(Nomination, nomination, had_voted=True)
-
-    def mark_nomination_left_out(self, nomination: str) -> None:
-        self._update(Nomination, nomination, left_out=True)
 
     def attach_nomination(self, nomination: str, mandate: str) -> None:
         """Make a nomination for one vote part of a mandate, so that it is over when the mandate is."""
@@ -128,14 +106,8 @@ class OfferQueries(BallotQueries):
         """Return the bodies in which a person has an unanswered offer or an unfinished action, member or not."""
         return frozenset(body for (body,) in self._link.rows(_SELECT_BODIES_ASKING, team=self.team, person=person))
 
-    def add_proxy(self, proxy: LodgedProxy) -> None:
-        self._add(proxy)
-
-    def proxy(self, proxy: str) -> LodgedProxy | None:
-        return self._find(LodgedProxy, proxy)
-
     def proxies(self, decision: str) -> tuple[LodgedProxy, ...]:
-        return self._all(LodgedProxy, _SELECT_PROXIES, decision=decision)
+        return self.all(LodgedProxy, decision=decision)
 
     def proxies_of(self, body: str) -> tuple[LodgedProxy, ...]:
         """Return every single-decision proxy ever given in a body."""

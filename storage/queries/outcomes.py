@@ -55,9 +55,6 @@ def _drop_voided(rows: tuple[Ratification, ...]) -> tuple[Ratification, ...]:
 class OutcomeQueries(MandateQueries):
     """Transaction methods for signatures, meetings and ratifications."""
 
-    def add_signature(self, signature: Signature) -> None:
-        self._add(signature)
-
     def signature(self, decision: str) -> Signature | None:
         """Return the latest response from a signatory to a decision, whether a signature or a refusal."""
         latest = self._one(Signature, _SELECT_SIGNATURE, decision=decision)
@@ -68,11 +65,8 @@ class OutcomeQueries(MandateQueries):
         responses = self._all(Signature, _SELECT_SIGNATURE, decision=decision)
         return tuple(takewhile(lambda response: not response.voided_by, responses))[::-1]
 
-    def add_meeting(self, meeting: Meeting) -> None:
-        self._add(meeting)
-
     def meeting(self, meeting: str) -> Meeting | None:
-        return self._find(Meeting, meeting)
+        return self.get(Meeting, meeting)
 
     def meetings(self, body: str, after: datetime | None = None) -> tuple[Meeting, ...]:
         """Return a body's meetings, except imported ones, earliest first. `after` limits them to later meetings."""
@@ -80,9 +74,6 @@ class OutcomeQueries(MandateQueries):
             meetings = self._all(Meeting, _SELECT_MEETINGS, body=body)
             return meetings if after is None else tuple(meeting for meeting in meetings if meeting.held_at > after)
         return self._all(Meeting, _SELECT_MEETINGS_AFTER, body=body, after=after)
-
-    def add_ratification(self, ratification: Ratification) -> None:
-        self._add(ratification)
 
     def ratification(self, decision: str) -> Ratification | None:
         """Return a decision's latest ratification result, ignoring any that waits for a ruling."""
@@ -130,9 +121,6 @@ class OutcomeQueries(MandateQueries):
     def answered_by(self, meeting: str) -> tuple[Ratification, ...]:
         """Return all the ratification results that one meeting recorded."""
         return _drop_voided(self._all(Ratification, _SELECT_BY_MEETING, meeting=meeting))
-
-    def add_earlier_decision(self, decision: EarlierDecision) -> None:
-        self._add(decision)
 
     def correct_earlier_decision(self, decision: EarlierDecision) -> None:
         names = ("ref", "title", "decided_on", "result", "amount_pence", "earlier")

@@ -127,7 +127,7 @@ class PeopleQueries(TransactionScope):
         return names | dict(self._link.rows(_SELECT_NAMES_AT, team=self.team, alike=listed(names), at=at))
 
     def person(self, person: str) -> Person | None:
-        return self._find(Person, person)
+        return self.get(Person, person)
 
     def people(self, ids: Iterable[str]) -> dict[str, Person]:
         """Return the known people among these IDs, keyed by ID."""
@@ -138,12 +138,8 @@ class PeopleQueries(TransactionScope):
         found = {person.id: person for person in self._all(Person, _SELECT_PEOPLE, alike=listed(ids))} if ids else {}
         return {ident: found[ident] for ident in ids if ident in found}
 
-    def add_body(self, body: Body) -> None:
-        """Store a new body. Its terms must already be stored."""
-        self._add(body)
-
     def body(self, body: str) -> Body | None:
-        return self._find(Body, body)
+        return self.get(Body, body)
 
     def body_by_key(self, key: str) -> Body | None:
         if self._link.remembers:  # Pages that batch their reads list every body anyway.
@@ -160,9 +156,6 @@ class PeopleQueries(TransactionScope):
         if self.act.paused and not self._writing:
             return tuple(body for body in bodies if body.id not in self.act.paused)
         return bodies
-
-    def update_body(self, body: str, **changes: Any) -> None:
-        self._update(Body, body, **changes)
 
     def put_terms(self, data: Mapping[str, object], fill: Mapping[str, object]) -> str:
         """Store terms with the values that fill their blanks, and return their SHA-256 in hex.

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import Any
 
 from sqlalchemy import bindparam, delete, select
 
@@ -31,12 +30,6 @@ _DELETE_DRAFT = delete(table_of(RecordCorrection)).where(
 
 
 class RecordCorrectionQueries(TransactionScope):
-    def add_record_correction(self, correction: RecordCorrection) -> None:
-        self._add(correction)
-
-    def record_correction(self, correction: str) -> RecordCorrection | None:
-        return self._find(RecordCorrection, correction)
-
     def record_corrections(self, meeting: str, state: CorrectionState | None = None) -> tuple[RecordCorrection, ...]:
         """Return a meeting's corrections, oldest first."""
         corrections = self._all(RecordCorrection, _SELECT_OF_MEETING, meeting=meeting)
@@ -48,9 +41,6 @@ class RecordCorrectionQueries(TransactionScope):
 
     def meetings_with_waiting_corrections(self, body: str) -> list[str]:
         return [meeting for (meeting,) in self._link.rows(_SELECT_WAITING_MEETINGS, by_team=self.team, by_body=body)]
-
-    def update_record_correction(self, correction: str, **changes: Any) -> None:
-        self._update(RecordCorrection, correction, **changes)
 
     def delete_draft_correction(self, correction: str) -> None:
         self._link.change(_DELETE_DRAFT, by_team=self.team, by_id=correction)

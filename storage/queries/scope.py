@@ -49,13 +49,33 @@ def build_insert(model: type[Fact]) -> Sql:
     return insert(table_of(model)).values({name: bindparam(name) for name in model.field_names}).inline()
 
 
+@cache
+def _build_list(model: type[Fact], names: tuple[str, ...]) -> Sql:
+    if not model.order_by:
+        raise TypeError(f"{model.__name__} has no order_by, so list it with a named query")
+    _check_names(model, names)
+    columns = table_of(model).c
+    query = model.select().where(*(columns[name] == bindparam(name) for name in names))
+    return query.order_by(*(columns[name] for name in model.order_by))
+
+
 @lru_cache(maxsize=256)
 def _build_update(model: type[Fact], names: tuple[str, ...]) -> Sql:
-    if unknown := set(names) - set(model.field_names):
-        raise AttributeError(f"{model.__name__} has no {', '.join(sorted(unknown))}")
+    _check_names(model, names)
     table = table_of(model)
     conditions = (table.c.team == bindparam("by_team"), table.c[model.id_field] == bindparam("by"))
     return update(table).where(*conditions).values({name: bindparam(name) for name in names})
+
+
+def _check_names(model: type[Fact], names: Iterable[str]) -> None:
+    if unknown := set(names) - set(model.field_names):
+        raise AttributeError(f"{model.__name__} has no {', '.join(sorted(unknown))}")
+
+
+def _check_is_plain(model: type[R]) -> type[R]:
+    if model.has_own_methods:
+        raise TypeError(f"{model.__name__} has its own methods on Transaction")
+    return model
 
 
 def update_row(link: DbConnection, model: type[Fact], team: str, by: str, changes: dict[str, Any]) -> None:
@@ -100,6 +120,23 @@ class TransactionScope:
         if self._writing or self._asked is None:
             self._asked = self._clock(self._link)
         return self._asked
+
+    def get(self, model: type[R], ident: str) -> R | None:
+        """Return this workspace's row with this ID, or None."""
+        return self._find(_check_is_plain(model), ident)
+
+    def all(self, model: type[R], /, **equal: object) -> tuple[R, ...]:
+        """Return this workspace's rows whose fields have these values, in the model's `order_by`."""
+        return self._all(model, _build_list(model, tuple(equal)), **equal)
+
+    def add(self, fact: Fact) -> None:
+        """Store a new row. Raises ValueError if it belongs to another workspace."""
+        _check_is_plain(type(fact))
+        self._add(fact)
+
+    def update(self, model: type[Fact], ident: str, /, **changes: Any) -> None:
+        """Change fields of one row. Raises LookupError if there is no such row, AttributeError for an unknown field."""
+        self._update(_check_is_plain(model), ident, **changes)
 
     def together(self, kind: str, ids: Iterable[str]) -> None:
         """Declare that the same queries will be run for each of these IDs, so that each is batched into one statement.

@@ -206,7 +206,7 @@ INTEREST_READERS = {
 
 
 def test_only_the_listed_modules_read_interests_and_rulings_directly():
-    reads = re.compile(r"\btx\.((item_|matter_)?conflict(s|s_of)?|matter_rulings)\b")
+    reads = re.compile(r"\btx\.((item_|matter_)?conflict(s|s_of)?|matter_rulings|(get|all)\((Item)?Conflict)\b")
     readers = {_name(path) for path in SOURCES if reads.search(path.read_text(encoding="utf-8"))}
     assert readers == {f"bot/services/{name}.py" for name in INTEREST_READERS}, (
         "Ask bot/services/people/recusals.py, because storage also returns interests that were withdrawn."

@@ -162,9 +162,7 @@ class Room:
 
         def add(tx, _):
             body, held_at = tx.body_in_channel(self.channel).id, datetime.combine(day, MORNING, LONDON).astimezone(UTC)
-            tx.add_meeting(
-                Meeting(team=tx.team, id=tx.new_id(), body=body, kind="ordinary", held_at=held_at, zone=LONDON.key)
-            )
+            tx.add(Meeting(team=tx.team, id=tx.new_id(), body=body, kind="ordinary", held_at=held_at, zone=LONDON.key))
             update_agendas(tx, body)
 
         act = Act(team=await read_store(self.workspace, lambda tx: tx.team), person="", request="", via="scheduler")

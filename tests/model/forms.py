@@ -8,6 +8,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.decisions.chairs_action import ActionHeld
 from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
 from bot.services.decisions.opening import Opened
+from storage.facts.matter_questions import MatterQuestion
 from tests.model.database import Database
 
 STOCK_TITLE = "Community nursing"
@@ -78,7 +79,7 @@ class Clerk:
             self.database.run(
                 answer_matter_question, AnswerMatterQuestion, question.asked, question=question.id, same=False
             )
-            assert self.database.read().matter_question(question.id).answered_at, "The review was refused."
+            assert self.database.read().get(MatterQuestion, question.id).answered_at, "The review was refused."
         if not isinstance(response, ActionHeld):
             return response
         (action,) = (

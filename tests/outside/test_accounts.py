@@ -31,7 +31,7 @@ from bot.text import tongues
 from bot.views.messages import render
 from storage import linked_accounts
 from storage.facts import Person, PersonKind
-from storage.facts.addresses import CodePurpose
+from storage.facts.addresses import Browser, CodePurpose
 from storage.snapshot import open_snapshot
 from storage.tables import METADATA
 from tests.support.databases import new_database
@@ -133,7 +133,7 @@ async def test_rule_13_only_a_new_browser_is_announced(world):
 
 async def test_rule_13_only_the_owner_and_those_in_charge_end_browsers(world):
     cookie = await world.sign_in()
-    (browser,) = await world.look(lambda tx: tx.browsers_of(world.nia))
+    (browser,) = await world.look(lambda tx: tx.all(Browser, person=world.nia))
     other = await add_committee(world, COLLEAGUE, OTHER, dental=GP)
     await world.do(browsers.end_own_browser, browsers.EndOwnBrowser, GP, browser=browser.id)
     for by, body, code in ((GP, world.body, "not-in-charge"), (OTHER, other, "address-not-changeable")):
@@ -403,7 +403,7 @@ async def test_clean_up_keeps_live_browsers_the_last_sign_in_and_a_days_codes(wo
     async def clean_up() -> tuple[int, int]:
         await world.store.clearing.clear_all(world.now)
         since = world.now - timedelta(days=999)
-        return await world.look(lambda tx: (len(tx.browsers_of(world.nia)), len(tx.codes_of(world.nia, since))))
+        return await world.look(lambda tx: (len(tx.all(Browser, person=world.nia)), len(tx.codes_of(world.nia, since))))
 
     await world.sign_in()
     await world.sign_in(old_cookie=await world.sign_in())

@@ -43,7 +43,7 @@ from bot.services.web import address_changes as changes
 from bot.text import BOTH, tongues
 from bot.views import email_subjects, emails
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
-from storage.facts import Notices, PersonKind
+from storage.facts import Body, Notices, PersonKind
 from storage.message_kinds import KINDS, list_kinds
 from storage.message_traits import Mail
 from storage.proof.erasing import AFTER_ERASURE
@@ -576,7 +576,7 @@ async def test_rule_10_nothing_confidential_is_emailed_in_a_month_of_business(ba
 async def test_rule_14_hostile_words_make_no_markup_or_header_in_an_email(room):
     hostile = "<b>&amp; <@U02>"
     await do(room, lambda tx: tx.put_person(replace(tx.person(LEAD), name=f"{hostile}\r\nBcc: a@b.example")))
-    await do(room, lambda tx: tx.update_body(room.world.body, name='A" <a@b.example>,\r\nBcc: a@b.example'))
+    await do(room, lambda tx: tx.update(Body, room.world.body, name='A" <a@b.example>,\r\nBcc: a@b.example'))
     decision = await room.world.opened(title=f"{hostile} =?utf-8?q?=0ABcc:?= https://b.example")
     await room.deliver()
     await room.world.do(withdraw_decision, WithdrawDecision, LEAD, decision=decision, reason='<a href="x">')

@@ -8,6 +8,7 @@ from bot.cli import demo as demo_command
 from bot.handlers import ACTIONS
 from bot.page_links import can_serve_pages
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
+from storage.facts.addresses import Browser
 from tests.support.outside.pages import act_of, count_rows, demo, find_decision, find_huw, phone, run, sign_in_as
 from tests.support.outside.phone import Phone
 from tests.support.stories.workspace import open_prepared_workspace
@@ -92,7 +93,7 @@ async def test_rule_7_a_handler_gets_no_channel_and_the_log_names_the_browser(de
     monkeypatch.setitem(ACTIONS, "vote.for", lambda desk, tap: taps.append(tap) or handler(desk, tap))
     await post(phone, phone.page, [*phone.page.encode(phone.page.button("For")), ("channel", "C0PCPG")])
     huw = await find_huw(demo)
-    (browser,) = await run(demo, lambda tx: tx.browsers_of(huw))
+    (browser,) = await run(demo, lambda tx: tx.all(Browser, person=huw))
     assert [(tap.channel, tap.act.person, tap.act.browser) for tap in taps] == [("", huw, browser.id)]
     await demo.card_says("6 of 12 have voted")
 
@@ -144,7 +145,7 @@ async def test_rule_9_a_member_who_leaves_loses_that_committees_pages_and_at_las
     assert "Your vote was not recorded" in (await phone.press("For", page=vote_page)).text
     await store.run(end_appointment, EndAppointment(act=act, body=pcpg, place="seat:team-leader", agreed="Resigned"))
     assert "Nothing was recorded. You’re signed out" in (await phone.press("For", page=vote_page)).text
-    assert all(browser.ended_at for browser in await run(demo, lambda tx: tx.browsers_of(huw)))
+    assert all(browser.ended_at for browser in await run(demo, lambda tx: tx.all(Browser, person=huw)))
     assert count_rows(demo, "ballots") == {"ballots": 5}
 
 

@@ -7,6 +7,7 @@ from bot.services.people.at_meeting import load_meeting
 from bot.services.people.meeting_messages import tell_at
 from bot.services.votes.proxies import GiveProxy, give_proxy
 from bot.text import words
+from storage.facts.acting import ProxyInstruction
 from tests.support.outside.pages import act_of, find_decision, find_huw, run
 from tests.support.outside.phone import HUW, Phone
 from tests.support.stories.console import Console
@@ -31,7 +32,7 @@ async def test_a_proxy_vote_is_lodged_and_changed_on_the_page(tmp_path):
         await phone.press("Continue")
         await phone.press("Continue")
         await phone.press("Ask proxy", {"Physio": "Abstain"})
-        rows = await run(workspace, lambda tx: tx.proxy_instructions(meeting))
+        rows = await run(workspace, lambda tx: tx.all(ProxyInstruction, meeting=meeting))
         assert [row.answer for row in rows] == ["against", "abstain"]
         await run(workspace, lambda tx: set_title(tx, tx.item(rows[0].item), "Podiatry"))
         assert "Podiatry" not in text_of(await workspace.emailed(HUW, "renamed or removed"))

@@ -20,6 +20,7 @@ from bot.text import person
 from bot.views.components import form
 from bot.views.components.blocks import paragraph, rich, section
 from storage.facts import Act, PersonKind
+from storage.facts.addresses import Address
 from tests.support.databases import sqlite_url
 from tests.support.outside.phone import HUW, Phone
 from tests.support.outside.seating import MEMBER, NIA, NIA_EMAIL, SECRETARY, X, appoint, name_deputy, open_form, write
@@ -120,7 +121,7 @@ async def test_rule_14_someone_is_seated_by_address_and_slack_sees_only_their_na
     assert NIA_EMAIL not in listed
     assert "signed in" not in listed
     assert f"Nia Puw: {NIA_EMAIL}. Has never signed in" in await list_members(workspace, SECRETARY)
-    await write(workspace, lambda tx: tx.update_address(tx.address_of(nia).id, failing=True, proven_at=tx.now()))
+    await write(workspace, lambda tx: tx.update(Address, tx.address_of(nia).id, failing=True, proven_at=tx.now()))
     listed = await list_members(workspace, SECRETARY)
     assert f"{NIA_EMAIL}. Last signed in on" in listed
     assert "Emails to this address are failing" in listed

@@ -89,7 +89,7 @@ async def sit(world, body, there):
         meeting = tx.meetings(body)[0].id
         facts = {"team": TEAM, "meeting": meeting, "body": body}
         now = tx.now()
-        tx.add_sitting(
+        tx.add(
             Sitting(
                 **facts,
                 called_by=PEOPLE["lead"],
@@ -101,7 +101,7 @@ async def sit(world, body, there):
         )
         for seat, person in there.items():
             state = PresenceState.PRESENT if PEOPLE[seat] == person else PresenceState.ACTING
-            tx.add_presence(
+            tx.add(
                 Presence(
                     team=TEAM, id=tx.new_id(), meeting=meeting, seat=seat, person=person, state=state,
                     recorded_by=PEOPLE["lead"], at=now,

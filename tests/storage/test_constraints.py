@@ -200,7 +200,7 @@ async def test_an_accepted_proxy_of_a_seat_is_the_only_one(voting):
         at = tx.now()
         told = {"instruction": Choice.FOR, "lodged_by": "U1", "lodged_at": at}
         whose = {"grantor": "m1", "holder": holder, "holder_person": "U2"}
-        tx.add_proxy(LodgedProxy(team=TEAM, id=proxy, decision=DECISION, **told, **whose))
+        tx.add(LodgedProxy(team=TEAM, id=proxy, decision=DECISION, **told, **whose))
 
     await refused(voting, lambda tx: lodge(tx, "P0", holder="m1"))
     await voting.run(lambda tx, _: (lodge(tx, "P1"), lodge(tx, "P2")), Do(act=act()))
@@ -213,11 +213,11 @@ async def test_an_accepted_proxy_of_a_seat_is_the_only_one(voting):
 async def test_what_refers_to_nothing_is_refused(voting, url):
     def conflict(tx, **changes):
         said = {"team": TEAM, "id": "K1", "decision": DECISION, "seat": "m1", "declared_by": "U1", "kind": "financial"}
-        tx.add_conflict(Conflict(**{**said, "nature": "I sell vans", "declared_at": tx.now(), **changes}))
+        tx.add(Conflict(**{**said, "nature": "I sell vans", "declared_at": tx.now(), **changes}))
 
     def nominate(tx, **changes):
         said = {"team": TEAM, "id": "N1", "body": BODY, "decision": DECISION, "seat": "m1", "person": "U30"}
-        tx.add_nomination(Nomination(**{**said, "nominated_by": "U1", "nominated_at": tx.now(), **changes}))
+        tx.add(Nomination(**{**said, "nominated_by": "U1", "nominated_at": tx.now(), **changes}))
 
     await refused(voting, lambda tx: conflict(tx, decision="D9"))
     await refused(voting, lambda tx: nominate(tx, decision="D9"))

@@ -8,6 +8,7 @@ import pytest
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import Capacity, Channel, Choice
 from storage.facts import (
+    Body,
     DecisionState,
     Elector,
     Person,
@@ -29,20 +30,20 @@ async def test_people_are_remembered_as_they_are_now(voting):
 async def test_bodies_are_found_by_key_channel_and_id(voting):
     body = await ask(voting, lambda tx: tx.body(BODY))
     other = replace(body, id="B2", key="abc", channel="C2")
-    await do(voting, lambda tx: tx.add_body(other))
+    await do(voting, lambda tx: tx.add(other))
     assert await ask(voting, lambda tx: tx.bodies()) == (other, body)
     assert await ask(voting, lambda tx: tx.body_by_key("cluster")) == body
     assert await ask(voting, lambda tx: tx.body_in_channel("C2")) == other
     assert await ask(voting, lambda tx: (tx.body("B3"), tx.body_by_key("x"), tx.body_in_channel("x"))) == (None,) * 3
-    await do(voting, lambda tx: tx.update_body("B2", channel="C3", language="cy"))
+    await do(voting, lambda tx: tx.update(Body, "B2", channel="C3", language="cy"))
     assert await ask(voting, lambda tx: tx.body("B2")) == replace(other, channel="C3", language="cy")
 
 
 async def test_a_change_of_what_does_not_exist_is_an_error(voting):
     with pytest.raises(LookupError):
-        await do(voting, lambda tx: tx.update_body("B9", channel="C3"))
+        await do(voting, lambda tx: tx.update(Body, "B9", channel="C3"))
     with pytest.raises(AttributeError):
-        await do(voting, lambda tx: tx.update_body(BODY, chanel="C3"))
+        await do(voting, lambda tx: tx.update(Body, BODY, chanel="C3"))
     with pytest.raises(LookupError):
         await do(voting, lambda tx: tx.next_ref("B9", 2026))
 

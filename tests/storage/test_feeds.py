@@ -18,7 +18,7 @@ def feed(ident="F000000001", **changes):
 
 
 async def add(store, made, team=TEAM):
-    await store.run(lambda tx, _: tx.add_feed(made), Do(act=act(team=team)))
+    await store.run(lambda tx, _: tx.add(made), Do(act=act(team=team)))
 
 
 async def test_an_address_is_found_by_its_id_and_stays_known_when_it_has_ended(voting):

@@ -48,10 +48,10 @@ async def test_a_conflict_and_its_ruling(voting):
         declared_at=AT,
     )
     second = replace(first, id="K1")
-    await do(voting, lambda tx: (tx.add_conflict(first), tx.add_conflict(second)))
+    await do(voting, lambda tx: (tx.add(first), tx.add(second)))
     await do(voting, lambda tx: tx.rule_conflict("K2", Ruling.WITHDRAW, "U0", AT))
     ruled = replace(first, ruling=Ruling.WITHDRAW, ruled_by="U0", ruled_at=AT)
-    assert await ask(voting, lambda tx: tx.conflict("K2")) == ruled
+    assert await ask(voting, lambda tx: tx.get(Conflict, "K2")) == ruled
     assert await ask(voting, lambda tx: tx.conflicts(DECISION)) == (ruled, second)
 
 
@@ -67,10 +67,10 @@ async def test_nominations_by_body_and_by_decision(voting):
         nominated_at=AT,
     )
     standing = replace(once, id="N1", decision=None, seat="m2")
-    await do(voting, lambda tx: (tx.add_nomination(once), tx.add_nomination(standing)))
-    await do(voting, lambda tx: tx.answer_nomination("N2", OfferState.ACCEPTED, AT))
+    await do(voting, lambda tx: (tx.add(once), tx.add(standing)))
+    await do(voting, lambda tx: tx.update(Nomination, "N2", state=OfferState.ACCEPTED, answered_at=AT))
     accepted = replace(once, state=OfferState.ACCEPTED, answered_at=AT)
-    assert await ask(voting, lambda tx: tx.nomination("N2")) == accepted
+    assert await ask(voting, lambda tx: tx.get(Nomination, "N2")) == accepted
     assert await ask(voting, lambda tx: tx.nominations(body=BODY)) == (accepted, standing)
     assert await ask(voting, lambda tx: tx.nominations(decision=DECISION)) == (accepted,)
     assert await ask(voting, lambda tx: tx.nominations(body=BODY, decision="D9")) == ()
@@ -89,11 +89,11 @@ async def test_proxies_in_the_order_in_which_they_were_lodged(voting):
         lodged_at=AT,
     )
     second = replace(first, id="P1", grantor="m3", instruction=None)
-    await do(voting, lambda tx: (tx.add_proxy(first), tx.add_proxy(second)))
+    await do(voting, lambda tx: (tx.add(first), tx.add(second)))
     await do(voting, lambda tx: tx.answer_proxy("P1", OfferState.DECLINED, AT))
     declined = replace(second, state=OfferState.DECLINED, answered_at=AT)
     assert await ask(voting, lambda tx: tx.proxies(DECISION)) == (first, declined)
-    assert await ask(voting, lambda tx: tx.proxy("P1")) == declined
+    assert await ask(voting, lambda tx: tx.get(LodgedProxy, "P1")) == declined
 
 
 async def test_signatures_meetings_and_ratifications(voting):
@@ -108,11 +108,11 @@ async def test_signatures_meetings_and_ratifications(voting):
         team=TEAM, decision=DECISION, meeting="M1", ratified=True, recorded_by="U0", note="Minute 4", at=AT, vote=vote
     )
     assert await ask(voting, lambda tx: (tx.signature(DECISION), tx.ratification(DECISION))) == (None, None)
-    await do(voting, lambda tx: (tx.add_signature(signed), tx.add_signature(later)))
-    await do(voting, lambda tx: [tx.add_meeting(meeting) for meeting in meetings])
+    await do(voting, lambda tx: (tx.add(signed), tx.add(later)))
+    await do(voting, lambda tx: [tx.add(meeting) for meeting in meetings])
     await do(
         voting,
-        lambda tx: (tx.add_ratification(replace(ratified, ratified=False, vote=None)), tx.add_ratification(ratified)),
+        lambda tx: (tx.add(replace(ratified, ratified=False, vote=None)), tx.add(ratified)),
     )
     assert await ask(voting, lambda tx: tx.signature(DECISION)) == later
     assert await ask(voting, lambda tx: tx.ratification(DECISION)) == ratified
@@ -135,7 +135,7 @@ async def test_two_workspaces_with_equal_data_know_nothing_of_each_other(voting)
     answer = await voting.run(cast, Cast(act=act("U1", "same", team="T2"), **vote))
     mine = await voting.run(cast, Cast(act=act("U1", "same"), seat="m1"))
     assert (answer.choice, mine.choice) == (Choice.AGAINST, Choice.FOR)
-    await voting.run(lambda tx, _: tx.update_body(BODY, channel="C2"), Do(act=act(**other)))
+    await voting.run(lambda tx, _: tx.update(Body, BODY, channel="C2"), Do(act=act(**other)))
     await voting.run(lambda tx, _: tx.appoint(BODY, "m1", "U99"), Do(act=act(**other)))
     await voting.run(close, Do(act=act(**other)))
 
@@ -161,5 +161,5 @@ async def test_two_workspaces_with_equal_data_know_nothing_of_each_other(voting)
     assert [one.choice for one in theirs[5]] == [Choice.AGAINST]
     assert {team for team, _ in await voting.due(FAR)} == {TEAM}
     with pytest.raises(ValueError, match="workspace"):
-        await do(voting, lambda tx: tx.add_body(Body(team="T2", id="B2", key="x", name="x", channel="x", terms="x")))
+        await do(voting, lambda tx: tx.add(Body(team="T2", id="B2", key="x", name="x", channel="x", terms="x")))
     assert not names(await ask(voting, everything), "T2")

@@ -36,11 +36,11 @@ async def declared(voting):
     """An interest, one that has ended, a question to two members and an answer."""
 
     def fill(tx):
-        tx.add_interest(interest())
-        tx.add_interest(interest("I2"))
+        tx.add(interest())
+        tx.add(interest("I2"))
         tx.end_interest("I2", InterestEnd.ENDED, AT, DUE)
         assert tx.add_round(asked(), ("U1", "U2")) is True
-        tx.add_confirmation(confirmation())
+        tx.add(confirmation())
 
     await do(voting, fill)
     return voting
@@ -50,9 +50,9 @@ async def test_what_was_declared_comes_back_as_it_was_put(declared):
     assert await ask(declared, lambda tx: tx.interests(BODY)) == (interest(),)
     assert await ask(declared, lambda tx: tx.interests(BODY, "U1")) == (interest(),)
     assert await ask(declared, lambda tx: tx.interests(BODY, "U2")) == ()
-    ended = await ask(declared, lambda tx: tx.interest("I2"))
+    ended = await ask(declared, lambda tx: tx.get(Interest, "I2"))
     assert ended == interest("I2", ended=InterestEnd.ENDED, ended_at=AT, ends_on=DUE)
-    assert await ask(declared, lambda tx: tx.interest("I3")) is None
+    assert await ask(declared, lambda tx: tx.get(Interest, "I3")) is None
 
 
 async def test_a_question_is_asked_once_and_knows_who_was_asked(declared):
@@ -62,7 +62,7 @@ async def test_a_question_is_asked_once_and_knows_who_was_asked(declared):
     assert await ask(declared, lambda tx: tx.asked("R1")) == ("U1", "U2")
     assert await ask(declared, lambda tx: tx.confirmations(BODY)) == (confirmation(),)
     await do(declared, lambda tx: tx.told_of_round("R1", AT + timedelta(days=1)))
-    assert (await ask(declared, lambda tx: tx.round("R1"))).told_at == AT + timedelta(days=1)
+    assert (await ask(declared, lambda tx: tx.get(Round, "R1"))).told_at == AT + timedelta(days=1)
 
 
 @each(
@@ -98,15 +98,15 @@ async def test_postgres_refuses_to_empty_what_was_declared(declared, url, table)
 
 async def test_nothing_to_declare_stands_once_for_a_person(declared):
     nothing = {"kind": "nothing", "nature": "", "organisation": "", "starts_on": None}
-    await do(declared, lambda tx: tx.add_interest(interest("N1", **nothing)))
+    await do(declared, lambda tx: tx.add(interest("N1", **nothing)))
     with pytest.raises(REFUSED):
-        await do(declared, lambda tx: tx.add_interest(interest("N2", **nothing)))
+        await do(declared, lambda tx: tx.add(interest("N2", **nothing)))
 
 
 async def test_what_is_declared_is_right_or_changed_and_never_denied(declared):
     wrong = {"confirms": Confirms.DECLARATIONS, "confirmed": False}
     with pytest.raises(REFUSED):
-        await do(declared, lambda tx: tx.add_confirmation(confirmation(**wrong)))
+        await do(declared, lambda tx: tx.add(confirmation(**wrong)))
 
 
 async def test_an_interest_of_another_workspace_is_not_kept(declared):

@@ -35,7 +35,7 @@ async def kept(voting):
         lodged_by="U1", lodged_at=AT, state=OfferState.ACCEPTED, answered_at=AT,
     )  # fmt: skip
     await run(voting, lambda tx: tx.add_mandate(mandate()))
-    await run(voting, lambda tx: tx.add_proxy(proxy))
+    await run(voting, lambda tx: tx.add(proxy))
     await run(voting, lambda tx: tx.add_proxy_vote(vote()))
     return voting
 

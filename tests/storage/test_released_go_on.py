@@ -52,6 +52,7 @@ from bot.views.messages import render
 from bot.writers import written
 from storage import tables as t
 from storage.facts import DraftState, MinutesState, OfferState, SittingState
+from storage.facts.meeting_entries import MeetingEntry
 from storage.queries.inbox import find_result
 from tests.storage.helpers.released_go_on import (
     DEADLINE,
@@ -351,7 +352,7 @@ async def test_a_log_that_the_release_confirmed_keeps_its_figures(world):
 async def test_what_a_second_person_confirmed_in_the_release_is_still_found_and_nothing_new_waits(reader):
     def read(tx):
         meetings = [meeting for committee in tx.bodies() for meeting in tx.meetings(committee.id)]
-        stored = [entry for meeting in meetings for entry in tx.meeting_entries(meeting.id)]
+        stored = [entry for meeting in meetings for entry in tx.all(MeetingEntry, meeting=meeting.id)]
         closed = [row for committee in tx.bodies() for row in tx.decisions(committee.id) if row.outcome]
         found = [entry for meeting in meetings for entry in list_entries(tx, meeting)]
         return stored, found, [row.ref for row in closed if is_answerable(tx, row)]

@@ -4,17 +4,18 @@ from __future__ import annotations
 
 import pickle
 from dataclasses import asdict, dataclass, replace
+from datetime import timedelta
 
 import pytest
 from pydantic import TypeAdapter, ValidationError
 
 from bot.rules.terms.titles import Title
 from storage import tables
-from storage.facts import Person, PersonKind
+from storage.facts import Body, Decision, Person, PersonKind, Presence
 from storage.facts.base import Fact, columns_of
 from storage.facts.petitions import Petition, Wanted
 from storage.facts.practices import Practice
-from tests.support.storage.acting import AT, BODY, TEAM
+from tests.support.storage.acting import AT, BODY, DECISION, TEAM, ask, do
 
 GWEN = Person(team=TEAM, id="U50", name="Gwen")
 PETITION = Petition(team=TEAM, id="P1", body=BODY, wants=Wanted.MEETING, title="Roof", asked_by="U1", asked_at=AT)
@@ -61,3 +62,28 @@ def test_a_row_inside_a_result_is_stored_and_read_back_with_its_types():
     assert read == PETITION
     assert read.wants is Wanted.MEETING
     assert asdict(Result(read))["petition"]["asked_at"] == AT
+
+
+async def test_rows_are_added_found_listed_in_order_and_updated(voting):
+    earlier = replace(PETITION, id="P2", asked_at=AT - timedelta(days=1), asked_by="U2")
+    await do(voting, lambda tx: tx.add(PETITION))
+    await do(voting, lambda tx: tx.add(earlier))
+    await do(voting, lambda tx: tx.update(Petition, "P1", became="M1"))
+    updated = replace(PETITION, became="M1")
+    assert await ask(voting, lambda tx: (tx.get(Petition, "P1"), tx.get(Petition, "P9"))) == (updated, None)
+    assert await ask(voting, lambda tx: tx.all(Petition, body=BODY)) == (earlier, updated)
+    assert await ask(voting, lambda tx: tx.all(Petition, body=BODY, asked_by="U2")) == (earlier,)
+
+
+async def test_what_would_skip_a_rule_or_name_no_field_is_refused(voting):
+    for error, message, attempt in (
+        (AttributeError, "no nmae", lambda tx: tx.update(Body, BODY, nmae="Other")),
+        (AttributeError, "no bdoy", lambda tx: tx.all(Petition, bdoy=BODY)),
+        (ValueError, "workspace T9", lambda tx: tx.add(replace(PETITION, team="T9"))),
+        (TypeError, "own methods", lambda tx: tx.get(Decision, DECISION)),
+        (TypeError, "own methods", lambda tx: tx.add(tx.decision(DECISION))),
+        (TypeError, "own methods", lambda tx: tx.update(Decision, DECISION, confidential="Staffing")),
+        (TypeError, "named query", lambda tx: tx.all(Presence, meeting="M1")),
+    ):
+        with pytest.raises(error, match=message):
+            await do(voting, attempt)

@@ -40,11 +40,11 @@ COUNT = StoredCount(
 
 
 def write(tx, _):
-    tx.add_statement(STATEMENT)
-    tx.add_step(STEP)
-    tx.add_unnamed_count(COUNT)
+    tx.add(STATEMENT)
+    tx.add(STEP)
+    tx.add(COUNT)
     tx.add_ballot(BALLOT)
-    tx.add_recorded_vote(RECORDED)
+    tx.add(RECORDED)
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])
@@ -62,14 +62,14 @@ async def test_what_was_written_is_read_back_equal(kept):
     store, _ = kept
 
     def read(tx, _):
-        return tx.statements(DECISION), tx.steps(DECISION), tx.recorded_votes(DECISION), tx.statement("S1")
+        return tx.statements(DECISION), tx.steps(DECISION), tx.recorded_votes(DECISION), tx.get(Statement, "S1")
 
     assert await store.read(read, Do(act=act())) == ((STATEMENT,), (STEP,), (RECORDED,), STATEMENT)
 
 
 async def test_a_statement_that_ended_is_read_only_where_all_are_asked_for(kept):
     store, _ = kept
-    await store.run(lambda tx, _: tx.end_statement("S1", "superseded"), Do(act=act()))
+    await store.run(lambda tx, _: tx.update(Statement, "S1", ended="superseded"), Do(act=act()))
 
     def read(tx, _):
         return tx.statements(DECISION), [one.ended for one in tx.statements(DECISION, standing_only=False)]

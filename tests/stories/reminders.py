@@ -23,7 +23,7 @@ async def send_digest(workspace, user):
             team=body.team, id="A1", body=body.id, meeting=tx.meetings(body.id)[0].id, item="", words="Book a room",
             owner=user, due=(START + timedelta(days=2)).date().isoformat(), entered_by=user, entered_at=tx.now(),
         )  # fmt: skip
-        tx.add_action(action)
+        tx.add(action)
         tx.log(body.id, "test:something:done", {})
 
     await store.run(add_action, Query(act=Act(team=body.team, person=user, request="", via="test")))

@@ -6,7 +6,7 @@ import asyncio
 
 from bot.rules.terms.counting_seats import list_own_seats
 from bot.services.setup.offers import list_unadopted_changes
-from storage.facts import Act
+from storage.facts import Act, Draft
 from tests.support.services.planning import FILL
 from tests.support.services.world import Query
 from tests.support.stories.body_set_up import GENERAL, shown, start_setup, workspace
@@ -21,7 +21,7 @@ FIRST, CHOSEN = "cvc-chief-officer", "head-of-partnerships"
 def complete_draft(tx, _):
     (draft,) = (draft for draft in tx.drafts() if draft.name == "Blaenau")
     seats = {FILL["chair"]: CHAIR, FIRST: BOTH, CHOSEN: BOTH}
-    tx.update_draft(draft.id, fill=FILL, seats=seats, officers={"secretariat": [USER]})
+    tx.update(Draft, draft.id, fill=FILL, seats=seats, officers={"secretariat": [USER]})
 
 
 def read_choice(tx, _):

@@ -18,6 +18,7 @@ from bot.services.record.unchecked_rules import list_awaited_rules
 from bot.services.setup.checks import terms_of, wanting
 from bot.terms.reading import MODELS
 from bot.views.bodies.review import is_looking
+from storage.facts import Draft
 from storage.facts.stating import Verdict
 from tests.stories.helpers.second_person import answer_examples
 from tests.stories.helpers.your_rules import finish, start
@@ -299,7 +300,7 @@ async def test_the_document_is_quoted_under_its_headings_and_the_form_keeps_its_
     await save_rule(workspace, "quorum", {"least": "7"})
     draft = (await read_draft(workspace)).id
     await approve_change(workspace)
-    assert not (await read_store(workspace, lambda tx: tx.draft(draft))).interview
+    assert not (await read_store(workspace, lambda tx: tx.get(Draft, draft))).interview
 
 
 async def test_a_rule_that_was_left_to_people_becomes_one_that_the_chair_confirms(workspace):

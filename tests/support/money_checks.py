@@ -34,6 +34,7 @@ from bot.views.decisions.result import result
 from bot.views.papers.financial_log import financial_log as render_log
 from bot.writers import tables
 from storage.facts import Body, Decision, DecisionState
+from storage.facts.record_corrections import RecordCorrection
 from storage.facts.stating import CONSENSUS_ANSWERS
 from storage.transaction import Transaction
 
@@ -85,7 +86,7 @@ def _is_one_persons_act(tx: Transaction, decision: Decision) -> bool:
     people |= {event["actor"]["user"] for event in closes if event["data"].get("decision") == decision.id}
     if decision.channel is not Channel.MEETING:
         people.add(decision.opened_by)
-    if decision.correction and (correction := tx.record_correction(decision.correction)):
+    if decision.correction and (correction := tx.get(RecordCorrection, decision.correction)):
         people |= {correction.author, *correction.agreed_by.split()}
     return len(people - {""}) < 2
 

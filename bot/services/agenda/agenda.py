@@ -205,7 +205,7 @@ def agreed_seats(tx: Transaction, house: MeetingFacts) -> frozenset[str]:
         return frozenset(sets_agenda(house.terms))
     agreed = {
         seat
-        for agreement in tx.agreements(house.meeting.id)
+        for agreement in tx.all(Agreement, meeting=house.meeting.id)
         if agreement.about is Consent.AGENDA and (changed_at is None or agreement.at >= changed_at)
         for seat in (agreement.seat, *house.seats_of(agreement.person))
     }
@@ -246,7 +246,7 @@ def agree_agenda(tx: Transaction, command: AgreeAgenda) -> AgendaAgreed | Refusa
         person=person,
         at=now,
     )
-    tx.add_agreement(fact)
+    tx.add(fact)
     tx.log(meeting.body.id, "slack:agenda:agreed", {"meeting": meeting.meeting.id, "seat": seat})
     missing = agenda_waits_for(tx, meeting)
 

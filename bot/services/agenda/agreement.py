@@ -12,7 +12,7 @@ from bot.services.people.chairs_deputy import add_deputies
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_messages import retell_at, tell_at
 from bot.services.people.sitting_changes import change
-from storage.facts import Consent, ItemKind, ItemState
+from storage.facts import Agreement, Consent, ItemKind, ItemState
 from storage.message_keys import make_key, name_agenda, name_late_item
 
 if TYPE_CHECKING:
@@ -44,7 +44,7 @@ def has_unanswered_request(tx: Transaction, meeting: MeetingFacts, person: str) 
     """Return whether the person has been asked to agree the agenda as it now is, and has not done so."""
     ident = meeting.meeting.id
     changed_at = max(map(get_change_time, tx.items(ident)), default=tx.now())
-    since = [row for row in tx.agreements(ident) if row.about is Consent.AGENDA and row.at >= changed_at]
+    since = [row for row in tx.all(Agreement, meeting=ident) if row.about is Consent.AGENDA and row.at >= changed_at]
     if any(row.person == person for row in since):
         return False
     if has_late_request(tx, meeting, person):
@@ -67,7 +67,9 @@ def has_late_request(tx: Transaction, meeting: MeetingFacts, person: str) -> boo
     requests |= {
         name_late_item(ident, first.id, with_later=True): second.proposed_at for first, second in pairwise(late)
     }
-    agreed = [row.at for row in tx.agreements(ident) if row.about is Consent.AGENDA and row.person == person]
+    agreed = [
+        row.at for row in tx.all(Agreement, meeting=ident) if row.about is Consent.AGENDA and row.person == person
+    ]
     unanswered = (about for about, asked_at in requests.items() if all(at < asked_at for at in agreed))
     return any(tx.has_message(make_key("agenda-asked", about, person)) for about in unanswered)
 
@@ -96,7 +98,7 @@ def list_up_to_date(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
         changes += [upload.added_at for upload in tx.uploads(meeting.body.id) if upload.id in uploads]
     return tuple(
         agreement.person
-        for agreement in tx.agreements(meeting.meeting.id)
+        for agreement in tx.all(Agreement, meeting=meeting.meeting.id)
         if agreement.about is Consent.AGENDA and all(at <= agreement.at for at in changes)
     )
 
@@ -105,7 +107,7 @@ def asked_about(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:
     """Return the key part of every request that agenda setters may have had, for late items and agreements."""
     ident = house.meeting.id
     items = [name_late_item(ident, item.id, with_later=later) for item in tx.items(ident) for later in (False, True)]
-    moments = [agreement.at for agreement in tx.agreements(ident) if agreement.about is Consent.AGENDA]
+    moments = [agreement.at for agreement in tx.all(Agreement, meeting=ident) if agreement.about is Consent.AGENDA]
     moments += map(get_change_time, tx.items(ident))
     return tuple(dict.fromkeys((*items, *(name_agenda(ident, at) for at in moments))))
 

@@ -69,7 +69,7 @@ def declare_nothing(tx: Transaction, command: DeclareNothing) -> DeclaredNothing
         fact = NothingDeclared(
             team=tx.team, id=tx.new_id(), meeting=meeting.meeting.id, seat=seat, person=person, at=tx.now()
         )
-        tx.add_nothing_declared(fact)
+        tx.add(fact)
     tx.log(meeting.body.id, "slack:meeting:nothing-declared", {"meeting": meeting.meeting.id, "of_seat": seat})
     limit_to_own_messages(tx, meeting, meeting.holders.get(seat) or person)
     return DeclaredNothing(meeting=meeting.meeting.id, seat=seat, left=len(silent_seats(tx, meeting)))
@@ -89,7 +89,7 @@ def answered_seats(tx: Transaction, house: MeetingFacts) -> frozenset[str]:
 
 def list_nil_seats(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
     """Return the seats with nothing to declare. An answer goes with someone who has changed office since giving it."""
-    answers = tx.nothing_declared(meeting.meeting.id)
+    answers = tx.all(NothingDeclared, meeting=meeting.meeting.id)
     return tuple(dict.fromkeys(_find_seat_now(tx, meeting, answer.seat, answer.person) for answer in answers))
 
 

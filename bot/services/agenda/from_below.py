@@ -61,7 +61,7 @@ def take_from_below(tx: Transaction, house: MeetingFacts, now: datetime) -> None
             matter = matter or links.matter
             item = enter_item(tx, house, now, title=title, words=words, late=is_late(house, now), matter=matter)
             record_links(tx, house.body, links, item, sent.sent_by)
-        tx.update_sent_up(sent.id, item=item.id)
+        tx.update(SentUp, sent.id, item=item.id)
 
 
 def answer_below(tx: Transaction, body: Body) -> None:
@@ -77,7 +77,7 @@ def answer_below(tx: Transaction, body: Body) -> None:
         item = max(reversed(items), key=lambda item: (not item.left_off_by, item.proposed_at), default=linked)
         item = linked if linked.left_off_by and item.proposed_at <= linked.proposed_at else item
         if item.id != linked.id:
-            tx.update_sent_up(sent.id, item=item.id)
+            tx.update(SentUp, sent.id, item=item.id)
         sitting = tx.sitting(item.meeting)
         is_closed = sitting is not None and sitting.state is SittingState.CLOSED
         if is_closed and item.state is not ItemState.NOT_TAKEN and not is_unfinished(tx, item, is_over=True):
@@ -90,7 +90,7 @@ def _report_outcome(tx: Transaction, parent: Body, sent: SentUp, item: AgendaIte
     if outcome is not None and not outcome.waiting_for.isdisjoint(A_WORD):
         return
     became, now = _classify_outcome(sent, None if outcome is None else outcome.result), tx.now()
-    tx.update_sent_up(sent.id, became=became, became_at=now)
+    tx.update(SentUp, sent.id, became=became, became_at=now)
     body, meeting = tx.body(sent.body), tx.meeting(item.meeting)
     if body is None or meeting is None:
         return
@@ -164,7 +164,7 @@ def ask_for_reviews(tx: Transaction, house: MeetingFacts, now: datetime) -> None
             sent_by="",
             at=now,
         )
-        tx.add_sent_up(sent)
+        tx.add(sent)
         tx.log(body.id, "clock:review:asked", {"sent": sent.id, "duty": key})
 
 
@@ -184,7 +184,7 @@ def reviewed(tx: Transaction, one: SentUp, now: datetime) -> None:
         note="",
         at=now,
     )
-    tx.add_duty_done(done)
+    tx.add(done)
     tx.log(
         one.body,
         "slack:duty:done",

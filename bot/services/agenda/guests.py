@@ -109,12 +109,12 @@ def _add_guest(tx: Transaction, meeting: MeetingFacts, person: str, now: datetim
             turn=1,
             changed_at=now,
         )
-        tx.add_pass(guest_pass)
+        tx.add(guest_pass)
         _queue_request(tx, GUEST_IN, guest_pass.id, 1, guest_pass)
         return
     turn = before.turn + 1
     state = before.state if before.state in _INSIDE - {PassState.BARRED} else PassState.ASKED
-    tx.update_pass(before.id, wanted=True, state=state, why="", turn=turn, changed_at=now)
+    tx.update(Pass, before.id, wanted=True, state=state, why="", turn=turn, changed_at=now)
     _queue_request(tx, GUEST_IN, before.id, turn, before)
 
 
@@ -124,11 +124,11 @@ def _remove_guest(tx: Transaction, guest_pass: Pass, now: datetime) -> None:
     meeting = load_meeting(tx, guest_pass.meeting, lock=False)
     stays = meeting is not None and not BELONGING.isdisjoint(roles_at(tx, meeting, guest_pass.person))
     if guest_pass.state in (PassState.ASKED, PassState.BARRED):
-        tx.update_pass(guest_pass.id, wanted=False, state=PassState.OUTSIDE, turn=turn, changed_at=now)
+        tx.update(Pass, guest_pass.id, wanted=False, state=PassState.OUTSIDE, turn=turn, changed_at=now)
     elif stays or guest_pass.state is PassState.THERE_BEFORE:
-        tx.update_pass(guest_pass.id, wanted=False, state=PassState.THERE_BEFORE, turn=turn, changed_at=now)
+        tx.update(Pass, guest_pass.id, wanted=False, state=PassState.THERE_BEFORE, turn=turn, changed_at=now)
     else:
-        tx.update_pass(guest_pass.id, wanted=False, turn=turn, changed_at=now)
+        tx.update(Pass, guest_pass.id, wanted=False, turn=turn, changed_at=now)
         _queue_request(tx, GUEST_OUT, guest_pass.id, turn, guest_pass)
 
 
@@ -145,17 +145,17 @@ def _queue_request(tx: Transaction, kind: str, pass_id: str, turn: int, guest_pa
 
 def pass_now(tx: Transaction, query: PassQuery) -> Pass | None:
     """Return the current state of a guest's channel pass, or None if they have since left Slack."""
-    guest_pass = tx.pass_(query.ident)
+    guest_pass = tx.get(Pass, query.ident)
     return None if guest_pass is None or select_outside(tx, [guest_pass.person]) else guest_pass
 
 
 def note_pass(tx: Transaction, command: NotePass) -> Pass | None:
     """Record whether Slack added or removed a guest. If it failed, ask the inviter and the chair to do it by hand."""
-    guest_pass = tx.pass_(command.ident)
+    guest_pass = tx.get(Pass, command.ident)
     if guest_pass is None:
         return None
 
-    tx.update_pass(guest_pass.id, state=command.state, why=command.why, changed_at=tx.now())
+    tx.update(Pass, guest_pass.id, state=command.state, why=command.why, changed_at=tx.now())
     data = {
         "meeting": guest_pass.meeting,
         "person": guest_pass.person,
@@ -173,4 +173,4 @@ def note_pass(tx: Transaction, command: NotePass) -> Pass | None:
         details = {"guest": guest_pass.person, "channel": guest_pass.channel, "doing": doing, "why": command.why}
         for person in dict.fromkeys(filter(None, (inviter, meeting.presider))):
             tell_at(tx, "guest-by-hand", meeting, person, f"{guest_pass.id}:{guest_pass.turn}:{doing}", **details)
-    return tx.pass_(guest_pass.id)
+    return tx.get(Pass, guest_pass.id)

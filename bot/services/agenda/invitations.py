@@ -131,7 +131,7 @@ def enter_invitation(
             at=tx.now(),
             access=access,
         )
-        tx.add_invitation(invitation)
+        tx.add(invitation)
     data = {"meeting": house.meeting.id, "item": item.id, "person": person, "access": bool(access)}
     tx.log(house.body.id, "slack:meeting:invited", data)
     tell_at(tx, "invited", house, person, about, item=item.id, by=by)
@@ -140,7 +140,7 @@ def enter_invitation(
 
 def take_back(tx: Transaction, command: TakeBack) -> TakenBack | Refusal:
     """Withdraw an invitation and notify the guest, who loses any access to the channel."""
-    invitation = tx.invitation(command.invitation)
+    invitation = tx.get(Invitation, command.invitation)
     meeting = load_meeting(tx, invitation.meeting) if invitation else None
     item = tx.item(invitation.item) if invitation else None
     if invitation is None or meeting is None or item is None:
@@ -179,7 +179,7 @@ def _record_change(tx: Transaction, invitation: Invitation, state: InvitationSta
         person=tx.act.person,
         at=tx.now(),
     )
-    tx.add_invitation_change(change)
+    tx.add(change)
     return change.id
 
 

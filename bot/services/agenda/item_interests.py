@@ -55,7 +55,7 @@ def apply_to_item(tx: Transaction, item: AgendaItem, *, announce: bool = True) -
             entry = ItemConflict(**fields, body=item.body, meeting=item.meeting, item=item.id, seat=seat)
             entry = replace(entry, ruling=interest.ruling, ruled_by=interest.ruled_by, ruled_at=interest.ruled_at)
             entry = replace(entry, asked=asked_to_rule(tx, meeting, entry))
-            tx.add_item_conflict(entry)
+            tx.add(entry)
             data = {"conflict": entry.id, "item": item.id, "of_seat": seat, "interest": interest.id}
             tx.log(item.body, "slack:item-conflict:brought", data)
             if announce and not _comes_from_open_meeting(tx, item) and not _awaits_write_up(tx, item, entry):

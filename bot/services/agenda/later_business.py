@@ -13,12 +13,12 @@ from bot.services.matters.headings import find_motion_scope
 from bot.services.matters.labels import label_items, list_headings
 from bot.services.record.matter_links import REPLACES, REPLACES_OTHER, RESCINDS
 from storage.facts import AgendaItem, Decision, ItemKind
+from storage.facts.petitions import Petition
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from bot.services.record.matter_links import Links
-    from storage.facts.petitions import Petition
     from storage.transaction import Transaction
 
 KEPT_OPEN = "slack:agenda:item-open-by-choice"
@@ -161,7 +161,7 @@ def list_petitions_about(tx: Transaction, body: str, decisions: Iterable[Decisio
             named.add(answer.removeprefix(REPLACES_OTHER))
         return not ids.isdisjoint(named)
 
-    return list(filter(is_about, tx.petitions(body))) if ids else []
+    return list(filter(is_about, tx.all(Petition, body=body))) if ids else []
 
 
 def find_open_followers(tx: Transaction, body: str) -> Business:

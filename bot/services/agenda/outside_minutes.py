@@ -49,10 +49,10 @@ def add_outside_minutes(tx: Transaction, meeting: MeetingFacts, typed: str) -> s
     body, zone, ident = meeting.body, meeting.meeting.zone, tx.new_id()
     held_at = min(datetime.combine(date.fromisoformat(typed), time(12), ZoneInfo(zone)).astimezone(UTC), tx.now())
     kind = next(iter(meeting.terms.meetings.kinds))
-    tx.add_meeting(
+    tx.add(
         Meeting(team=body.team, id=ident, body=body.id, kind=kind, held_at=held_at, zone=zone, earlier=_MARK + ident)
     )
-    tx.add_sitting(
+    tx.add(
         Sitting(
             team=body.team,
             meeting=ident,
@@ -71,7 +71,7 @@ def add_outside_minutes(tx: Transaction, meeting: MeetingFacts, typed: str) -> s
 
 def remove_outside_minutes(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> None:
     """Undo `add_outside_minutes`, as when the date was wrong."""
-    tx.update_sitting(item.decision, minutes=MinutesState.NONE, minutes_sent_at=None)
+    tx.update(Sitting, item.decision, minutes=MinutesState.NONE, minutes_sent_at=None)
     tx.log(meeting.body.id, "slack:minutes:unlisted", {"meeting": item.decision})
     drop_minutes_items(tx, meeting.body, item.decision)
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.agenda.items import is_limited_to_notice
 from bot.services.people.meeting_hours import TOGETHER
-from storage.facts import Consent, SittingState
+from storage.facts import Agreement, Consent, SittingState
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -94,6 +94,8 @@ def _find_end(tx: Transaction, meeting: Meeting, sitting: Sitting | None, *, is_
         missed_at = max(meeting.held_at, edited_at or meeting.held_at) + TOGETHER
         return missed_at if tx.now() > missed_at and not is_revived else None
     if sitting.state is SittingState.STOOD_DOWN:
-        agreed = (agreement.at for agreement in tx.agreements(meeting.id) if agreement.about is Consent.STAND_DOWN)
+        agreed = (
+            agreement.at for agreement in tx.all(Agreement, meeting=meeting.id) if agreement.about is Consent.STAND_DOWN
+        )
         return max(agreed, default=meeting.held_at)
     return None if sitting.state is SittingState.SITTING else sitting.closed_at or meeting.held_at

@@ -14,6 +14,7 @@ from bot.services.matters.headings import find_scope, list_parts
 from bot.services.matters.interests import list_interests
 from bot.services.matters.labels import find_by_number, is_part_of, is_relative, label_items, map_numbers, strip_marks
 from storage.facts import ItemKind, ItemState
+from storage.facts.acting import ProxyInstruction
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -194,7 +195,7 @@ def _has_safeguards(tx: Transaction, items: Iterable[AgendaItem]) -> bool:
     return any(
         item.confidential is not None
         or list_interests(tx, item.matter)
-        or any(instruction.item == item.id for instruction in tx.proxy_instructions(item.meeting))
+        or any(instruction.item == item.id for instruction in tx.all(ProxyInstruction, meeting=item.meeting))
         for item in items
     )
 

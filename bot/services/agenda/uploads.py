@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from dataclasses import dataclass, field
+from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
@@ -13,6 +14,7 @@ from bot.services.agenda.papers import PaperAdded, load_item_for_papers
 from bot.services.agenda.upload_readers import can_read_upload
 from bot.services.common.fields import TITLE_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from storage.facts import Act
+from storage.facts.proposals import Proposal
 from storage.facts.uploads import Upload
 
 if TYPE_CHECKING:
@@ -123,8 +125,8 @@ def detach_from_votes(tx: Transaction, upload: Upload) -> None:
     """Take a paper off every vote and proposal that has it."""
     for decision in filter(None, map(tx.decision, tx.decisions_with_upload(upload))):
         tx.update_decision(decision.id, uploads=drop_upload(decision.uploads, upload.id))
-    for proposal in filter(None, map(tx.proposal, tx.proposals_with_upload(upload))):
-        tx.update_proposal(proposal.id, uploads=drop_upload(proposal.uploads, upload.id))
+    for proposal in filter(None, map(partial(tx.get, Proposal), tx.proposals_with_upload(upload))):
+        tx.update(Proposal, proposal.id, uploads=drop_upload(proposal.uploads, upload.id))
 
 
 def drop_upload(uploads: str | None, upload: str) -> str | None:

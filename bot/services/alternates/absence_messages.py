@@ -63,7 +63,7 @@ def set_apologies_sent(tx: Transaction, absence: Absence, meeting: str, *, is_se
     """Store whether an absence has sent apologies for a meeting, and update the messages that list them."""
     others = [ident for ident in absence.meeting_ids if ident != meeting]
     meetings = ",".join([*others, meeting] if is_sent else others)
-    tx.set_absence_meetings(absence.id, meetings)
+    tx.update(Absence, absence.id, meetings=meetings)
     _follow_apologies(tx, replace(absence, meetings=meetings))
 
 

@@ -115,7 +115,7 @@ def _note_withdrawals(tx: Transaction, motion: Decision, mandates: Iterable[Mand
                 unconfirmed_from=withdrawn,
                 is_binding=True,
             )
-            tx.add_proxy(proxy)
+            tx.add(proxy)
 
 
 def _reseat(tx: Transaction, decision: Decision, mandates: Iterable[Mandate]) -> list[Mandate]:
@@ -392,7 +392,7 @@ def _apply_alternates(
             authority=mandate.authority,
             standing=mandate.is_standing or _has_member_come(tx, decision, mandate),
         )
-        tx.add_nomination(nomination)
+        tx.add(nomination)
         if not is_voteless and is_asked_to_vote(decision, nomination) and mandate.seat in tx.terms_on(decision).voters:
             data = {"nomination": nomination.id, "accepted": True}
             notify(tx, "alternate-answered", decision, nomination.person, nomination.id, data=data)
@@ -443,7 +443,7 @@ def _apply_proxies(
         )
         if tabled is not None:
             proxy = _add_doubts(tx, decision, proxy, tabled, set_aside=set_aside)
-        tx.add_proxy(proxy)
+        tx.add(proxy)
         if proxy.instruction is None:
             notify(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
         carried.append(mandate)

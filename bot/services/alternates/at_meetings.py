@@ -289,7 +289,7 @@ def let_act(tx: Transaction, decision: Decision, seat: str, person: str, now: da
     if any(n.person == person for n in accepted):
         return
     for other in accepted:
-        tx.answer_nomination(other.id, OfferState.ENDED, now)
+        tx.update(Nomination, other.id, state=OfferState.ENDED, answered_at=now)
     nomination = Nomination(
         team=decision.team,
         id=tx.new_id(),
@@ -303,7 +303,7 @@ def let_act(tx: Transaction, decision: Decision, seat: str, person: str, now: da
         answered_at=now,
         authority=_find_authority(tx, decision, seat, person),
     )
-    tx.add_nomination(nomination)
+    tx.add(nomination)
     tx.log(decision.body, "slack:nomination:at-the-meeting", {"of_seat": seat, "person": person}, decision=decision.id)
 
 

@@ -29,4 +29,4 @@ def record_choice(
         said_by=member if answer is CoverAnswer.DEPUTY else tx.act.person,
         at=tx.now(),
     )
-    tx.add_cover_choice(choice)
+    tx.add(choice)

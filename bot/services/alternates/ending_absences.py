@@ -68,7 +68,7 @@ def mark_cover_ended(tx: Transaction, body: Body, cover: Mandate) -> None:
 
 
 def _end(tx: Transaction, body: Body, absence: Absence, why: str) -> None:
-    tx.end_absence(absence.id)
+    tx.update(Absence, absence.id, ended_at=tx.now())
     tx.log(body.id, "slack:absence:ended", {"absence": absence.id, "given_by": absence.person, "why": why})
     for report in filter(None, (absence.cover, absence.id)):
         mark_report_ended(tx, body, absence.person, report, has_left=why == MEMBER_LEFT)

@@ -68,7 +68,7 @@ def store_instruction(tx: Transaction, meeting: MeetingFacts, row: ProxyInstruct
     """Store and log an instruction. Like a ballot, its choice is logged as a commitment."""
     if row.titles is None:
         row = replace(row, titles=map_titles({item.id: item for item in tx.items(row.meeting)}, row.item))
-    tx.add_proxy_instruction(row)
+    tx.add(row)
     data: dict[str, object] = {"meeting": row.meeting, "mandate": row.mandate, "item": row.item, "of": row.person}
     data["instruction"] = tx.text(row.answer) if row.answer else None
     if row.recorded_by:

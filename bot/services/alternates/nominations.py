@@ -134,9 +134,9 @@ def _add_nomination(tx: Transaction, decision: Decision, nomination: Nomination)
 
 def answer_nomination(tx: Transaction, command: AnswerNomination) -> NominationAnswered | Refusal:
     """Accept or decline a nomination. Accepting ends any proxies that the seat had given."""
-    nomination = tx.nomination(command.nomination)
+    nomination = tx.get(Nomination, command.nomination)
     decision = tx.lock_decision(nomination.decision, exclusive=True) if nomination and nomination.decision else None
-    nomination = tx.nomination(command.nomination)
+    nomination = tx.get(Nomination, command.nomination)
     if nomination is None or decision is None:
         return refuse_unknown("no-such-offer")
     now = tx.now()
@@ -168,9 +168,9 @@ def answer_nomination(tx: Transaction, command: AnswerNomination) -> NominationA
 
 def cancel_nomination(tx: Transaction, command: CancelNomination) -> NominationAnswered | Refusal:
     """Let a member withdraw their request, or a deputy hand back one vote, until a vote is cast for the seat."""
-    nomination = tx.nomination(command.nomination)
+    nomination = tx.get(Nomination, command.nomination)
     decision = tx.lock_decision(nomination.decision, exclusive=True) if nomination and nomination.decision else None
-    nomination = tx.nomination(command.nomination)
+    nomination = tx.get(Nomination, command.nomination)
     if nomination is None or decision is None:
         return refuse_unknown("no-such-offer")
     is_single = nomination.mandate is None and decision.channel is not Channel.MEETING

@@ -9,10 +9,10 @@ from bot.services.common.cover import MEMBER_LEFT
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify_each_time
 from bot.services.record.displaced_votes import ask_freed_deputies
-from storage.facts import OfferState
+from storage.facts import Nomination, OfferState
 
 if TYPE_CHECKING:
-    from storage.facts import Decision, LodgedProxy, Nomination
+    from storage.facts import Decision, LodgedProxy
     from storage.transaction import Transaction
 
 
@@ -49,10 +49,10 @@ def end_nomination(
     tx: Transaction, decision: Decision, nomination: Nomination, why: str, *, is_silent: bool = False
 ) -> None:
     """End a nomination and, unless `is_silent`, notify the alternate."""
-    tx.answer_nomination(nomination.id, OfferState.ENDED, tx.now())
+    tx.update(Nomination, nomination.id, state=OfferState.ENDED, answered_at=tx.now())
     ballot = tx.live_ballot(decision.id, nomination.seat)
     if ballot is not None and ballot.cast_by == nomination.person:
-        tx.mark_nomination_voted(nomination.id)
+        tx.update(Nomination, nomination.id, had_voted=True)
     data = {"nomination": nomination.id, "why": why}
     on_record = {**data, "of_seat": nomination.seat, "was": nomination.state.value}
     tx.log(decision.body, "slack:alternate:ended", on_record, decision=decision.id)

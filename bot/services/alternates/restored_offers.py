@@ -26,13 +26,13 @@ from bot.services.record.set_aside_votes import (
     list_set_aside,
     tell_overruled,
 )
-from storage.facts import OfferState
+from storage.facts import Nomination, OfferState
 
 if TYPE_CHECKING:
     from collections.abc import Collection
 
     from bot.services.people.recusals import Recusals
-    from storage.facts import CastBallotFact, Decision, LodgedProxy, Nomination
+    from storage.facts import CastBallotFact, Decision, LodgedProxy
     from storage.transaction import Transaction
 
 
@@ -73,7 +73,7 @@ def restore_proxies(tx: Transaction, decision: Decision, seats: Collection[str])
         restored = proxy
         if proxy.holder and not _has_room(tx, decision, proxy):  # An instructed vote then counts with no holder.
             restored = replace(proxy, id=tx.new_id(), holder="", holder_person="", is_binding=True)
-            tx.add_proxy(restored)
+            tx.add(restored)
         tx.answer_proxy(restored.id, state, tx.now())
         data = {"proxy": restored.id, "grantor": proxy.grantor}
         tx.log(decision.body, "slack:proxy:restored", data, decision=decision.id)
@@ -148,7 +148,7 @@ def restore_nominations(tx: Transaction, decision: Decision, seats: Collection[s
         state = states[offer.id] or (OfferState.ACCEPTED if has_vote else None)
         if state is None or not _can_restore_nomination(tx, decision, offer, has_vote=has_vote):
             continue
-        tx.answer_nomination(offer.id, state, tx.now())
+        tx.update(Nomination, offer.id, state=state, answered_at=tx.now())
         data = {"nomination": offer.id, "of_seat": offer.seat}
         tx.log(decision.body, "slack:alternate:restored", data, decision=decision.id)
         if state is OfferState.OFFERED:

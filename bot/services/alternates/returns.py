@@ -105,7 +105,7 @@ def answer_return(tx: Transaction, command: AnswerReturn) -> ReturnAnswered | Re
     tx.update_mandate(mandate.id, return_asked_at=None, return_agreed_by=agreed_by)
 
     if command.agree:
-        tx.add_presence(
+        tx.add(
             Presence(
                 team=body.team,
                 id=tx.new_id(),

@@ -53,7 +53,7 @@ def name_stand_in(tx: Transaction, command: NameStandIn) -> StandInNamed | Refus
         return refuse_at(tx, "standing-in", finding, meeting)
 
     before = meeting.stand_in
-    tx.add_chairing(
+    tx.add(
         Chairing(
             team=meeting.meeting.team,
             id=tx.new_id(),

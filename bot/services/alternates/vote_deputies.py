@@ -31,7 +31,7 @@ def store_nomination(tx: Transaction, decision: Decision, nomination: Nomination
     seat, person = nomination.seat, nomination.person
     for earlier in nominations_for(tx, decision, seat):
         end_nomination(tx, decision, earlier, "replaced")
-    tx.add_nomination(nomination)
+    tx.add(nomination)
     data = {"nomination": nomination.id, "seat": seat, "person": person}
     tx.log(decision.body, "slack:alternate:nominated", data, decision=decision.id)
     is_named = bool(list_register(tx, decision.body, seat, person))
@@ -105,7 +105,7 @@ def answer_with_naming(tx: Transaction, named: Mandate, *, accept: bool) -> None
 
 def record_answer(tx: Transaction, decision: Decision, nomination: Nomination, *, accept: bool) -> None:
     state = OfferState.ACCEPTED if accept else OfferState.DECLINED
-    tx.answer_nomination(nomination.id, state, tx.now())
+    tx.update(Nomination, nomination.id, state=state, answered_at=tx.now())
     on_record = {"nomination": nomination.id, "of_seat": nomination.seat, "accepted": accept}
     tx.log(decision.body, "slack:alternate:answered", on_record, decision=decision.id)
     data = {

@@ -120,7 +120,7 @@ def adopt_body(tx: Transaction, command: AdoptBody) -> Adopted | FieldErrors:
         terms=tx.put_terms(command.terms, fill),
         language=command.language,
     )
-    tx.add_body(body)
+    tx.add(body)
     tx.log(body.id, "setup:body:adopted", {"key": body.key, "terms": body.terms, "channel": body.channel})
     first_version(tx, body, command.agreed, command.entered_by)
     _populate_body(tx, body, _store_invitees(tx, command), terms)
@@ -280,7 +280,7 @@ def _add_meeting(tx: Transaction, body: Body, terms: Terms, kind: str, held: str
     if isinstance(at, Finding):
         raise TypeError(held)
     meeting = Meeting(team=tx.team, id=tx.new_id(), body=body.id, kind=kind, held_at=at, zone=terms.time_zone)
-    tx.add_meeting(meeting)
+    tx.add(meeting)
     data = {"meeting": meeting.id, "kind": kind, "held_at": at.isoformat()}
     tx.log(body.id, "setup:meeting:entered", data)
 

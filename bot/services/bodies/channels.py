@@ -20,13 +20,13 @@ from bot.services.people.officer_messages import tell_those_in_charge
 from bot.services.people.places import roles_in
 from bot.services.record.owing_votes import owing
 from bot.services.record.rules_input import load_facts
-from storage.facts import Act, DecisionState, PersonKind
+from storage.facts import Act, Body, DecisionState, PersonKind
 from storage.message_kinds import has_trait
 from storage.message_traits import Sending
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from storage.facts import Body, Decision, Person
+    from storage.facts import Decision, Person
     from storage.transaction import Transaction
 
 LOST = frozenset({"archived", "removed", "gone", "restored"})
@@ -205,7 +205,7 @@ def move_body(tx: Transaction, command: MoveBody) -> BodyMoved | Refusal:
         finding = Finding(code=code, met=False, reading="register")
     if finding is not None:
         return refuse_in(tx, "channel-move", finding, body=body.id)
-    tx.update_body(body.id, channel=command.channel)
+    tx.update(Body, body.id, channel=command.channel)
     tx.log(body.id, "slack:channel:moved", {"before": body.channel, "channel": command.channel})
     for decision in tx.decisions(body=body.id, state=DecisionState.OPEN):
         refresh_card(tx, decision)

@@ -73,12 +73,12 @@ def keep_contact(tx: Transaction, command: KeepContact) -> ContactKept | FieldEr
 
     agreed = tx.text(clean_text(command.agreed, lines=True))
     if before is not None:
-        tx.end_contact(before.id, tx.now())
+        tx.update(Contact, before.id, ended_at=tx.now())
     about = {"office": after.office, "agreed": agreed}
     if command.leaves:
         tx.log(body.id, "slack:contact:ended", {"contact": after.id, **about})
     else:
-        tx.add_contact(after)
+        tx.add(after)
         data = {"contact": after.id, "was": before.id if before else None, **about}
         kind = "slack:contact:changed" if before else "slack:contact:named"
         tx.log(body.id, kind, {**data, "text": tx.text(f"{after.name} <{after.email}>")})

@@ -117,6 +117,6 @@ def check_members(tx: Transaction, command: CheckMembers) -> MembersChecked | Re
     reseat(tx, body, tx.holders(body.id) | dict.fromkeys(case.seat for case in cases) | restored)
     for seat, person in restored.items():
         post, first_day = map_current_posts(tx, body.id)[seat], get_first_day(ended[person], ZoneInfo(terms.time_zone))
-        tx.update_appointment(post.id, member_since=first_day.isoformat())
+        tx.update(Appointment, post.id, member_since=first_day.isoformat())
         tell_appointed(tx, body, terms, replace(post, agreed=ended[person].agreed))
     return MembersChecked(restored=tuple(restored.values()))

@@ -30,7 +30,7 @@ from bot.services.people.came import get_first_day
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.places import list_ordinary_seats
 from storage.facts import Appointment, AppointmentState, Body, PlaceKind
-from storage.facts.bodies import HandoverState
+from storage.facts.bodies import Handover, HandoverState
 from storage.transaction import Transaction
 
 
@@ -48,7 +48,7 @@ def cancel_fallen(tx: Transaction, body: Body) -> Reseated:
     for handover in tx.handovers(body.id):
         if has_fallen(tx, handover.decision):
             data, asked = describe_request(tx, body, handover) | {"state": "fell"}, seconders(tx, handover)
-            tx.answer_handover(handover.id, HandoverState.DECLINED, "", tx.now())
+            tx.update(Handover, handover.id, state=HandoverState.DECLINED, answered_by="", answered_at=tx.now())
             tx.log(body.id, "slack:handover:answered", {"handover": handover.id, "agreed": False, "why": "fell"})
             for person in asked:
                 queue_request(tx, body, person, data)
@@ -59,7 +59,7 @@ def cancel_fallen(tx: Transaction, body: Body) -> Reseated:
 def _undo_election(tx: Transaction, body: Body, post: Appointment) -> Reseated:
     """Take back an office from now on. What was done in it meanwhile stands."""
     motion, changes, is_undone = tx.decision(post.decision or ""), Reseated(), True
-    tx.update_appointment(post.id, decision=None)
+    tx.update(Appointment, post.id, decision=None)
     tx.log(body.id, "sweep:appointment:questioned", {"appointment": post.id, "motion": post.decision})
     if motion is not None and is_office_move(post):
         is_undone = undo_office_move(tx, body, post, tx.terms(motion.terms))
@@ -166,7 +166,8 @@ def _renew(tx: Transaction, terms: Terms, post: Appointment, election: Appointme
     """Give a re-elected officer's appointment its new last day, and return the election as it is announced."""
     member_until = get_membership_end(terms, post) if list_ordinary_seats(terms) or post.ended_why else None
     until = min(filter(None, (election.until, member_until)), default="")
-    tx.update_appointment(
+    tx.update(
+        Appointment,
         post.id,
         until=until,
         decision=election.decision,

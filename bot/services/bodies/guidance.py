@@ -61,12 +61,12 @@ def enter_guidance(tx: Transaction, command: EnterGuidance) -> GuidanceEntered |
         entered_by=command.act.person,
         entered_at=tx.now(),
     )
-    tx.add_guidance(guidance)
+    tx.add(guidance)
     tx.log(body.id, "slack:guidance:entered", {"guidance": guidance.id, "text": tx.text(f"{title}\n{words}")})
     return GuidanceEntered(body=body.id, title=title)
 
 
 def guidance_of(tx: Transaction, body: str) -> Mapping[str, str]:
     """Return the body's current guidance, by title."""
-    last = {entry.title: entry.words for entry in tx.guidance(body)}
+    last = {entry.title: entry.words for entry in tx.all(Guidance, body=body)}
     return {title: words for title, words in last.items() if words}

@@ -110,7 +110,7 @@ def change_places(
     if not (approvers := list_approvers(tx, command.act.person, officers, members)):
         return FieldErrors(errors={"place": Finding(code="no-one-independent", met=False, reading="entry")})
     handover = replace(handover, id=tx.new_id())
-    tx.add_handover(handover)
+    tx.add(handover)
     on_record = {"handover": handover.id, "place": handover.place, "person": handover.person, "asked": list(approvers)}
     tx.log(body.id, "slack:handover:asked", {**on_record, "agreed": tx.text(handover.agreed)})
     for request in list_requests_beside(tx, body.id, handover.decision) or [handover]:  # It can change what they do.
@@ -158,9 +158,9 @@ def with_power(terms: Terms) -> frozenset[str]:
 
 def answer_handover(tx: Transaction, command: AnswerHandover) -> HandoverAnswered | Refusal:
     """Approve and apply a pending handover, or decline it. The requester may also withdraw it."""
-    handover = tx.handover(command.handover)
+    handover = tx.get(Handover, command.handover)
     body = tx.lock_body(handover.body) if handover is not None else None
-    handover = tx.handover(command.handover)
+    handover = tx.get(Handover, command.handover)
     if handover is None or body is None:
         return refuse_unknown("no-such-offer")
     terms, person, approvers = tx.terms(body.terms), command.act.person, seconders(tx, handover)
@@ -179,7 +179,7 @@ def answer_handover(tx: Transaction, command: AnswerHandover) -> HandoverAnswere
         return problem
     # This comes first, because a change of roles sends every unanswered request to those who can now agree it.
     state = HandoverState.AGREED if command.agree else HandoverState.DECLINED
-    tx.answer_handover(handover.id, state, person, tx.now())
+    tx.update(Handover, handover.id, state=state, answered_by=person, answered_at=tx.now())
     if command.agree:
         result = _apply_checked(tx, entry)
         if not handover.leaves:

@@ -132,7 +132,7 @@ def enrol(tx: Transaction, place: Place, person: str, term: Term, *, coming: boo
         entered_at=tx.now(),
         state=AppointmentState.COMING if coming else AppointmentState.CURRENT,
     )
-    tx.add_appointment(appointment)
+    tx.add(appointment)
     if not coming:
         _take_place(tx, appointment)
     return appointment
@@ -186,7 +186,7 @@ def leave_from(tx: Transaction, terms: Terms, post: Appointment, since: str, why
     last_day = (first_day_out - DAY).isoformat()
     # The appointment must still cover every meeting that has already been recorded with them in it.
     until = max([last_day, post.since, *(today(meeting.held_at, terms) for meeting in list_held(tx, post.body))])
-    tx.update_appointment(post.id, member_until=last_day, until=min(until, post.until or until))
+    tx.update(Appointment, post.id, member_until=last_day, until=min(until, post.until or until))
     tx.log(post.body, "slack:appointment:limited", {"appointment": post.id, "until": last_day})
     leave(tx, post, why, cover_until=begins(first_day_out, ZoneInfo(terms.time_zone)))
 
@@ -375,7 +375,7 @@ def _find_room(tx: Transaction, body: Body, post: Appointment) -> Appointment | 
         cancel(tx, post)
         tell_not_appointed(tx, body, post, "no-place")
         return None
-    tx.update_appointment(post.id, place=seat)
+    tx.update(Appointment, post.id, place=seat)
     return replace(post, place=seat)
 
 

@@ -18,7 +18,7 @@ def keep_interview(
 ) -> None:
     """Store an interview and its cases with the version of the terms that has just been added."""
     version = tx.versions(body)[-1].version
-    tx.add_interview(
+    tx.add(
         AdoptedInterview(team=tx.team, body=body, version=version, interview=interview, cases={"cases": list(cases)})
     )
 

@@ -11,14 +11,13 @@ from bot.services.common.permissions import check_role
 from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.people.places import roles_in
 from bot.terms.bank_holidays import split_calendar, why_unknown
-from storage.facts import Act, Person
+from storage.facts import Act, Body, Person
+from storage.facts.addresses import Address
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from storage.facts import Body
-    from storage.facts.addresses import Address
     from storage.transaction import Transaction
 
 ENGLISH = "en"
@@ -101,7 +100,7 @@ def choose_language(tx: Transaction, command: ChooseLanguage) -> LanguageChosen:
     profile = tx.person(act.person) or Person(team=tx.team, id=act.person, name=act.person)
     chosen = LanguageChosen(person=act.person, language=command.language.value)
     if (address := tx.address_of(act.person)) is not None and address.both_languages:
-        tx.update_address(address.id, both_languages=False)
+        tx.update(Address, address.id, both_languages=False)
     if profile.language != command.language.value or tx.person(act.person) is None:
         tx.put_person(replace(profile, language=command.language.value))
         tx.log("", "slack:language:chosen", {"person": act.person, "language": command.language.value})
@@ -118,7 +117,7 @@ def set_channel_language(tx: Transaction, command: SetChannelLanguage) -> Channe
     if finding is not None:
         return refuse_in(tx, "channel-language", finding, body=body.id)
     if body.language != command.language.value:
-        tx.update_body(body.id, language=command.language.value)
+        tx.update(Body, body.id, language=command.language.value)
         tx.log(body.id, "slack:channel-language:set", {"before": body.language, "language": command.language.value})
     return ChannelLanguageSet(body=body.id, language=command.language.value)
 

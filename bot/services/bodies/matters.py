@@ -127,7 +127,7 @@ def mark_matter(tx: Transaction, command: MarkMatter) -> MatterKept | Refusal | 
         marked_by=command.act.person,
         at=tx.now(),
     )
-    tx.add_mark(mark)
+    tx.add(mark)
     tx.log(body.id, "slack:matter:marked", {"mark": mark.id, "calls": mark.calls.value, "title": tx.text(title)})
 
     if mark.person and mark.person != command.act.person:
@@ -140,9 +140,9 @@ def mark_matter(tx: Transaction, command: MarkMatter) -> MatterKept | Refusal | 
 
 def close_matter(tx: Transaction, command: CloseMatter) -> MatterKept | Refusal | FieldErrors:
     """Close a flagged matter with an optional note, so that it is no longer listed."""
-    mark = tx.mark(command.mark)
+    mark = tx.get(Marked, command.mark)
     body = tx.lock_body(mark.body) if mark is not None else None
-    mark = tx.mark(command.mark)
+    mark = tx.get(Marked, command.mark)
     if mark is None or body is None:
         return refuse_unknown("no-such-matter")
     terms = tx.terms(body.terms)
@@ -155,6 +155,6 @@ def close_matter(tx: Transaction, command: CloseMatter) -> MatterKept | Refusal 
     if (error := check_words(note, name="note", limit=REASON_LIMIT, required=False)) is not None:
         return FieldErrors(errors={"note": error})
 
-    tx.update_mark(mark.id, note=note, closed_by=command.act.person, closed_at=tx.now())
+    tx.update(Marked, mark.id, note=note, closed_by=command.act.person, closed_at=tx.now())
     tx.log(body.id, "slack:matter:closed", {"mark": mark.id, "note": tx.text(note) if note else None})
     return MatterKept(mark=mark.id, title=mark.title, closed=True)

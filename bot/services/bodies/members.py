@@ -17,6 +17,7 @@ from bot.services.people.places import list_needed_offices, owe_alternates, plac
 from bot.services.people.terms_days import chair_since
 from bot.services.record.signatories import names_for, to_be_signed
 from storage.facts import Act, AppointmentState, MandateKind, PersonKind, PlaceKind
+from storage.facts.addresses import Browser
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -137,7 +138,7 @@ def _list_addresses(tx: Transaction, people: list[str]) -> Iterator[ByEmail]:
         if (address := tx.address_of(person)) is None:
             yield ByEmail(person=person, email="", is_failing=True, seen_at=None)
             continue
-        visits = [browser.seen_at for browser in tx.browsers_of(address.person)]
+        visits = [browser.seen_at for browser in tx.all(Browser, person=address.person)]
         seen_at = max([address.proven_at, *visits]) if address.proven_at else None
         yield ByEmail(person=address.person, email=address.email, is_failing=address.failing, seen_at=seen_at)
 

@@ -75,7 +75,7 @@ def reseat(tx: Transaction, body: Body, after: Holders, elected: Sequence[Appoin
 
 def _vacate(tx: Transaction, post: Appointment, seat: str, at: datetime) -> Appointment:
     tx.end_appointment(post.id, by=tx.act.person, at=at, why=MOVED)
-    tx.update_appointment(post.id, moved_to=seat)
+    tx.update(Appointment, post.id, moved_to=seat)
     tx.appoint(post.body, post.place, None)
     tx.log(post.body, "slack:appointment:ended", {**_describe(post), "why": MOVED, "moved_to": seat})
     return replace(post, moved_to=seat)
@@ -98,7 +98,7 @@ def _add_appointment(
         entered_at=tx.now(),
         state=AppointmentState.COMING,
     )
-    tx.add_appointment(post)
+    tx.add(post)
     return post
 
 
@@ -119,7 +119,7 @@ def _begin(  # noqa: PLR0917 - one step of `reseat`
         "member_until": member_until if list_ordinary_seats(terms) else None,
         "ended_why": left[0].ended_why if left and until == member_until else "",
     }
-    tx.update_appointment(post.id, **changes)
+    tx.update(Appointment, post.id, **changes)
     tx.appoint(post.body, post.place, post.person)
     tx.log(post.body, "sweep:appointment:begun", _describe(post))
     begun = replace(post, **changes)  # type: ignore[arg-type]  # names and values are those of Appointment
@@ -147,7 +147,7 @@ def _keep_service(tx: Transaction, terms: Terms, kept: Appointment, left: Appoin
     """Record, on the one appointment that someone keeps, that their membership may have begun with the other."""
     zone = ZoneInfo(terms.time_zone)
     first_day = min(get_first_day(kept, zone), get_first_day(left, zone))
-    tx.update_appointment(kept.id, member_since=first_day.isoformat())
+    tx.update(Appointment, kept.id, member_since=first_day.isoformat())
 
 
 def _move_cover(tx: Transaction, cover: list[Mandate], moves: Mapping[tuple[str, str], str]) -> None:
@@ -168,7 +168,7 @@ def _list_replies(tx: Transaction, body: str) -> list[Presence]:
 def _move_replies(tx: Transaction, body: str, replies: list[Presence], moves: Mapping[tuple[str, str], str]) -> None:
     for reply in replies:
         if (seat := moves.get((reply.seat, reply.person))) is not None:
-            tx.add_presence(replace(reply, id=tx.new_id(), seat=seat, at=tx.now()))
+            tx.add(replace(reply, id=tx.new_id(), seat=seat, at=tx.now()))
             data = {"meeting": reply.meeting, "of_seat": seat, "state": reply.state.value, "person": reply.person}
             tx.log(body, "slack:meeting:presence", data)
 

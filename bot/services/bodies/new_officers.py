@@ -201,7 +201,7 @@ def _add_chairing(
     tx: Transaction, meeting: MeetingFacts, seat: str, at: datetime, *, item: str | None = None, by: str = ""
 ) -> None:
     ident, by = meeting.meeting.id, by or tx.act.person
-    tx.add_chairing(Chairing(team=tx.team, id=tx.new_id(), meeting=ident, seat=seat, said_by=by, at=at, item=item))
+    tx.add(Chairing(team=tx.team, id=tx.new_id(), meeting=ident, seat=seat, said_by=by, at=at, item=item))
 
 
 def _recount(tx: Transaction, meeting: MeetingFacts, polls: list[Poll], ident: str, seat: str) -> None:
@@ -219,7 +219,7 @@ def _recount(tx: Transaction, meeting: MeetingFacts, polls: list[Poll], ident: s
         settled_by=author,
         settled_at=tx.now(),
     )
-    tx.add_record_correction(correction)
+    tx.add(correction)
     log_entered(tx, correction)
     tx.log(held.body, "slack:correction:applied", {"meeting": held.id, "corrections": [ident], "by_meeting": None})
     for poll in polls:

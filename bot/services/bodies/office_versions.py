@@ -26,7 +26,7 @@ from bot.services.bodies.holders import (
 from bot.services.bodies.moving import map_current_posts
 from bot.services.bodies.office_moves import OFFICE_PLACES, build_terms, find_own_seat, move_office
 from bot.services.bodies.seating import LEAVES
-from storage.facts import Appointment, AppointmentState, Body, Version
+from storage.facts import Appointment, AppointmentState, Body, Draft, Version
 from storage.transaction import Transaction
 
 
@@ -69,7 +69,7 @@ def undo_office_move(tx: Transaction, body: Body, post: Appointment, before: Ter
     if person := holders.get(seat):
         term = Term(since=today(tx.now(), terms), agreed=post.agreed, outgoing="")
         move = enrol(tx, Place(body=body.id, kind=post.kind, name=post.place), person, term, coming=True)
-        tx.update_appointment(move.id, entered_by=post.entered_by)
+        tx.update(Appointment, move.id, entered_by=post.entered_by)
     else:
         _add_versions(tx, body, post, tx.put_terms(*written))
     return True
@@ -83,7 +83,7 @@ def _add_versions(tx: Transaction, body: Body, post: Appointment, sha: str) -> B
     author, confirmer = _find_author_and_confirmer(tx, post)
     agreed = replace(versions[at], agreed=post.agreed, entered_by=author, confirmed_by=confirmer)
     version = _store(tx, replace(agreed, terms=sha, holds_from=start))
-    tx.update_body(body.id, terms=sha)
+    tx.update(Body, body.id, terms=sha)
     tx.log(body.id, "setup:terms:in-force", {"version": version.version, "terms": sha})
     for waiting in versions[at + 1 :]:
         written = _carry_over(tx, body, tx.terms(waiting.terms), sha)
@@ -92,7 +92,7 @@ def _add_versions(tx: Transaction, body: Body, post: Appointment, sha: str) -> B
     for draft in (draft for draft in tx.drafts() if draft.body == body.id):
         with suppress(TermsError):
             if written := _carry_over(tx, body, read_terms(draft.terms, draft.fill), sha):
-                tx.update_draft(draft.id, terms=written[0], fill=written[1])
+                tx.update(Draft, draft.id, terms=written[0], fill=written[1])
     tx.checkpoint(body.id)
     return replace(body, terms=sha)
 
@@ -118,7 +118,7 @@ def _carry_over(tx: Transaction, body: Body, later: Terms, sha: str) -> tuple[An
 
 def _store(tx: Transaction, version: Version) -> Version:
     version = replace(version, version=len(tx.versions(version.body)) + 1, entered_at=tx.now())
-    tx.add_version(version)
+    tx.add(version)
     data = {"version": version.version, "terms": version.terms, "holds_from": version.holds_from}
     tx.log(version.body, "setup:terms:agreed", data | {"agreed": tx.text(version.agreed)})
     return version

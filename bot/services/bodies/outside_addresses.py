@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from bot.services.people.addresses import CODE_LIFETIME, list_people_behind
 from bot.services.people.by_email import parse_invitee
 from storage.facts import Person, PersonKind
-from storage.facts.addresses import OUTSIDE_PREFIX, Address
+from storage.facts.addresses import OUTSIDE_PREFIX, AccountLink, Address, AddressChange, Browser, Code
 
 if TYPE_CHECKING:
     from storage.transaction import Transaction
@@ -45,7 +45,7 @@ def give_address(tx: Transaction, person: str, email: str, *, entered_by: str = 
         both_languages=earlier is None or earlier.both_languages,
         sponsors=" ".join(sorted(list_people_behind(tx, tx.act.person))),
     )
-    tx.add_address(address)
+    tx.add(address)
     tx.log("", "slack:address:entered", {"address": address.id, "person": person, "email": tx.text(address.email)})
     return address
 
@@ -53,14 +53,14 @@ def give_address(tx: Transaction, person: str, email: str, *, entered_by: str = 
 def approve_address(tx: Transaction, person: str) -> None:
     """Record that a second person has approved someone who was entered by address."""
     for address in tx.addresses_ever(person):
-        tx.update_address(address.id, sponsors=None)
+        tx.update(Address, address.id, sponsors=None)
 
 
 def end_address(tx: Transaction, person: str) -> Address | None:
     """End the person's address and sign them out everywhere. Return the address, or None if they had none."""
     address = tx.address_of(person, lock=True)
     if address is not None:
-        tx.update_address(address.id, ended_at=tx.now())
+        tx.update(Address, address.id, ended_at=tx.now())
         tx.log("", "slack:address:ended", {"address": address.id, "person": person})
         end_browsers(tx, person)
     return address
@@ -71,20 +71,20 @@ def end_browsers(tx: Transaction, person: str) -> None:
     now = tx.now()
     for change in tx.address_changes():
         if change.is_own and change.person == person:
-            tx.update_address_change(change.id, ended_at=now)
+            tx.update(AddressChange, change.id, ended_at=now)
     for code in tx.codes_of(person, now - CODE_LIFETIME):
         if code.ended_at is None:
-            tx.update_code(code.id, ended_at=now)
-    for browser in tx.browsers_of(person):
+            tx.update(Code, code.id, ended_at=now)
+    for browser in tx.all(Browser, person=person):
         if browser.ended_at is None:
-            tx.update_browser(browser.id, ended_at=now)
+            tx.update(Browser, browser.id, ended_at=now)
 
 
 def unlink_account(tx: Transaction, person: str) -> None:
     """End the person's link to a Slack account, if they have one. They are then left with no account."""
     link = next((link for link in tx.account_links() if link.person == person), None)
     if link is not None and (profile := tx.person(person)) is not None:
-        tx.end_account_link(link.id, tx.now())
+        tx.update(AccountLink, link.id, ended_at=tx.now())
         tx.put_person(replace(profile, kind=PersonKind.DEACTIVATED))
 
 

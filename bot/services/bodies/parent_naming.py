@@ -138,7 +138,7 @@ def keep_parent(tx: Transaction, body: Body, given: Mapping[str, str]) -> NamedP
         named_by=tx.act.person,
         at=tx.now(),
     )
-    tx.name_parent(named)
+    tx.add(named)
     text_hash = tx.text(f"{named.name} <{named.email}>") if named.name else None
     tx.log(body.id, "slack:parent:named", {"parent": named.parent, "text": text_hash})
     parent = tx.body(named.parent) if named.parent else None

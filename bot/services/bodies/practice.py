@@ -85,7 +85,7 @@ def begin_practice(tx: Transaction, command: BeginPractice) -> Practised | Refus
     if tx.practice_in(body.id) is not None:
         return refuse_unknown("practice-held")
     practice = Practice(team=tx.team, id=tx.new_id(), body=body.id, begun_by=person, ends_at=tx.now() + LASTS)
-    tx.add_practice(practice)
+    tx.add(practice)
     _post_card(tx, body, practice)
     return Practised(practice=practice.id)
 
@@ -98,7 +98,7 @@ def try_vote(tx: Transaction, command: TryVote) -> Practised | Refusal:
         return refuse_unknown("practice-over")
     person = command.act.person
     practice = replace(practice, answers={**practice.answers, person: command.choice.value})
-    tx.update_practice(practice.id, practice.answers)
+    tx.update(Practice, practice.id, answers=practice.answers)
     _post_card(tx, body, practice)
     terms = tx.terms(body.terms)
     votes = any(holder == person and terms.seat(seat).votes for seat, holder in _load_seats(tx, body, terms).items())

@@ -11,11 +11,10 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.interests.publication_notices import announce_publishing
 from bot.services.people.in_body import bodies_for, body_asked
 from bot.services.people.places import roles_in
-from storage.facts import Act
+from storage.facts import Act, Body
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from storage.facts import Body
     from storage.transaction import Transaction
 
 
@@ -52,7 +51,7 @@ def set_public(tx: Transaction, command: SetPublic) -> PublicSet | Refusal:
     if finding is not None:
         return refuse_in(tx, "publishing", finding, body=body.id)
     if body.public != command.public:
-        tx.update_body(body.id, public=command.public)
+        tx.update(Body, body.id, public=command.public)
         tx.log(body.id, "slack:publishing:set", {"public": command.public})
         if command.public:
             announce_publishing(tx, replace(body, public=True))

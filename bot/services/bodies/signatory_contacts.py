@@ -12,10 +12,11 @@ from bot.services.common.messages import notify_about_body
 from bot.services.people.places import in_charge, list_needed_offices
 from bot.services.people.seats import signing_office
 from bot.services.record.signatories import naming_of
+from storage.facts import Contact
 from storage.message_keys import make_key
 
 if TYPE_CHECKING:
-    from storage.facts import Act, Body, Contact
+    from storage.facts import Act, Body
     from storage.transaction import Transaction
 
 ALERT = "person-alert"
@@ -32,7 +33,7 @@ def end_appointed_contacts(tx: Transaction, body: Body) -> None:
     for contact in _list_contacts(tx, body):
         address = tx.address_by_email(contact.email.lower())
         if address is not None and address.person in tx.officers(body.id, contact.office):
-            tx.end_contact(contact.id, tx.now())
+            tx.update(Contact, contact.id, ended_at=tx.now())
             tx.log(body.id, "slack:contact:ended", {"contact": contact.id, "office": contact.office})
 
 

@@ -75,7 +75,7 @@ class SubGroupsBrief:
 
 def sub_groups(tx: Transaction, query: SubGroupsQuery) -> SubGroupsBrief | None:
     """Return the sub-groups of the requester's body, or None if they are not in it."""
-    chosen = tx.sub_group(query.group) if query.group else None
+    chosen = tx.get(SubGroup, query.group) if query.group else None
     named = chosen.body if chosen else query.body
     requested = body_asked(tx, named, query.channel)
     bodies = [own for own in bodies_for(tx, query.act.person) if requested is None or own.id == requested.id]
@@ -90,7 +90,7 @@ def sub_groups(tx: Transaction, query: SubGroupsQuery) -> SubGroupsBrief | None:
 def keep_sub_group(tx: Transaction, command: KeepSubGroup) -> SubGroupKept | Refusal | FieldErrors:
     """Create a sub-group, or change its name, members, purpose or end date."""
     body = tx.lock_body(command.body)
-    before = tx.sub_group(command.group) if command.group else None
+    before = tx.get(SubGroup, command.group) if command.group else None
     if body is None:
         return refuse_unknown("no-such-body")
     if command.group and (before is None or before.body != body.id):
@@ -113,9 +113,9 @@ def keep_sub_group(tx: Transaction, command: KeepSubGroup) -> SubGroupKept | Ref
         name=name, purpose=purpose, ends_on=command.ends_on, members={"people": list(command.people)},
     )  # fmt: skip
     if before is None:
-        tx.add_sub_group(group)
+        tx.add(group)
     else:
-        tx.update_sub_group(group.id, name=name, purpose=purpose, ends_on=group.ends_on, members=group.members)
+        tx.update(SubGroup, group.id, name=name, purpose=purpose, ends_on=group.ends_on, members=group.members)
     data = {"group": group.id, "name": tx.text(name), "ends_on": command.ends_on, "people": list(command.people)}
     tx.log(body.id, "slack:sub-group:kept", data)
     return SubGroupKept(group=group.id, name=name, ends_on=command.ends_on)
@@ -123,9 +123,9 @@ def keep_sub_group(tx: Transaction, command: KeepSubGroup) -> SubGroupKept | Ref
 
 def end_sub_group(tx: Transaction, command: EndSubGroup) -> SubGroupKept | Refusal:
     """End a sub-group now, if the acting person may and it has not already ended."""
-    group = tx.sub_group(command.group)
+    group = tx.get(SubGroup, command.group)
     body = tx.lock_body(group.body) if group is not None else None
-    group = tx.sub_group(command.group)
+    group = tx.get(SubGroup, command.group)
     if group is None or body is None:
         return refuse_unknown("no-such-sub-group")
     terms = tx.terms(body.terms)
@@ -134,7 +134,7 @@ def end_sub_group(tx: Transaction, command: EndSubGroup) -> SubGroupKept | Refus
         finding = not_met(terms, "sub-group-ended", "membership")
     if finding is not None:
         return refuse_in(tx, "sub-group", finding, body=body.id)
-    tx.update_sub_group(group.id, ended_by=command.act.person, ended_at=tx.now())
+    tx.update(SubGroup, group.id, ended_by=command.act.person, ended_at=tx.now())
     tx.log(body.id, "slack:sub-group:ended", {"group": group.id})
     return SubGroupKept(group=group.id, name=group.name, ends_on="")
 

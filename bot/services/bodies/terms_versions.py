@@ -20,13 +20,12 @@ from bot.services.people.at_meeting import open_at
 from bot.services.people.meeting_hours import dispersed
 from bot.services.people.places import as_written, places_of
 from bot.services.people.seats import BY_TERMS, signing_office
-from storage.facts import Act, AppointmentState, Contact, PlaceKind, Version
+from storage.facts import Act, Appointment, AppointmentState, Body, Contact, PlaceKind, Version
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from bot.rules.terms.parts import Terms
-    from storage.facts import Appointment, Body
     from storage.transaction import Transaction
 
 
@@ -124,7 +123,7 @@ def _renumber_again(tx: Transaction, body: Body, version: Version) -> Version:
         return version
     number, sha = len(tx.versions(body.id)) + 1, tx.put_terms(renumbered, fill)
     copy = replace(version, version=number, terms=sha, entered_at=tx.now())
-    tx.add_version(copy)
+    tx.add(copy)
     logged = {"version": number, "terms": sha, "holds_from": copy.holds_from, "agreed": tx.text(copy.agreed)}
     tx.log(body.id, "setup:terms:agreed", logged)
     return copy
@@ -152,7 +151,7 @@ def _put_in_force(tx: Transaction, body: Body, version: Version) -> None:
     for mandate in tx.mandates(body.id):
         if not gone[PlaceKind.SEAT].isdisjoint({mandate.seat, mandate.holder}):
             end_for_later(tx, body, mandate, BY_TERMS)
-    tx.update_body(body.id, terms=version.terms)
+    tx.update(Body, body.id, terms=version.terms)
     left = _list_appointments_to(tx, body, gone)
     for appointment in left:
         leave(tx, appointment, BY_TERMS)
@@ -212,7 +211,7 @@ def _carry_over_holders(tx: Transaction, left: list[Appointment], before: Terms,
         if (place := _find_new_place(previous, before, after)) is not None:
             term = Term(since=previous.since, until=previous.until, agreed=previous.agreed)
             post = enrol(tx, place, previous.person, term, coming=previous.state is AppointmentState.COMING)
-            tx.update_appointment(post.id, member_since=previous.member_since, ended_why=previous.ended_why)
+            tx.update(Appointment, post.id, member_since=previous.member_since, ended_why=previous.ended_why)
 
 
 def _describe_version(tx: Transaction, body: Body, version: Version) -> dict[str, object]:
@@ -239,7 +238,7 @@ def _store_version(
         confirmed_by=tx.act.person,
         entered_at=tx.now(),
     )
-    tx.add_version(version)
+    tx.add(version)
     return version
 
 
@@ -255,6 +254,6 @@ def add_contact(tx: Transaction, body: str, office: str, name: str, email: str) 
         entered_by=tx.act.person,
         entered_at=tx.now(),
     )
-    tx.add_contact(contact)
+    tx.add(contact)
     tx.log(body, "setup:contact:named", {"contact": contact.id, "office": office, "text": tx.text(f"{name} <{email}>")})
     return contact

@@ -13,6 +13,8 @@ from typing import TYPE_CHECKING, Any
 from bot.papers.kept import said_in, unpacked
 from bot.services.common.files import PROGRESS, RECALL
 from storage.facts import ItemState
+from storage.facts.between import SentUp
+from storage.facts.issued import Issued
 from storage.message_keys import make_key
 from storage.proof.matching import Phrase
 
@@ -20,7 +22,6 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Mapping
 
     from storage.facts import AgendaItem, Decision
-    from storage.facts.issued import Issued
     from storage.facts.uploads import Upload
     from storage.queries.sent_files import FileMessage
     from storage.transaction import Transaction
@@ -106,7 +107,7 @@ def _may_be_notice_of(tx: Transaction, file: SentFile, decisions: Collection[str
 
 def _recall_from_parents(tx: Transaction, body: str, since: datetime) -> None:
     """A parent's pack encloses the reports that it was sent."""
-    for parent in sorted({sent.parent for sent in tx.sent_up(body) if sent.parent and sent.at >= since}):
+    for parent in sorted({sent.parent for sent in tx.all(SentUp, body=body) if sent.parent and sent.at >= since}):
         _recall(tx, parent, lambda file: file.document == "pack" and file.was_made_since(since))
 
 
@@ -130,7 +131,7 @@ def recall_erased_paper(tx: Transaction, upload: Upload) -> None:
     sha256 = hashlib.sha256(tx.upload_data(upload.id) or b"").hexdigest()
     issued = [
         *_list_erased_issues(tx, upload.body),
-        *(row for row in tx.all_issued(upload.body) if row.sha256 == sha256),
+        *(row for row in tx.all(Issued, body=upload.body) if row.sha256 == sha256),
     ]
     is_minutes = bool(upload.meeting) and not upload.item
 
@@ -148,7 +149,7 @@ def recall_erased_paper(tx: Transaction, upload: Upload) -> None:
 
 def recall_files_with(tx: Transaction, body: str, texts: Collection[str]) -> None:
     """Recall the documents that have any of these texts."""
-    issued, phrase = tx.all_issued(body), Phrase(*texts)
+    issued, phrase = tx.all(Issued, body=body), Phrase(*texts)
     stored = {tree: tx.text_of(tree) for tree in {file.tree for file in issued}}
     trees = {tree for tree, text in stored.items() if text is None or phrase.is_in(said_in(unpacked(text)))}
     matching = [file for file in issued if file.tree in trees]
@@ -156,7 +157,7 @@ def recall_files_with(tx: Transaction, body: str, texts: Collection[str]) -> Non
 
 
 def _list_erased_issues(tx: Transaction, body: str) -> list[Issued]:
-    issued = tx.all_issued(body)
+    issued = tx.all(Issued, body=body)
     erased = {tree for tree in {file.tree for file in issued} if tx.text_of(tree) is None}
     return [file for file in issued if file.tree in erased]
 

@@ -135,7 +135,7 @@ class VoteSubject:
             store_declaration(self.tx, self.record, entry, ruler)
             warn_of_decisive_votes(self.tx, self.record.matter, entry.declared_by)
         else:
-            self.tx.add_conflict(replace(entry, asked=ruler.person))
+            self.tx.add(replace(entry, asked=ruler.person))
 
     def apply_ruling(self, entry: Conflict, ruling: Ruling) -> RulingEffect:
         tx = self.tx
@@ -202,7 +202,7 @@ class ItemSubject:
         return ItemConflict(**fields, body=item.body, meeting=item.meeting, item=item.id)
 
     def store(self, entry: ItemConflict, ruler: Presiding) -> None:
-        self.tx.add_item_conflict(replace(entry, asked=ruler.person))
+        self.tx.add(replace(entry, asked=ruler.person))
         if entry.raised_by is None:
             data = {"conflict": entry.id, "of_seat": entry.seat, "kind": entry.kind, "asked": ruler.person}
             aloud = {"aloud": True} if entry.declared_by != self.tx.act.person else {}

@@ -126,17 +126,19 @@ def find_hands_draft(tx: Transaction, reader: str, meeting: str, decision: str) 
 
 
 def find_draft(tx: Transaction, person: str, meeting: str, item: str) -> NoteDraft | None:
-    return next((draft for draft in tx.note_drafts(person) if (draft.meeting, draft.item) == (meeting, item)), None)
+    return next(
+        (draft for draft in tx.all(NoteDraft, person=person) if (draft.meeting, draft.item) == (meeting, item)), None
+    )
 
 
 def has_drafts(tx: Transaction, query: SaveDrafts) -> bool:
-    return any(draft.has_notes for draft in tx.note_drafts(query.act.person))
+    return any(draft.has_notes for draft in tx.all(NoteDraft, person=query.act.person))
 
 
 def save_drafts(tx: Transaction, command: SaveDrafts) -> DraftsSaved:
     """Move the person's drafts into their items' notes. A draft for a meeting that has not started waits."""
     person, has_joined, refused = command.act.person, False, []
-    for listed in tx.note_drafts(person):
+    for listed in tx.all(NoteDraft, person=person):
         meeting = load_meeting(tx, listed.meeting)
         draft = find_draft(tx, person, listed.meeting, listed.item)  # Read it again under the meeting's lock.
         if draft is None or (meeting is not None and meeting.sitting.state is SittingState.CALLED):

@@ -37,7 +37,7 @@ from bot.services.record.referrals import find_passing_result, is_taken_over
 from bot.services.record.rules_input import load_facts
 from bot.services.record.second_person import has_avoided_rule
 from bot.services.votes.show_of_hands import mark_recorded_vote
-from storage.facts import DecisionState, ItemState
+from storage.facts import DecisionState, ItemState, Sitting
 from storage.facts.around_meetings import Claim, Denies
 from storage.facts.record_corrections import (
     AttendanceChange,
@@ -51,6 +51,7 @@ from storage.facts.record_corrections import (
     OrderChange,
     Preview,
     ProxyChange,
+    RecordCorrection,
     RecordedChange,
     ResultChange,
     VotesChange,
@@ -64,7 +65,7 @@ if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import Decision, Meeting
     from storage.facts.around_meetings import Denial
-    from storage.facts.record_corrections import Change, RecordCorrection, Standing
+    from storage.facts.record_corrections import Change, Standing
     from storage.transaction import Transaction
 
 _ITEM_STATES = {**AFTER_A_VOTE, **dict.fromkeys((Result.INQUORATE, Result.NO_CONSENSUS), ItemState.DEFERRED)}
@@ -92,7 +93,7 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
     authors, objections = {correction.author for correction in corrections}, list_objections(tx, meeting, None)
     confirmers = _list_usual_confirmers(tx, held, authors)
     rulers = map_lifting(tx, meeting, corrections)
-    tx.update_record_correction(last, state=CorrectionState.APPLYING)
+    tx.update(RecordCorrection, last, state=CorrectionState.APPLYING)
     edits: defaultdict[str, Edits] = defaultdict(lambda: Edits(author=corrections[-1].author, is_slip=is_slip))
     timeline = load_timeline(tx, meeting)
     answering = _map_first_answers(questions, corrections)
@@ -120,7 +121,7 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
     for old, new in zip(questions, list_questions(tx, load_as_held(tx, held)), strict=True):
         recounts[old.decision.id] = recount_ratification(tx, old, new, edits[old.decision.id], last)
     for correction in corrections:
-        tx.update_record_correction(correction.id, state=CorrectionState.APPLIED)
+        tx.update(RecordCorrection, correction.id, state=CorrectionState.APPLIED)
     changed = [decision for decision in decisions if recounts[decision.id].is_changed]
     earlier: dict[str, Poll | Question] = {**{row.decision.id: row for row in questions}, **polls}
     for decision in changed:
@@ -216,7 +217,7 @@ def _apply_change(
         case OrderChange():
             order = [item for item in list_taken_order(tx, meeting) if item != change.item]
             order.insert(order.index(change.after) + 1 if change.after in order else 0, change.item)
-            tx.update_sitting(meeting.meeting.id, taken_order=" ".join(order))
+            tx.update(Sitting, meeting.meeting.id, taken_order=" ".join(order))
         case ProxyChange():
             add_proxy_edits(tx, meeting, change, edits)
         case WordingChange():
@@ -267,7 +268,7 @@ def _settle_denials(
             continue
         is_met = _is_claim_met(tx, decision, denial, earlier) if denial.claim else _is_met(tx, decision, denial)
         if is_met or (denial.of_proxy and denial.seat in proxies and denial.said is not Denies.NOTHING):
-            tx.add_denial(replace(denial, id=tx.new_id(), words="", at=tx.now(), settled_by=correction))
+            tx.add(replace(denial, id=tx.new_id(), words="", at=tx.now(), settled_by=correction))
 
 
 def _is_claim_met(tx: Transaction, decision: Decision, denial: Denial, earlier: Poll | Question) -> bool:

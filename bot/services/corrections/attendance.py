@@ -207,9 +207,9 @@ def _replace_entries(
             at=at,
             correction=correction.id,
         )
-        tx.add_presence(entry)
+        tx.add(entry)
     for entry in later:
-        tx.add_presence(replace(entry, id=tx.new_id(), correction=correction.id))
+        tx.add(replace(entry, id=tx.new_id(), correction=correction.id))
     who = {"person": change.person} if tx.person(change.person) else {"guest": tx.text(change.person)}
     data = {"meeting": meeting.meeting.id, "correction": correction.id, "of_seat": change.seat, **who}
     is_filled = bool(occupants) or opener is not None or is_last

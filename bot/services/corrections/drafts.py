@@ -163,7 +163,7 @@ def store_draft(
     if together:  # One form's drafts are recognised by having the same time.
         draft = replace(draft, at=drafts[-1].at)
     if not errors:
-        tx.add_record_correction(draft)
+        tx.add(draft)
     if not errors and (problem := _check_numbers(tx, held, [*drafts, draft])) is not None:
         tx.delete_draft_correction(draft.id)
         return FieldErrors(errors={"for": problem})
@@ -199,7 +199,7 @@ def store_drafts(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Chang
     for change in changes[:-1]:
         if replaced := earlier.get(get_subject(change)):
             tx.delete_draft_correction(replaced.id)
-        tx.add_record_correction(replace(build_draft(tx, held, change), at=now))
+        tx.add(replace(build_draft(tx, held, change), at=now))
     return store_draft(tx, meeting, changes[-1], {}, changes[:-1])
 
 
@@ -270,7 +270,7 @@ def list_missing(tx: Transaction, preview: Preview, reader: str) -> list[Missing
 
 def discard_change(tx: Transaction, command: DiscardChange) -> Drafted | Refusal:
     """Discard one of the actor's drafts. Any votes that were given for it are asked for again if still needed."""
-    draft = tx.record_correction(command.correction)
+    draft = tx.get(RecordCorrection, command.correction)
     if draft is None or (draft.author, draft.state) != (tx.act.person, CorrectionState.DRAFT):
         return refuse_unknown("no-such-offer")
     meeting = load_for_correction(tx, draft.meeting)
@@ -295,7 +295,7 @@ def refresh_drafts(tx: Transaction, meeting: Meeting) -> Preview:
     drafts = list_drafts(tx, meeting.id, tx.act.person)
     preview = preview_corrections(tx, meeting, join_waiting(tx, meeting.id, drafts) if drafts else ())
     for draft in drafts:
-        tx.update_record_correction(draft.id, preview=preview if draft is drafts[-1] else None)
+        tx.update(RecordCorrection, draft.id, preview=preview if draft is drafts[-1] else None)
     return preview
 
 

@@ -13,6 +13,7 @@ from bot.services.corrections.checks import check_change
 from bot.services.corrections.drafts import Drafted, load_for_correction, store_draft, store_drafts
 from bot.services.corrections.interests import list_declared
 from bot.services.people.confidence import is_item_hidden
+from storage.facts import ItemConflict
 from storage.facts.record_corrections import InterestChange
 
 if TYPE_CHECKING:
@@ -36,7 +37,7 @@ class ChangeRecordedInterest:
 
 def change_recorded_interest(tx: Transaction, command: ChangeRecordedInterest) -> Drafted | Refusal | FieldErrors:
     """Draft the correction. For another member or item that is two changes, which are counted together."""
-    entry, item = tx.item_conflict(command.conflict), tx.item(command.item)
+    entry, item = tx.get(ItemConflict, command.conflict), tx.item(command.item)
     if entry is None or item is None or is_item_hidden(tx, entry.item, tx.act.person):
         return refuse_unknown("step-changed")
     meeting = load_for_correction(tx, entry.meeting)

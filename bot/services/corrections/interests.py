@@ -116,14 +116,12 @@ def _add_copies(
     for part in list_parts(tx.items(item.meeting), item.id):
         if interests.isdisjoint(map(get_interest_id, tx.item_conflicts(item.meeting, part.id))):
             fields = copy_fields(tx, interest, is_confidential=part.confidential is not None)
-            tx.add_item_conflict(
-                ItemConflict(**fields, body=item.body, meeting=item.meeting, item=part.id, seat=source.seat)
-            )
+            tx.add(ItemConflict(**fields, body=item.body, meeting=item.meeting, item=part.id, seat=source.seat))
     covering = _list_covering(tx, item)
     for motion in list_governed_motions(tx, item):
         if interests.isdisjoint(map(get_interest_id, tx.conflicts(motion.id))):
             entry = _copy_to_motion(tx, meeting, motion, interest, seat=source.seat, at=at)
-            tx.add_conflict(replace(entry, part=item.id if motion.id in covering else None))
+            tx.add(replace(entry, part=item.id if motion.id in covering else None))
 
 
 def _list_covering(tx: Transaction, item: AgendaItem) -> set[str]:
@@ -161,7 +159,7 @@ def _add_to_item(
         nature=change.nature,
         declared_at=at,
     )
-    tx.add_item_conflict(entry)
+    tx.add(entry)
     return entry
 
 
@@ -196,7 +194,7 @@ def _rule(
     for interest in sorted(interests):
         for matter in _list_reached_matters(tx, meeting, item, interest, is_removed=ruling is None):
             about = {"team": tx.team, "id": tx.new_id(), "body": item.body, "matter": matter, "interest": interest}
-            tx.add_matter_ruling(
+            tx.add(
                 MatterRuling(
                     **about,
                     ruling=given,
@@ -216,7 +214,7 @@ def _list_reached_matters(
     closed, matters = meeting.sitting.closed_at, list_ruled_matters(tx, item.matter, interest)
     if is_removed or closed is None:
         return matters
-    ruled_since = {later.matter for later in tx.interest_rulings(interest) if later.ruled_at > closed}
+    ruled_since = {later.matter for later in tx.all(MatterRuling, interest=interest) if later.ruled_at > closed}
     return [matter for matter in matters if matter not in ruled_since]
 
 

@@ -64,7 +64,7 @@ def backdate_interest(
 
 def _preview(tx: Transaction, meeting: MeetingFacts, drafts: list[RecordCorrection]) -> Preview:
     for draft in drafts:
-        tx.add_record_correction(draft)
+        tx.add(draft)
     preview = preview_corrections(tx, meeting.meeting, drafts)
     for draft in drafts:
         tx.delete_draft_correction(draft.id)

@@ -304,7 +304,7 @@ def is_reworded(before: Decision, after: Decision) -> bool:
 def _reword(tx: Transaction, motion: Decision) -> dict[str, Any]:
     """Void the signatory's answer, and return the changes that give a motion its new words and cost."""
     if (signature := tx.signature(motion.id)) is not None:
-        tx.add_signature(replace(signature, signed=False, reason="", at=tx.now(), voided_by=motion.correction))
+        tx.add(replace(signature, signed=False, reason="", at=tx.now(), voided_by=motion.correction))
     kept = {name: ids for name, ids in (motion.translated or {}).items() if hasattr(getattr(motion, name), "elsewhere")}
     return {
         "title": str(motion.stored_title),

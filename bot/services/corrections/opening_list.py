@@ -25,7 +25,7 @@ def correct_opening_list(tx: Transaction, held: Meeting, changes: Sequence[Atten
         return
     drafts = [build_draft(tx, held, change) for change in changes]
     for draft in drafts:
-        tx.add_record_correction(draft)
+        tx.add(draft)
     preview = preview_corrections(tx, held, drafts)
     if preview.missing or preview.set_aside or preview.needs_second_person:
         for draft in drafts:

@@ -24,7 +24,7 @@ from bot.services.people.at_meeting import load_meeting, open_at
 from bot.services.people.stays import ARRIVED, NOT_THERE, find_attenders
 from bot.services.record.restored import was_restored_since
 from bot.services.record.set_aside_votes import NEVER_THERE
-from storage.facts import InError, ItemState, SittingState
+from storage.facts import InError, ItemConflict, ItemState, SittingState
 from storage.facts.around_meetings import NothingDeclared
 from storage.facts.record_corrections import AttendanceChange, InterestChange
 
@@ -57,7 +57,7 @@ def _is_own_interest(tx: Transaction, change: InterestChange) -> bool:
     if change.ruling is not None and change.person not in attenders:  # It could not have been declared aloud.
         return False
     for entry in list_declared(tx, item, change.person):
-        source = tx.item_conflict(get_interest_id(entry))
+        source = tx.get(ItemConflict, get_interest_id(entry))
         if source is None or source.meeting != item.meeting or entry.in_error or not is_unsent(tx, source):
             return False
         if was_restored_since(tx, item.body, source.declared_at):
@@ -131,7 +131,5 @@ def _include_in_declarations(tx: Transaction, meeting: MeetingFacts, people: set
     if not silent or not people.issuperset(silent.values()):
         return
     for seat, person in silent.items():
-        tx.add_nothing_declared(
-            NothingDeclared(team=tx.team, id=tx.new_id(), meeting=ident, seat=seat, person=person, at=tx.now())
-        )
+        tx.add(NothingDeclared(team=tx.team, id=tx.new_id(), meeting=ident, seat=seat, person=person, at=tx.now()))
     tx.log(meeting.body.id, "slack:meeting:nobody-declares", {"meeting": ident, "of_seats": list(silent)})

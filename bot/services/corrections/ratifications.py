@@ -277,14 +277,14 @@ def _store_set_aside(tx: Transaction, counts: Sequence[_Count], decider: _Count 
     if answers != tx.set_aside_answers(decision, meeting):
         # Each of these rows voids those before it, so the answer in force is stored again after them.
         for answer in (*(replace(answer, voided_by=correction) for answer in answers), *standing):
-            tx.add_ratification(answer)
+            tx.add(answer)
     return any(count.answer != count.question.undecided for count in wanted.values())
 
 
 def _forget(tx: Transaction, answer: Ratification, correction: str) -> None:
     """Remove an answer from those that are set aside."""
-    tx.add_ratification(replace(answer, voided_by=correction))
-    tx.add_ratification(replace(answer, note="", vote=None, at=tx.now(), voided_by=correction))
+    tx.add(replace(answer, voided_by=correction))
+    tx.add(replace(answer, note="", vote=None, at=tx.now(), voided_by=correction))
 
 
 def _count_again(tx: Transaction, before: Question, after: Question, edits: Edits) -> _Count:
@@ -513,13 +513,13 @@ def _store_answer(
 
 def void_answer(tx: Transaction, decision: Decision, answer: Ratification, cause: str, cause_id: str) -> None:
     """Take an answer off the record. `cause` is "correction", or "sending" for a member's word on their deputy."""
-    tx.add_ratification(replace(answer, note="", vote=None, at=tx.now(), voided_by=cause_id))
+    tx.add(replace(answer, note="", vote=None, at=tx.now(), voided_by=cause_id))
     tx.log(decision.body, VOIDED, {"meeting": answer.meeting, cause: cause_id}, decision=decision.id)
 
 
 def log_answer(tx: Transaction, decision: Decision, answer: Ratification, cause: str, cause_id: str) -> None:
     """Store an answer that has been counted again, without announcing it. `cause` is as for `void_answer`."""
-    tx.add_ratification(answer)
+    tx.add(answer)
     data: dict[str, object] = {"meeting": answer.meeting, cause: cause_id, "ratified": answer.ratified, "note": None}
     data |= build_vote_fields(tx, decision, answer.vote)
     tx.log(decision.body, "slack:ratification:recorded", data, decision=decision.id)

@@ -255,7 +255,7 @@ def _enter_upheld(tx: Transaction, correction: RecordCorrection, objection: Obje
     if objection.votes:
         corrections.append(replace(correction, id=tx.new_id(), change=VotesChange(votes=objection.votes)))
     for row in corrections:
-        tx.add_record_correction(row)
+        tx.add(row)
         log_entered(tx, row)
     return corrections
 
@@ -272,7 +272,7 @@ def _overrule(tx: Transaction, earlier: MeetingFacts, objection: Objection, by_m
             continue
         was_stopped = notices.is_held_up(tx, decision)
         for denial in denials:
-            tx.add_denial(replace(denial, id=tx.new_id(), words="", at=tx.now(), settled_by=by_meeting))
+            tx.add(replace(denial, id=tx.new_id(), words="", at=tx.now(), settled_by=by_meeting))
         for vote in hands:
             tx.withdraw_objection(name, vote.ballot, tx.now(), by_meeting)
         data = {"of": objection.person, "by_meeting": by_meeting}

@@ -12,7 +12,7 @@ from bot.services.people.at_meeting import JUST_AFTER
 from bot.services.people.item_times import list_item_times
 from bot.services.people.stays import ARRIVED
 from bot.services.record.outcomes import list_motions
-from storage.facts import ItemKind, ItemState, Presence, PresenceState
+from storage.facts import ItemKind, ItemState, Presence, PresenceState, Sitting
 from storage.facts.around_meetings import Chairing
 from storage.facts.meetings import StandingItem
 
@@ -141,9 +141,9 @@ def correct_chair(
             at=timeline.began - JUST_AFTER if item is None else timeline.find_start(item),
             item=item,
         )
-        tx.add_chairing(chairing)
+        tx.add(chairing)
     if not change.items:
-        tx.update_sitting(meeting.meeting.id, presiding=change.seat)
+        tx.update(Sitting, meeting.meeting.id, presiding=change.seat)
     data = {"meeting": meeting.meeting.id, "correction": correction.id, "presiding": change.seat}
     tx.log(meeting.body.id, "slack:meeting:presiding-corrected", {**data, "items": list(change.items)})
 

@@ -34,6 +34,7 @@ from storage.facts.record_corrections import (
     OrderChange,
     Preview,
     ProxyChange,
+    RecordCorrection,
     ResultChange,
     VotesChange,
 )
@@ -46,7 +47,7 @@ if TYPE_CHECKING:
     from bot.services.minutes.stored import StoreCopies
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import Act
-    from storage.facts.record_corrections import Change, RecordCorrection
+    from storage.facts.record_corrections import Change
     from storage.transaction import Transaction
 
 
@@ -136,7 +137,7 @@ def enter_corrections(
             _store_end(tx, correction, CorrectionState.WITHDRAWN)
     for draft in drafts:
         tx.delete_draft_correction(draft.id)  # It is stored again, so that the table has the order of saving.
-        tx.add_record_correction(replace(draft, state=CorrectionState.WAITING, preview=None, at=tx.now()))
+        tx.add(replace(draft, state=CorrectionState.WAITING, preview=None, at=tx.now()))
         log_entered(tx, draft)
         if isinstance(draft.change, InterestChange) and (item := tx.item(draft.change.item)):
             discard_warnings(tx, item, draft.change.person)
@@ -196,7 +197,7 @@ def apply_if_slip(tx: Transaction, meeting: MeetingFacts, drafts: Sequence[Recor
 def _apply_slips(tx: Transaction, meeting: MeetingFacts, slips: Sequence[RecordCorrection]) -> Preview:
     for slip in slips:
         tx.delete_draft_correction(slip.id)
-        tx.add_record_correction(slip)
+        tx.add(slip)
         log_entered(tx, slip)
     data = {"meeting": meeting.meeting.id, "corrections": [slip.id for slip in slips], "by_meeting": None, "slip": True}
     tx.log(meeting.body.id, "slack:correction:applied", data)
@@ -254,7 +255,7 @@ def review_waiting(
         carry_out(tx, meeting, waiting, store_copies, before=before)
         return
     for correction in waiting:
-        tx.update_record_correction(correction.id, agreed_by="", preview=preview if correction is waiting[-1] else None)
+        tx.update(RecordCorrection, correction.id, agreed_by="", preview=preview if correction is waiting[-1] else None)
     notices.update_holds(tx, before, preview)
     update_draft(tx, meeting.meeting.id, store_copies)
     notices.ask(tx, meeting, waiting, preview, fingerprint(waiting, preview))
@@ -296,7 +297,7 @@ def carry_out(
     follow_entries(tx, held.id, [correction.change for correction in corrections], is_slip=False)
     for name in names:
         done = {"settled_by": tx.act.person, "settled_at": tx.now(), "preview": preview if name == names[-1] else None}
-        tx.update_record_correction(name, **done)
+        tx.update(RecordCorrection, name, **done)
     tx.checkpoint(held.body)
     notices.announce_applied(tx, meeting, corrections, preview, before=before or Preview(), store_copies=store_copies)
 
@@ -330,7 +331,7 @@ def answer_corrections(
     agreed = earlier | {person} if command.agrees else earlier - {person}
     data = {"meeting": command.meeting, "corrections": [correction.id for correction in waiting]}
     tx.log(meeting.body.id, f"slack:correction:{'agreed' if command.agrees else 'opposed'}", data)
-    tx.update_record_correction(waiting[-1].id, agreed_by=" ".join(sorted(agreed)))
+    tx.update(RecordCorrection, waiting[-1].id, agreed_by=" ".join(sorted(agreed)))
     is_confirmed = not stored.needs_second_person or not agreed.isdisjoint(confirmers)
     is_complete = is_confirmed and agreed | {correction.author for correction in waiting} >= set(stored.set_aside)
     if is_complete and not stored.unchaired and not any(map(agreed.isdisjoint, rulers)):
@@ -344,7 +345,7 @@ def drop_correction(
     tx: Transaction, command: DropCorrection, store_copies: StoreCopies | None = None
 ) -> CorrectionsAnswered | Refusal:
     """End one waiting correction. The earlier record stands, and the rest of the set is worked out again."""
-    known, person = tx.record_correction(command.correction), tx.act.person
+    known, person = tx.get(RecordCorrection, command.correction), tx.act.person
     meeting = load_meeting(tx, known.meeting) if known else None
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
@@ -376,6 +377,6 @@ def end_correction(tx: Transaction, correction: RecordCorrection, state: Correct
 
 def _store_end(tx: Transaction, correction: RecordCorrection, state: CorrectionState) -> None:
     settled = {"settled_by": tx.act.person, "settled_at": tx.now()}
-    tx.update_record_correction(correction.id, state=state, preview=None, **settled)
+    tx.update(RecordCorrection, correction.id, state=state, preview=None, **settled)
     action = "declined" if state is CorrectionState.REFUSED else "withdrawn"
     tx.log(correction.body, f"slack:correction:{action}", {"correction": correction.id, "meeting": correction.meeting})

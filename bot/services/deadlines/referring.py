@@ -44,7 +44,7 @@ def _refer_to_parent(tx: Transaction, decision: Decision) -> None:
         return
     body = get_body(tx, decision)
     parent = parent_here(tx, body)
-    if parent is None or any(report.id == decision.id for report in tx.sent_up(body.id)):
+    if parent is None or any(report.id == decision.id for report in tx.all(SentUp, body=body.id)):
         return
 
     amount = sum_written(decision.amount_pence, tx.terms(body.terms).currency)

@@ -153,6 +153,6 @@ def _store_move(tx: Transaction, version: Decision, subject: Decision, budget: B
         moved_by=tx.act.person,
         at=tx.now(),
     )
-    tx.add_budget_move(move)
+    tx.add(move)
     data = {"move": move.id, "was": move.was, "budget": move.budget, "reason": tx.text(reason)}
     tx.log(version.body, "slack:money:moved", data, decision=version.id)

@@ -235,7 +235,7 @@ def end_tie(
     decision = facts.decision
     kind = next(kind for kind, end in CASTING_ENDS.items() if end is why)
     seat, person = (by.seat, by.person) if by else ("", "")
-    tx.add_step(Step(team=decision.team, decision=decision.id, kind=kind, seat=seat, person=person, at=at))
+    tx.add(Step(team=decision.team, decision=decision.id, kind=kind, seat=seat, person=person, at=at))
     result = follow_step(tx, decision, person)
     tx.log(decision.body, CASTING_EVENTS[kind], {"seat": seat, "result": result.value}, decision=decision.id)
     return result
@@ -268,7 +268,7 @@ def give_casting_vote(tx: Transaction, command: GiveCastingVote) -> CastingGiven
     if command.choice is Choice.FOR and is_tie_in_doubt(tx, facts):
         return refuse(tx, "casting", not_met(tx.terms_on(decision), "tie-in-doubt", "conflicts"), decision)
 
-    tx.add_step(replace(_build_step(tx, decision, StepKind.CASTING, voter, tx.now()), choice=command.choice))
+    tx.add(replace(_build_step(tx, decision, StepKind.CASTING, voter, tx.now()), choice=command.choice))
     data = {"seat": voter.seat, "choice": command.choice.value}
     tx.log(decision.body, CASTING_EVENTS[StepKind.CASTING], data, decision=decision.id)
     result = follow_step(tx, decision, voter.person)
@@ -347,7 +347,7 @@ def confirm_result(tx: Transaction, command: ConfirmResult) -> Confirmed | Refus
         return FieldErrors(errors={"note": problem})
 
     step = _build_step(tx, decision, StepKind.CONFIRMED, presiding, now)
-    tx.add_step(replace(step, words=note))
+    tx.add(replace(step, words=note))
     data = {"seat": presiding.seat, "note": tx.text(note) if note else None}
     tx.log(decision.body, "slack:result:confirmed", data, decision=decision.id)
 

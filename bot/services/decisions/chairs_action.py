@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
@@ -15,6 +16,7 @@ from bot.services.record.matter_questions import list_reviewers, raise_question
 from bot.services.record.outcomes import get_closing_order, outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.record.similar_matters import describe_occasion, find_occasion
+from storage.facts.matter_questions import MatterQuestion
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -60,7 +62,7 @@ def check_not_ruled_out(tx: Transaction, body: Body, matters: Iterable[str], per
 
 def hold_action(tx: Transaction, body: Body, form: OpenDecision, links: Links) -> ActionHeld | Refusal | None:
     """Ask someone else to confirm that a chair's action is a different matter. Return None if no one needs to."""
-    questions = filter(None, map(tx.matter_question, form.confirmed))
+    questions = filter(None, map(partial(tx.get, MatterQuestion), form.confirmed))
     cleared = (find_occasion(tx, question.earlier) for question in questions if question.same is False)
     confirmed = {occasion.matter for occasion in cleared if occasion}
     waiting = [doubt for doubt in links.doubts if doubt.needs_confirming and doubt.earlier.id not in confirmed]
@@ -75,7 +77,7 @@ def hold_action(tx: Transaction, body: Body, form: OpenDecision, links: Links) -
 def attach_confirmations(tx: Transaction, form: OpenDecision, decision: Decision) -> None:
     """Link to the decision, and log, the answers that confirmed it as a different matter."""
     for question in form.confirmed:
-        tx.update_matter_question(question, later=decision.id)
+        tx.update(MatterQuestion, question, later=decision.id)
         tx.log(decision.body, "slack:matter:confirmed", {"question": question}, decision=decision.id)
 
 
@@ -90,7 +92,7 @@ def list_denied_links(tx: Transaction, decision: Decision) -> tuple[DeniedLink, 
             reviewed_by=question.answered_by or "",
             same=question.same,
         )
-        for question in tx.matter_questions(decision.body, decision.id)
+        for question in tx.all(MatterQuestion, body=decision.body, later=decision.id)
         if question.conflicted and (earlier := find_occasion(tx, question.earlier)) is not None
     )
 

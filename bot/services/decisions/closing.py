@@ -33,7 +33,7 @@ from bot.services.record.outcomes import ended
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
 from bot.services.record.ties import is_waiting_tie
 from bot.services.votes.calling import apply_current_counting, call_vote_if_opposed, call_vote_if_unseen
-from storage.facts import Act, Decision, DecisionState
+from storage.facts import Act, Decision, DecisionState, Nomination
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -173,7 +173,7 @@ def close_and_announce(
     facts = load_facts(tx, replace(decision, closed_at=closed_at))
     for nomination in facts.nominations if facts.room is not None else ():
         if nomination.person in facts.unconfirmed:
-            tx.mark_nomination_left_out(nomination.id)
+            tx.update(Nomination, nomination.id, left_out=True)
     record = build_record(facts, at_close=True)
     outcome = decide(terms, record, at=closed_at)
     if facts.new_officers:

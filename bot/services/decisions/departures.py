@@ -91,6 +91,6 @@ def _copy_ballot(tx: Transaction, decision: Decision, ballot: CastBallotFact) ->
     copy = tx.add_ballot(replace(ballot, id=tx.new_ballot_ref(), live=True, ended=""))
     for recorded in tx.recorded_votes(decision.id):
         if recorded.ballot == ballot.id:
-            tx.add_recorded_vote(replace(recorded, ballot=copy.id, seat=copy.seat))
+            tx.add(replace(recorded, ballot=copy.id, seat=copy.seat))
     data = {"ballot": copy.id, "original": ballot.id, "seat": copy.seat}
     tx.log(decision.body, BALLOT_COPIED, data, decision=decision.id)

@@ -64,7 +64,7 @@ def store_funding(tx: Transaction, decision: Decision, budget_id: str, *, projec
         left_pence=left,
         project=project,
     )
-    tx.add_funding(funding)
+    tx.add(funding)
     data = {
         "budget": funding.budget,
         "left_pence": left,

@@ -17,12 +17,12 @@ from bot.services.record.matter_links import DIFFERENT
 from bot.services.record.matter_questions import list_covered, list_reviewers, restore_item_questions, send_question
 from bot.services.record.similar_matters import find_occasion
 from storage.facts import Act, Decision
+from storage.facts.matter_questions import MatterQuestion
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Refusal
     from storage.facts import Body
-    from storage.facts.matter_questions import MatterQuestion
     from storage.transaction import Transaction
 
 
@@ -41,9 +41,9 @@ class MatterQuestionAnswered:
 
 def answer_matter_question(tx: Transaction, command: AnswerMatterQuestion) -> MatterQuestionAnswered | Refusal:
     """Join the two matters or keep them apart. A chair's action that waited for the answer is refused or taken."""
-    question = tx.matter_question(command.question)
+    question = tx.get(MatterQuestion, command.question)
     body = tx.lock_body(question.body) if question else None
-    question = tx.matter_question(command.question)
+    question = tx.get(MatterQuestion, command.question)
     earlier = find_occasion(tx, question.earlier) if question else None
     if question is None or body is None or earlier is None:
         return refuse_unknown("no-such-offer")
@@ -59,7 +59,7 @@ def answer_matter_question(tx: Transaction, command: AnswerMatterQuestion) -> Ma
     question = replace(question, same=command.same or is_linked, answered_by=person, answered_at=tx.now())
     covered = [other for other in list_covered(tx, question) if _can_review(tx, body, other, person)]
     for answered in (question, *covered):
-        tx.update_matter_question(answered.id, same=question.same, answered_by=person, answered_at=question.answered_at)
+        tx.update(MatterQuestion, answered.id, same=question.same, answered_by=person, answered_at=question.answered_at)
         tx.log(body.id, "slack:matter:answered", {"question": answered.id, "same": question.same})
     restore_item_questions(tx, body, question)
     outcome = ""

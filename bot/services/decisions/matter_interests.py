@@ -75,7 +75,7 @@ def record_ruling(
             recorded_by=tx.act.person if by else None,
             lifted=lifted.get(matter) if lifted else None,
         )
-        tx.add_matter_ruling(matter_ruling)
+        tx.add(matter_ruling)
     if reason:
         data = {"conflict": entry.id, "interest": interest, "ruling": ruling.value, "reason": tx.text(reason)}
         tx.log(occasion.body, "slack:conflict:ruling-changed", data)
@@ -217,7 +217,7 @@ def _add_to_decision(tx: Transaction, decision: Decision, interest: MatterIntere
         store_declaration(tx, decision, conflict, presiding_over(tx, decision, terms, conflict))
         return conflict
     asked = presiding_over(tx, decision, terms, conflict).person if interest.ruling is None else None
-    tx.add_conflict(replace(conflict, asked=asked))
+    tx.add(replace(conflict, asked=asked))
     data = {"conflict": conflict.id, "of_seat": seat, "interest": interest.id}
     tx.log(decision.body, "slack:conflict:brought", data, decision=decision.id)
     return conflict
@@ -225,7 +225,7 @@ def _add_to_decision(tx: Transaction, decision: Decision, interest: MatterIntere
 
 def store_declaration(tx: Transaction, decision: Decision, conflict: Conflict, ruler: Presiding) -> None:
     """Store and log an interest in a decision that has no ruling yet, and refresh the messages that mention it."""
-    tx.add_conflict(replace(conflict, asked=ruler.person))
+    tx.add(replace(conflict, asked=ruler.person))
     facts = {"conflict": conflict.id, "seat": conflict.seat, "kind": conflict.kind}
     data = {**facts, "nature": tx.text(conflict.nature), "asked": ruler.person, "as": ruler.as_what}
     if conflict.recorded_by:

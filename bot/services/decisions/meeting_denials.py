@@ -70,7 +70,7 @@ def copy_denial(tx: Transaction, denial: Denial, decision: str, seat: str) -> De
     has_stayed = denial.said is Denies.AGREEING and denial.claim not in (None, Claim.AGAINST)
     claim = Claim.PRESENT.value if has_stayed else None
     copy = replace(denial, id=tx.new_id(), decision=decision, seat=seat, words="", claim=claim)
-    tx.add_denial(copy)
+    tx.add(copy)
     return copy
 
 
@@ -90,7 +90,7 @@ def confirm_proxy_vote(tx: Transaction, decision: Decision, meeting: str, awaite
             at=tx.now(),
             of_proxy=True,
         )
-        tx.add_denial(answer)
+        tx.add(answer)
         tx.log(decision.body, "slack:proxy:confirmed", {"meeting": meeting, "grantor": seat}, decision=decision.id)
     return bool(seats)
 

@@ -284,7 +284,7 @@ def _store_flag(tx: Transaction, decision: Decision, terms: Terms, kind: Decisio
     closes_at, reported = _extend_deadline(terms, kind, decision, word.at), find_reported_cost(terms, decision, word)
     judged = replace(decision, money_class=kind.id, closes_at=closes_at, reported_pence=reported)
     tx.update_decision(decision.id, money_class=kind.id, closes_at=closes_at, reported_pence=reported)
-    tx.add_money_word(word)
+    tx.add(word)
     data = {**on_record(judged, word), "commits": word.commits, "amount_pence": word.amount_pence}
     data |= {"budget": word.budget} if word.budget else {}
     event = "slack:money:said" if word.commits else "slack:money:taken-back"

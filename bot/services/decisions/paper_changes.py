@@ -19,6 +19,7 @@ from bot.services.people.on_decision import SECRETARIAT, offices
 from bot.services.record.changed_papers import PAPERS_CHANGED
 from bot.services.record.rules_input import load_facts
 from storage.facts import Act
+from storage.facts.proposals import Proposal
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -26,7 +27,6 @@ if TYPE_CHECKING:
 
     from bot.rules.terms.parts import Terms
     from storage.facts import Decision
-    from storage.facts.proposals import Proposal
     from storage.transaction import Transaction
 
 VOTE_CHANGED = "vote-changed"
@@ -72,9 +72,9 @@ def is_party_to(tx: Transaction, proposal: Proposal, person: str) -> bool:
 
 def remove_vote_paper(tx: Transaction, command: RemoveVotePaper) -> VotePaperRemoved | Refusal:
     """Take a paper off an open vote or an unanswered proposal. It stays in the record until it is erased."""
-    if (proposal := tx.proposal(command.subject)) is not None:
+    if (proposal := tx.get(Proposal, command.subject)) is not None:
         tx.lock_body(proposal.body)
-        return _remove_from_proposal(tx, tx.proposal(proposal.id) or proposal, command.paper)
+        return _remove_from_proposal(tx, tx.get(Proposal, proposal.id) or proposal, command.paper)
     if (decision := tx.lock_decision(command.subject, exclusive=True)) is None:
         return refuse_unknown("no-such-decision")
     if (finding := check_may_change_papers(tx, decision, tx.terms_on(decision), tx.act.person)) is not None:
@@ -93,7 +93,7 @@ def _remove_from_proposal(tx: Transaction, proposal: Proposal, paper: str) -> Vo
     is_attached = proposal.answered_at is None and paper in (proposal.uploads or "").split()
     if not (is_attached and is_party_to(tx, proposal, tx.act.person)):
         return GONE
-    tx.update_proposal(proposal.id, uploads=drop_upload(proposal.uploads, paper))
+    tx.update(Proposal, proposal.id, uploads=drop_upload(proposal.uploads, paper))
     tx.log(proposal.body, "slack:proposal:paper-removed", {"proposal": proposal.id, "upload": paper})
     return VotePaperRemoved(subject=proposal.id)
 

@@ -9,6 +9,7 @@ from bot.rules.facts.findings import Finding
 from bot.services.agenda.upload_readers import can_read_upload
 from bot.services.agenda.uploads import MAX_UPLOADS, store_upload
 from bot.services.common.fields import FieldErrors
+from storage.facts.proposals import Proposal
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -40,7 +41,7 @@ def with_files_stored(tx: Transaction, form: OpenDecision) -> OpenDecision:
 def list_papers(tx: Transaction, form: OpenDecision) -> list[str]:
     """Return the IDs of a form's stored papers: those that it keeps from an earlier vote or proposal, then its own."""
     earlier = form.papers_from or form.proposal or ("" if form.rescinds else form.after)
-    source = (tx.decision(earlier) or tx.proposal(earlier)) if earlier else None
+    source = (tx.decision(earlier) or tx.get(Proposal, earlier)) if earlier else None
     kept = (source.uploads or "").split() if source is not None and source.body == form.body else []
     return [
         upload.id

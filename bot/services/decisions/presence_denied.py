@@ -96,7 +96,7 @@ def deny(tx: Transaction, command: Deny) -> Denied | Refusal | FieldErrors:
     is_covered = is_new and is_new_post(tx, "count-denied", decision, _name_notice(denial))
     if is_new:
         before = outcome_now(tx, facts)
-        tx.add_denial(denial)
+        tx.add(denial)
         facts = load_facts(tx, decision)
         _process_denial(tx, facts, [denial], before)
         if recorded is not None:
@@ -231,7 +231,7 @@ def record_absence(
             words="",
             at=tx.now(),
         )
-        tx.add_denial(denial)
+        tx.add(denial)
         log_denial(tx, decision.body, denial, disputed=_is_disputed(tx, load_facts(tx, decision)))
     return apply_to_meeting(tx, denial, is_announced=is_announced)
 

@@ -136,7 +136,7 @@ def propose(tx: Transaction, command: Propose) -> Proposed | FieldErrors | Refus
         return proposal
     proposal = replace(proposal, uploads=" ".join(store_files(tx, body.id, command.files)) or None)
     title, text = proposal.title, proposal.text
-    tx.add_proposal(proposal)
+    tx.add(proposal)
     tx.log(body.id, "slack:decision:proposed", {"proposal": proposal.id, "text": tx.text(f"{title}\n{text}")})
     _notify_openers(tx, body, proposal)
     _send_receipt(tx, body, proposal, recipients, are_away=find_away(tx, body.id).issuperset(recipients))
@@ -266,7 +266,7 @@ def withdraw_proposal(tx: Transaction, command: ProposalQuery) -> ProposalDeclin
     stored = _find_vote_proposal(tx, command.proposal)
     if stored is None or (body := tx.lock_body(stored.body)) is None:
         return refuse_unknown("no-such-offer")
-    proposal = tx.proposal(stored.id) or stored
+    proposal = tx.get(Proposal, stored.id) or stored
     if (finding := check_can_withdraw(tx, body, proposal)) is not None:
         return refuse_in(tx, "proposal", finding, body=body.id)
     _answer(tx, body, proposal, by=command.act.person)
@@ -284,7 +284,7 @@ def check_unanswered(tx: Transaction, body: str, ident: str) -> Finding | None:
     if not ident:
         return None
     tx.lock_body(body)
-    proposal = tx.proposal(ident)
+    proposal = tx.get(Proposal, ident)
     is_waiting = any(petition.form and petition.form.get("proposal") == ident for petition in tx.petitions_open(body))
     if is_waiting or (proposal is not None and proposal.answered_at is not None):
         return Finding(code="proposal-answered", met=False, reading="state")
@@ -299,7 +299,7 @@ def take_up(tx: Transaction, ident: str, decision: Decision) -> None:
 
 
 def _find_vote_proposal(tx: Transaction, ident: str) -> Proposal | None:
-    proposal = tx.proposal(ident)
+    proposal = tx.get(Proposal, ident)
     return None if proposal is None or proposal.route == BY_MEETING else proposal
 
 
@@ -307,7 +307,7 @@ def store_answer(tx: Transaction, answered: Proposal, *, by: str, **logged: str)
     """Store and log the answer to a proposal for a vote or a meeting."""
     proposal = replace(answered, answered_by=by, answered_at=tx.now())
     changes = ("decision", "reason", "answered_by", "answered_at")
-    tx.update_proposal(proposal.id, **{name: getattr(proposal, name) for name in changes})
+    tx.update(Proposal, proposal.id, **{name: getattr(proposal, name) for name in changes})
     reason = tx.text(proposal.reason) if proposal.reason else None
     data = {"proposal": proposal.id, "decision": proposal.decision, "reason": reason, **logged}
     tx.log(proposal.body, "slack:proposal:answered", data)

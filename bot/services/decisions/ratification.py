@@ -57,7 +57,7 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
 
     An answer that depends on a ruling requests that ruling, and takes effect once it is given.
     """
-    tx.add_ratification(answer)
+    tx.add(answer)
     data = {"meeting": meeting.id, "ratified": answer.ratified}
     details = {"note": tx.text(answer.note) if answer.note else None, **build_vote_fields(tx, decision, answer.vote)}
     action = "awaits-ruling" if answer.waits else "recorded"

@@ -110,7 +110,7 @@ def skip_consensus(tx: Transaction, decision: Decision, earlier: Decision) -> No
         person=decision.opened_by,
         at=decision.opened_at,
     )
-    tx.add_step(step)
+    tx.add(step)
     tx.log(decision.body, "slack:vote:opened", {"seat": step.seat, "after": earlier.id}, decision=decision.id)
 
 

@@ -91,7 +91,7 @@ def _record_answer(tx: Transaction, decision: Decision, rule: UncheckedForm, ver
         person=tx.act.person,
         at=tx.now(),
     )
-    tx.add_rule_answer(answer)
+    tx.add(answer)
     outcome = ended(tx, decision)
     data = {"rule": rule.id, "verdict": verdict.value, "reason": tx.text(reason) if reason else None}
     result = outcome.result.value if outcome else ""

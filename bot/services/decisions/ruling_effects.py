@@ -33,7 +33,7 @@ from bot.services.record.set_aside_votes import (
     restore_own_votes,
     tell_restored,
 )
-from storage.facts import DecisionState
+from storage.facts import DecisionState, Statement
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -125,7 +125,7 @@ def _withhold(tx: Transaction, decision: Decision, told: str) -> tuple[CastBallo
     # The count leaves out a response in a barred seat. It has to make way only if someone else can respond there.
     for answer in facts.consensus.values():
         if answer.person in ruled.people and answer.seat not in ruled.seats - ruled.for_alternates:
-            tx.end_statement(answer.id, RECUSED)
+            tx.update(Statement, answer.id, ended=RECUSED)
     for proxy in facts.proxies:
         if proxy.state in LIVE_OFFER_STATES and (why := find_proxy_bar(proxy, ruled)):
             end_proxy(tx, decision, proxy, why)

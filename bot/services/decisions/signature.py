@@ -100,7 +100,7 @@ def sign(tx: Transaction, command: Sign) -> Signed | Refusal | FieldErrors:
 def store_signature(tx: Transaction, facts: DecisionFacts, signature: Signature) -> None:
     """Store, log and announce a signatory's answer. The caller has checked it, and holds the decision's lock."""
     decision, reason = facts.decision, signature.reason
-    tx.add_signature(signature)
+    tx.add(signature)
     data = {"person": signature.person, "signed": signature.signed}
     logged_reason = tx.text(reason) if reason else None
     action = "given" if signature.signed else "declined"

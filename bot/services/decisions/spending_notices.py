@@ -17,6 +17,7 @@ from bot.services.record.decision_status import State
 from bot.services.record.outcomes import list_replacements
 from bot.services.record.proposers import list_proposers
 from bot.services.record.rules_input import load_facts
+from storage.facts.announced import AnnouncedState
 from storage.message_keys import make_key, name_repeat
 from storage.message_kinds import has_trait, list_kinds
 from storage.message_traits import Spending
@@ -32,7 +33,7 @@ def list_spenders(tx: Transaction, decision: Decision) -> set[str]:
 
     They are the people who act on it now, and everyone who was given its result, even if they have since left.
     """
-    announced = tx.announced_state(decision.id)
+    announced = tx.get(AnnouncedState, decision.id)
     if announced is None or announced.allows_spending is None:
         return set()
     people = _list_responsible(tx, decision)

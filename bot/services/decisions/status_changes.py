@@ -35,7 +35,7 @@ def announce_changes(tx: Transaction, decisions: Iterable[str]) -> None:
     """Compare each decision with what people were last told, and tell them of any difference."""
     for ident in decisions:
         # This is read before the record, so that a change committed in between can't be taken for its reversal.
-        before = tx.announced_state(ident)
+        before = tx.get(AnnouncedState, ident)
         if (decision := tx.decision(ident)) is None:
             continue
         # An undecided result is the slowest to count, and its first state is what the close has just announced.

@@ -38,7 +38,7 @@ def declare_registered_interests(tx: Transaction, decision: Decision, now: datet
             declared_at=now,
         )
         asked = presiding_over(tx, decision, terms, conflict).person
-        tx.add_conflict(replace(conflict, asked=asked))
+        tx.add(replace(conflict, asked=asked))
         data = {"conflict": conflict.id, "of_seat": conflict.seat, "asked": asked}
         tx.log(decision.body, "slack:conflict:brought", data, decision=decision.id)
 

@@ -29,6 +29,7 @@ from bot.services.people.moves import find_seat
 from bot.services.people.recusals import list_declared_at
 from bot.services.people.terms_days import list_deadlines
 from storage.facts import MandateKind, MinutesState, SittingState
+from storage.facts.around_meetings import NothingDeclared
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -112,7 +113,7 @@ def _build_declare_duty(here: BodyThatDay, meeting: Meeting, sitting: Sitting | 
     """Return the members' duty to declare their interests, or make a nil return, before the meeting."""
     if not _is_ahead(here, meeting, sitting):
         return None
-    nil_returns = here.tx.nothing_declared(meeting.id)
+    nil_returns = here.tx.all(NothingDeclared, meeting=meeting.id)
     seats = (find_seat(here.tx, here.body.id, here.holders, answer.seat, answer.person) for answer in nil_returns)
     answered = {*(answer.person for answer in nil_returns), *map(here.holders.get, seats)}
     answered |= {conflict.declared_by for conflict in list_declared_at(here.tx, meeting.id)}

@@ -190,7 +190,7 @@ def send_up(tx: Transaction, command: SendUp) -> WentUp | Refusal | FieldErrors:
 
 def keep_sent(tx: Transaction, body: Body, sent: SentUp, duty: Duty | None) -> None:
     """Store and log a submission to the parent body, and mark its duty as done."""
-    tx.add_sent_up(sent)
+    tx.add(sent)
     data = {"sent": sent.id, "asks": sent.asks.value, "title": tx.text(sent.title), "text": tx.text(sent.words)}
     tx.log(body.id, "slack:report:sent", data)
     if duty is not None:

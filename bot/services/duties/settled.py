@@ -143,7 +143,7 @@ def _record_done(tx: Transaction, body: Body, duty: Duty, note: str, at: datetim
         at=at,
         needed=needed,
     )
-    tx.add_duty_done(done)
+    tx.add(done)
     note_hash = tx.text(note) if note else None
     kind = "slack:duty:done" if needed else "slack:duty:not-needed"
     tx.log(body.id, kind, {"done": done.id, "duty": done.key, "due_on": duty.on.isoformat(), "note": note_hash})
@@ -159,9 +159,9 @@ def _refresh_decision(tx: Transaction, name: str, ident: str) -> None:
 
 def take_back_duty(tx: Transaction, command: TakeBackDuty) -> DutyTakenBack | Refusal:
     """Undo a duty's completion, along with any others marked at the same time, and notify the Chair."""
-    before = tx.duty_done(command.done)
+    before = tx.get(DutyDone, command.done)
     body = None if before is None else tx.lock_body(before.body)
-    done = tx.duty_done(command.done)
+    done = tx.get(DutyDone, command.done)
     if body is None or done is None:
         return refuse_unknown("no-such-duty")
     terms = tx.terms(body.terms)

@@ -21,6 +21,8 @@ from bot.services.petitions.single_requests import describe_request
 from bot.services.read_models.register import may_open_in
 from bot.services.record.matter_questions import describe_question
 from storage.facts import Act
+from storage.facts.matter_questions import MatterQuestion
+from storage.facts.proposals import Proposal
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -75,13 +77,13 @@ def find_task(tx: Transaction, query: TaskQuery) -> TaskBrief | None:
         tasks += [(body, duty) for duty in to_do(tx, body, now, now + find_reach(tx, body, now), only=person)]
     for owning_body, duty in tasks:
         if duty.key == query.key and duty.concerns(person):
-            question = tx.matter_question(duty.subject) if duty.name == "same-matter" else None
+            question = tx.get(MatterQuestion, duty.subject) if duty.name == "same-matter" else None
             line = DutyLine(owed=duty, body=owning_body, late=duty.due <= now, mine=True)
             if duty.act == VOTE_AGAIN and body is not None and not may_open_in(tx, body, person, Channel.REMOTE).met:
                 line = replace(line, owed=replace(duty, act=ADD_TO_AGENDA))
-            if duty.name == "meeting-request" and (request := tx.proposal(duty.subject)) is not None:
+            if duty.name == "meeting-request" and (request := tx.get(Proposal, duty.subject)) is not None:
                 return TaskBrief(line=line, proposal=describe_request(tx, owning_body, request))
-            if duty.name == "proposal" and (proposal := tx.proposal(duty.subject)) is not None:
+            if duty.name == "proposal" and (proposal := tx.get(Proposal, duty.subject)) is not None:
                 return TaskBrief(line=line, proposal=describe_proposal(owning_body, proposal, currency=duty.currency))
             return TaskBrief(line=line, question=describe_question(tx, question, person) if question else {})
     return None

@@ -14,7 +14,7 @@ from zoneinfo import ZoneInfo
 from bot.imports.earlier import Part
 from bot.services.imports.earlier import Entry
 from storage.canonical import canonical
-from storage.facts import InterestEnd, MinutesState
+from storage.facts import Interest, InterestEnd, MinutesState
 
 if TYPE_CHECKING:
     from storage.facts import Body
@@ -124,7 +124,7 @@ def _load_actions(tx: Transaction, body: Body, held: dict[str, date]) -> Iterato
 
 
 def _load_interests(tx: Transaction, body: Body, zone: ZoneInfo) -> Iterator[Record]:
-    interests = tx.all_interests(body.id)
+    interests = tx.all(Interest, body=body.id)
     replaced = {interest.replaces for interest in interests}
     corrected = {interest.replaces for interest in interests if interest.earlier}
     # An import withdraws an interest by ending it as changed, with nothing in its place.

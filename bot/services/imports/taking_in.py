@@ -141,9 +141,9 @@ class _Writer:
         if part is Part.DECISIONS:
             tx.delete_earlier_decision(record.id)
         elif part is Part.MINUTES:
-            tx.update_sitting(record.id, place="")
+            tx.update(Sitting, record.id, place="")
         elif part is Part.ACTIONS:
-            tx.update_action(record.id, removed_at=tx.now())
+            tx.update(ActionPoint, record.id, removed_at=tx.now())
         else:
             tx.end_interest(record.id, InterestEnd.CHANGED, tx.now(), record.entry.days.get("ends"))
             person = record.entry.words["who"]
@@ -170,14 +170,14 @@ class _Writer:
             entered_by=self.tx.act.person,
             entered_at=self.tx.now(),
         )
-        (self.tx.correct_earlier_decision if change.record else self.tx.add_earlier_decision)(decision)
+        (self.tx.correct_earlier_decision if change.record else self.tx.add)(decision)
         return decision.id
 
     def _store_minutes(self, change: Change) -> str:
         """Store the link to a past meeting's minutes. New minutes become a draft for the next meeting to approve."""
         meeting, link = self._ensure_meeting(change.entry.days["day"]), change.entry.words.get("link", "")
         draft = {} if change.record else {"minutes": MinutesState.DRAFT, "minutes_sent_at": self.tx.now()}
-        self.tx.update_sitting(meeting.id, place=link, **draft)
+        self.tx.update(Sitting, meeting.id, place=link, **draft)
         return meeting.id
 
     def _ensure_meeting(self, day: date) -> Meeting:
@@ -191,12 +191,12 @@ class _Writer:
         meeting = Meeting(
             team=self.tx.team, id=self.tx.new_id(), body=self.body.id, kind=kind, held_at=held, zone=zone, earlier=mark
         )
-        self.tx.add_meeting(meeting)
+        self.tx.add(meeting)
         sitting = Sitting(
             team=self.tx.team, meeting=meeting.id, body=self.body.id, called_by="", called_at=held,
             state=SittingState.CLOSED, closed_at=held,
         )  # fmt: skip
-        self.tx.add_sitting(sitting)
+        self.tx.add(sitting)
         self.meetings[mark] = meeting
         return meeting
 
@@ -219,7 +219,7 @@ class _Writer:
             entered_at=now,
             earlier=change.mark,
         )
-        (self.tx.correct_action if change.record else self.tx.add_action)(action)
+        (self.tx.correct_action if change.record else self.tx.add)(action)
         return action.id
 
     def _store_interest(self, change: Change) -> str:
@@ -245,7 +245,7 @@ class _Writer:
         for nil_return in self.nil_returns.pop(interest.person, ()):
             if nil_return.id != interest.replaces:
                 self.tx.end_interest(nil_return.id, InterestEnd.OVERTAKEN, now, nil_return.ends_on)
-        self.tx.add_interest(interest)
+        self.tx.add(interest)
         keep_withheld(self.tx, interest)
         self.nil_returns[interest.person] += [interest] if is_nil else []
         return interest.id

@@ -73,7 +73,7 @@ def confirm_yearly(tx: Transaction, command: ConfirmYearly) -> YearlyConfirmed |
         at=now,
         round=round_.id if round_ else None,
     )
-    tx.add_confirmation(confirmation)
+    tx.add(confirmation)
     data = {"confirmation": confirmation.id, "confirms": command.confirms.value, "confirmed": confirmation.confirmed}
     tx.log(body.id, "slack:confirmation:given", {**data, "round": confirmation.round})
 

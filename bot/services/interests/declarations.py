@@ -178,7 +178,7 @@ def _store_interest(tx: Transaction, body: Body, interest: Interest) -> Interest
     for earlier in tx.interests(body.id, interest.person):
         if earlier.kind == NOTHING:
             tx.end_interest(earlier.id, InterestEnd.OVERTAKEN, now, earlier.ends_on)
-    tx.add_interest(interest)
+    tx.add(interest)
     data = _build_log_data(tx, interest)
     tx.log(body.id, "slack:interest:changed" if interest.replaces else "slack:interest:declared", data)
     suggested = suggest_interest(tx, interest, now)

@@ -12,6 +12,7 @@ from bot.services.interests.form import day_in
 from bot.services.matters.headings import Scope, find_motion_scope, find_scope, list_parts
 from bot.services.people.confidence import can_read_decision, is_item_hidden
 from bot.services.people.meeting_dates import date_at_meeting, date_decision
+from storage.facts import Interest
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Sequence
@@ -19,13 +20,13 @@ if TYPE_CHECKING:
 
     from bot.rules.terms.parts import Terms
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import AgendaItem, Decision, Interest
+    from storage.facts import AgendaItem, Decision
     from storage.transaction import Transaction
 
 
 def match_decision(tx: Transaction, decision: Decision) -> tuple[Interest, ...]:
     """Return the matching entries that applied while a decision was open or, for a motion, at its meeting."""
-    entries = tx.all_interests(decision.body)
+    entries = tx.all(Interest, body=decision.body)
     if not entries:
         return ()
     start = date_decision(tx, decision, decision.opened_at)

@@ -30,7 +30,7 @@ class Publication:
 
 def find_publication(tx: Transaction, interest_id: str) -> Publication:
     """Return the publication status of a registered interest, or of an interest in a matter."""
-    disclosures = tx.disclosures(interest_id)
+    disclosures = tx.all(Disclosure, interest=interest_id)
     deliveries = (tx.delivered_at(entry.message) for entry in disclosures if entry.kind is DisclosureKind.NOTIFIED)
     choices = [entry.kind for entry in disclosures if entry.kind is not DisclosureKind.NOTIFIED]
     return Publication(
@@ -51,7 +51,7 @@ def record_disclosure(tx: Transaction, body: str, interest_id: str, kind: Disclo
     disclosure = Disclosure(
         team=tx.team, id=tx.new_id(), body=body, interest=interest_id, kind=kind, at=tx.now(), message=message
     )
-    tx.add_disclosure(disclosure)
+    tx.add(disclosure)
     tx.log(body, f"slack:disclosure:{kind}", {"disclosure": disclosure.id, "interest": interest_id})
 
 

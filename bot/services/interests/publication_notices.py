@@ -18,7 +18,7 @@ from bot.services.interests.publication import Publication, find_publication, re
 from bot.services.people.in_body import members, those_presiding
 from bot.services.people.on_decision import SECRETARIAT
 from storage.facts import Act, Conflict, Interest, ItemConflict
-from storage.facts.disclosures import DisclosureKind
+from storage.facts.disclosures import Disclosure, DisclosureKind
 from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
@@ -109,7 +109,7 @@ def list_unnotified(tx: Transaction, body: Body) -> list[Declaration]:
     """Return the interests whose members have still to be sent a notice. There are none while publishing is off."""
     if not body.public:
         return []
-    disclosures = tx.disclosures_in(body.id)
+    disclosures = tx.all(Disclosure, body=body.id)
     notified = {entry.interest for entry in disclosures if entry.kind is DisclosureKind.NOTIFIED}
     latest = {entry.interest: entry.kind for entry in disclosures}
     withheld = {interest for interest, kind in latest.items() if kind is DisclosureKind.WITHHELD}
@@ -160,7 +160,11 @@ def load_own_interests(tx: Transaction, query: BodyRequest) -> OwnInterests | No
 
 def withhold_interest(tx: Transaction, command: WithholdInterest) -> InterestWithheld | Refusal:
     """Keep an interest's details off the site, or allow them again. Only the person whose interest it is may."""
-    declaration = tx.interest(command.interest) or tx.conflict(command.interest) or tx.item_conflict(command.interest)
+    declaration = (
+        tx.get(Interest, command.interest)
+        or tx.get(Conflict, command.interest)
+        or tx.get(ItemConflict, command.interest)
+    )
     owner = tx.decision(declaration.decision) if isinstance(declaration, Conflict) else declaration
     body = tx.lock_body(owner.body) if owner is not None else None
     if declaration is None or body is None:

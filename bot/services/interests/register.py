@@ -21,7 +21,7 @@ from bot.services.people.confidence import can_read_decision, can_read_item, dec
 from bot.services.people.in_body import acting_in, bodies_for, members, roles_in, those_presiding
 from bot.services.people.meeting_dates import date_at_meeting
 from bot.services.people.on_decision import SECRETARIAT
-from storage.facts import Act, Conflict, InError
+from storage.facts import Act, Conflict, InError, Interest
 
 if TYPE_CHECKING:
     from datetime import date, datetime
@@ -29,7 +29,7 @@ if TYPE_CHECKING:
     from bot.rules.facts.findings import Finding
     from bot.rules.facts.record import Ruling
     from bot.rules.terms.parts import Terms
-    from storage.facts import AgendaItem, Body, Decision, Interest, ItemConflict, Meeting, Round
+    from storage.facts import AgendaItem, Body, Decision, ItemConflict, Meeting, Round
     from storage.transaction import Transaction
 
 
@@ -132,7 +132,7 @@ def interests_of(tx: Transaction, query: InterestsQuery) -> InterestsBrief | Non
 
 def interest_of(tx: Transaction, query: InterestQuery) -> Interest | None:
     """Return a declaration if it is the reader's own or they may see the whole register, and otherwise None."""
-    interest, reader = tx.interest(query.interest), query.act.person
+    interest, reader = tx.get(Interest, query.interest), query.act.person
     body = tx.body(interest.body) if interest else None
     if interest is None or body is None:
         return None

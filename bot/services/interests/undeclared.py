@@ -11,12 +11,13 @@ from bot.services.interests.matches import find_paid_contractors, list_readable,
 from bot.services.interests.representatives import find_representatives, list_deputies, select_in_roles
 from bot.services.people.on_decision import get_seat_holders
 from bot.services.people.recusals import find_interested
+from storage.facts import Interest
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Sequence
 
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import AgendaItem, Decision, Interest
+    from storage.facts import AgendaItem, Decision
     from storage.transaction import Transaction
 
 
@@ -46,7 +47,7 @@ def map_undeclared_on_items(
 
     `costed` has the IDs of the items that give a cost before they have a decision.
     """
-    register = tx.all_interests(meeting.body.id)
+    register = tx.all(Interest, body=meeting.body.id)
     if not (register or meeting.terms.contractors):
         return {}
     seated = [*meeting.holders.items(), *meeting.there.items()]

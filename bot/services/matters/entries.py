@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from bot.services.common.visibility import WITHHELD
+from storage.facts import Conflict, ItemConflict
 
 if TYPE_CHECKING:
     from bot.services.matters.interests import MatterInterest
@@ -33,6 +34,6 @@ def copy_fields(tx: Transaction, interest: MatterInterest, *, is_confidential: b
 
 
 def _is_declared_in_confidence(tx: Transaction, interest: MatterInterest) -> bool:
-    on_decision, on_item = tx.conflict(interest.id), tx.item_conflict(interest.id)
+    on_decision, on_item = tx.get(Conflict, interest.id), tx.get(ItemConflict, interest.id)
     occasion = tx.decision(on_decision.decision) if on_decision else tx.item(on_item.item) if on_item else None
     return occasion is not None and occasion.confidential is not None

@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from storage.facts import Conflict, InError
+from storage.facts import Conflict, InError, ItemConflict
 
 if TYPE_CHECKING:
     from datetime import datetime
 
     from bot.rules.facts.record import Ruling
-    from storage.facts import ItemConflict, MatterRuling
+    from storage.facts import MatterRuling
     from storage.transaction import Transaction
 
 
@@ -99,7 +99,7 @@ def list_entries(tx: Transaction, matter: str, interest: str) -> list[Conflict |
 
 
 def find_entry(tx: Transaction, entry_id: str) -> Conflict | ItemConflict | None:
-    return tx.conflict(entry_id) or tx.item_conflict(entry_id)
+    return tx.get(Conflict, entry_id) or tx.get(ItemConflict, entry_id)
 
 
 def awaits_answer(entry: Conflict | ItemConflict) -> bool:

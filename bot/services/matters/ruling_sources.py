@@ -5,12 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, TypeAlias, TypeVar
 
 from bot.services.matters.interests import MatterInterest, get_interest_id
-from storage.facts import Conflict, InError, ItemConflict
+from storage.facts import Conflict, InError, ItemConflict, MatterRuling
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from storage.facts import MatterRuling
     from storage.transaction import Transaction
 
 Ruled: TypeAlias = MatterInterest | Conflict | ItemConflict
@@ -21,7 +20,7 @@ def find_source(tx: Transaction, entry: Ruled, matter: str = "") -> MatterRuling
     """Return the stored ruling that an entry repeats. One on `matter` comes before one on a heading or a part."""
     if entry.ruling is None:
         return None
-    rulings = tx.interest_rulings(entry.id if isinstance(entry, MatterInterest) else get_interest_id(entry))
+    rulings = tx.all(MatterRuling, interest=entry.id if isinstance(entry, MatterInterest) else get_interest_id(entry))
     alike = [row for row in rulings if (row.ruling, row.ruled_by) == (entry.ruling, entry.ruled_by)]
     return next(reversed([row for row in alike if row.matter == matter] or alike), None)
 

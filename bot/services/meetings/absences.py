@@ -324,7 +324,7 @@ def build_absence(tx: Transaction, body: Body, member: str, span: Span, meetings
 def store_absence(tx: Transaction, absence: Absence) -> None:
     """Store an absence, pass on the rulings that wait for the member, and warn those whose proposals must wait."""
     tx.lock_mandates(absence.body)
-    tx.add_absence(absence)
+    tx.add(absence)
     record_choice(tx, absence.body, absence.person, absence.id, CoverAnswer.AWAY)
     facts = {"absence": absence.id, "given_by": absence.person, **describe_period(absence)}
     tx.log(absence.body, "slack:absence:stored", facts)

@@ -40,7 +40,7 @@ from bot.services.people.confidence import is_item_hidden
 from bot.services.people.meeting_hours import is_agenda_past
 from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.sitting_changes import change
-from storage.facts import Act, Consent, ItemKind
+from storage.facts import Act, Agreement, Consent, ItemKind
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -349,7 +349,9 @@ def _check_removable(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -
         return not_met(meeting.terms, "item-required", "meeting")
     if (finding := check_carried_over(tx, meeting.terms, item)) is not None:
         return finding
-    agreed_at = [agreement.at for agreement in tx.agreements(item.meeting) if agreement.about is Consent.AGENDA]
+    agreed_at = [
+        agreement.at for agreement in tx.all(Agreement, meeting=item.meeting) if agreement.about is Consent.AGENDA
+    ]
     is_own_and_unagreed = item.proposed_by == tx.act.person and all(at <= item.proposed_at for at in agreed_at)
     needs_setter = bool(agreed_at) if is_listed(item) else not is_own_and_unagreed
     needs_setter = needs_setter and not is_agenda_past(meeting.meeting, meeting.sitting, tx.now())

@@ -24,7 +24,7 @@ from bot.services.people.chairs_deputy import list_agreeing_seats
 from bot.services.people.meeting_hours import is_agenda_past
 from bot.services.people.meeting_messages import post_agenda, tell_at
 from bot.services.people.meeting_refusals import refuse_at
-from storage.facts import Act
+from storage.facts import Act, Agreement
 from storage.message_keys import make_key, name_agenda
 from storage.queries.inbox import service_result
 
@@ -91,7 +91,7 @@ def is_with_others(tx: Transaction, query: MeetingQuery) -> bool:
     changed_at = find_last_change(tx, meeting)
     moments = {
         *map(get_change_time, tx.items(query.meeting)),
-        *(agreement.at for agreement in tx.agreements(query.meeting)),
+        *(agreement.at for agreement in tx.all(Agreement, meeting=query.meeting)),
     }
     return any(
         tx.posted_at(make_key("agenda-asked", name_agenda(query.meeting, moment), person)) is not None

@@ -20,7 +20,7 @@ from bot.services.people.at_meeting import load_meeting
 from bot.services.people.chairs_deputy import find_excused_officers, list_agreeing_seats
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_messages import tell_at
-from storage.facts import Appointment, Consent, PlaceKind, SittingState
+from storage.facts import Agreement, Appointment, Consent, PlaceKind, SittingState
 from storage.message_keys import make_key, name_agenda
 from storage.transaction import Transaction
 
@@ -65,7 +65,7 @@ def _ask_about_agenda(tx: Transaction, meeting: MeetingFacts, already_asked: set
     missing, late = agenda_waits_for(tx, meeting), [item for item in proposed(tx, meeting) if item.late]
     must_confirm = not missing and bool(sets_agenda(meeting.terms))
     changed_at = max(map(get_change_time, tx.items(meeting.meeting.id)))
-    agreed_at = [row.at for row in tx.agreements(meeting.meeting.id) if row.about is Consent.AGENDA]
+    agreed_at = [row.at for row in tx.all(Agreement, meeting=meeting.meeting.id) if row.about is Consent.AGENDA]
     asked_at = max([changed_at, *agreed_at]) if must_confirm else changed_at
     excused = set(map(meeting.in_post.get, find_excused_officers(tx, meeting)))
     for person in setters(tx, meeting):

@@ -104,7 +104,7 @@ def arranged(tx: Transaction, house: MeetingFacts, seat: str) -> Absent:
         accepted=bool(accepted),
         mandates=tuple(live),
         proxy=any(mandate.kind is MandateKind.PROXY and mandate not in unusable for mandate in live),
-        view=any(view.seat == seat for view in tx.views_shared(house.meeting.id)),
+        view=any(view.seat == seat for view in tx.all(ViewShared, meeting=house.meeting.id)),
         absent_holders=tuple(mandate.person for mandate in unusable),
         absent_deputies=excused,
         busy_deputies=() if live else _list_busy_deputies(tx, house, seat, cover),
@@ -290,7 +290,7 @@ def share_view(tx: Transaction, command: ShareView) -> ViewGiven | Refusal | Fie
         words=words,
         at=tx.now(),
     )
-    tx.add_view(view)
+    tx.add(view)
     data = {"meeting": meeting.meeting.id, "item": command.item, "of_seat": seat, "words": tx.text(words)}
     tx.log(meeting.body.id, "slack:meeting:view-shared", data)
     chair = find_expected_chair(tx, meeting)

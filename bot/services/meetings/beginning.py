@@ -153,7 +153,7 @@ def _record_chair(tx: Transaction, meeting: MeetingFacts, seat: str, item: str |
         at=after_votes(tx, meeting.meeting.id, tx.now()),
         item=item,
     )
-    tx.add_chairing(chairing)
+    tx.add(chairing)
 
 
 def _check_can_hand_over(tx: Transaction, meeting: MeetingFacts, command: Preside) -> Finding | None:

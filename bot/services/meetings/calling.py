@@ -279,7 +279,7 @@ def call_meeting(tx: Transaction, command: CallMeeting) -> MeetingCalled | Refus
     meeting = Meeting(
         team=body.team, id=tx.new_id(), body=body.id, kind=command.kind, held_at=chosen.instant, zone=terms.time_zone
     )
-    tx.add_meeting(meeting)
+    tx.add(meeting)
     announce_consent(tx, _give_notice(tx, meeting, now, command, consent))
     answer_with(tx, body, terms, meeting)
     grant_requests(tx, body, requests, meeting)
@@ -327,7 +327,7 @@ def preview_called_agenda(tx: Transaction, command: CallMeeting) -> AgendaCheck 
     meeting = Meeting(
         team=body.team, id=tx.new_id(), body=body.id, kind=command.kind, held_at=chosen.instant, zone=terms.time_zone
     )
-    tx.add_meeting(meeting)
+    tx.add(meeting)
     return _prepare_check(tx, meeting, command, **details)
 
 
@@ -358,7 +358,7 @@ def _enter_past_meeting(
     meeting = Meeting(
         team=body.team, id=tx.new_id(), body=body.id, kind=past.kind, held_at=past.held_at, zone=terms.time_zone
     )
-    tx.add_meeting(meeting)
+    tx.add(meeting)
     _record_outside_notice(tx, meeting, notice, command)
     held_at = meeting.held_at.isoformat()
     return MeetingCalled(meeting=meeting.id, body=body.id, kind=meeting.kind, held_at=held_at, is_past=True)

@@ -71,7 +71,7 @@ def end_uncovered_absence(
     lock_running_meeting(tx, body.id)
     meetings = lock_meetings_ahead(tx, body.id)
     tx.lock_mandates(body.id)
-    if (absence := tx.absence(command.report)) is None:
+    if (absence := tx.get(Absence, command.report)) is None:
         _withdraw_apologies(tx, meetings, command.meetings, ())
         settle_cover(tx, body.id)
         mark_report_ended(tx, body, member, command.report)

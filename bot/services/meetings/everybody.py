@@ -57,7 +57,7 @@ def nobody_declares(tx: Transaction, command: NobodyDeclares) -> NobodyDeclared 
         fact = NothingDeclared(
             team=tx.team, id=tx.new_id(), meeting=meeting.meeting.id, seat=seat, person=meeting.there[seat], at=tx.now()
         )
-        tx.add_nothing_declared(fact)
+        tx.add(fact)
     tx.log(meeting.body.id, "slack:meeting:nobody-declares", {"meeting": meeting.meeting.id, "of_seats": silent})
     item = declarations_item(tx, meeting)
     if item is not None and item.id == meeting.sitting.item:

@@ -43,7 +43,7 @@ def resolve_consensus(
         return refuse_at(tx, "vote-closing", finding, meeting)
     person, now = tx.act.person, tx.now()
     seat = next((seat for seat, present in meeting.there.items() if present == person), "")
-    tx.add_step(Step(team=decision.team, decision=decision.id, kind=StepKind.AGREED, seat=seat, person=person, at=now))
+    tx.add(Step(team=decision.team, decision=decision.id, kind=StepKind.AGREED, seat=seat, person=person, at=now))
     tx.log(decision.body, "slack:hands:agreed", {"meeting": item.meeting, "item": item.id}, decision=decision.id)
     closed = close_now(tx, meeting, decision, item, now)
     return HandsRecorded(decision=decision.id, ref=decision.ref, votes=0, not_voting=(), result=closed.result.value)

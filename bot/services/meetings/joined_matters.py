@@ -21,6 +21,7 @@ from bot.services.people.at_meeting import load_meeting
 from bot.services.record.outcomes import list_motions
 from bot.services.record.restored import was_restored_since
 from storage.facts import Conflict, InError, ItemKind, ItemState
+from storage.facts.matter_questions import MatterQuestion
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -179,7 +180,7 @@ def _has_new_business(item: AgendaItem, contents: _Contents, joins: Sequence[Joi
 
 def _has_response(tx: Transaction, item: AgendaItem, contents: _Contents, since: datetime) -> bool:
     """Return whether someone has reviewed the link, handed over the chair, or asked to withdraw an interest."""
-    questions = (question for row in contents.rows for question in tx.matter_questions(item.body, row.id))
+    questions = (question for row in contents.rows for question in tx.all(MatterQuestion, body=item.body, later=row.id))
     hand_overs = (row for row in tx.chairings(item.meeting) if row.item == item.id and row.at >= since)
     return (
         any(question.answered_at and question.answered_at >= since for question in questions)

@@ -32,7 +32,7 @@ from bot.services.people.short_notice import map_members, read_short_notice
 from bot.services.people.sitting_changes import change
 from bot.services.record.outdated_notices import name_next_meeting
 from bot.services.record.ratification_meetings import has_answered
-from storage.facts import Act
+from storage.facts import Act, Meeting
 from storage.facts.around_meetings import Moving
 from storage.queries.inbox import service_result
 
@@ -40,7 +40,7 @@ if TYPE_CHECKING:
     from datetime import date, datetime
 
     from bot.rules.terms.parts import Terms
-    from storage.facts import Body, Meeting
+    from storage.facts import Body
     from storage.transaction import Transaction
 
 
@@ -271,9 +271,9 @@ def _apply_move(  # noqa: PLR0917 - the fields of one form
         reason=reason,
         at=tx.now(),
     )
-    tx.move_meeting(meeting.meeting.id, held_at)
+    tx.update(Meeting, meeting.meeting.id, held_at=held_at)
     tx.redate_messages(meeting.meeting.id, held_at)
-    tx.add_moving(moved)
+    tx.add(moved)
     meeting = change(
         tx, meeting, called_by=tx.act.person, called_at=notice_at, place=place, consent=meeting.sitting.consent
     )

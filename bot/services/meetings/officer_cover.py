@@ -142,7 +142,7 @@ def _send_apologies(tx: Transaction, meeting: MeetingFacts, seat: str, member: s
 
 def end_cover_as_officer(tx: Transaction, command: EndCoverAsOfficer) -> MandateEnded | Refusal | FieldErrors:
     """End someone else's cover, or remove their named deputy. Votes already cast stand, including by proxy."""
-    cover = tx.mandate(command.cover) or tx.nomination(command.cover)
+    cover = tx.mandate(command.cover) or tx.get(Nomination, command.cover)
     body = tx.body(cover.body) if cover else None
     if cover is None or body is None:
         return refuse_unknown("no-such-offer")
@@ -209,7 +209,7 @@ def _list_single_votes(tx: Transaction, mandate: Mandate) -> dict[str | None, No
 
 def _end_nomination(tx: Transaction, body: Body, nomination: Nomination) -> Finding | None:
     decision, terms = tx.lock_decision(nomination.decision or "", exclusive=True), tx.terms(body.terms)
-    nomination = tx.nomination(nomination.id) or nomination
+    nomination = tx.get(Nomination, nomination.id) or nomination
     if decision is None or nomination.state not in LIVE_OFFER_STATES or check_timing("ballot", decision, tx.now()):
         return not_met(terms, "cover-over", "alternates")
     if _has_vote(tx, decision):

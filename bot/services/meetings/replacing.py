@@ -21,6 +21,7 @@ from bot.services.record.replaceable import build_question, is_waiting, list_ans
 from bot.services.record.similar_matters import find_occasion
 from bot.services.record.ties import needs_casting_vote
 from storage.facts import DecisionState
+from storage.facts.matter_questions import MatterQuestion
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -97,7 +98,9 @@ def ask_if_replacing(
 
 def find_returning_motion(tx: Transaction, item: AgendaItem) -> Decision | None:
     """Return the only referred motion on an item's matter, or on one that no one has yet said is a different matter."""
-    doubts = (row for row in tx.matter_questions(item.body, item.id) if not row.denied and row.same is None)
+    doubts = (
+        row for row in tx.all(MatterQuestion, body=item.body, later=item.id) if not row.denied and row.same is None
+    )
     similar = filter(None, (find_occasion(tx, doubt.earlier) for doubt in doubts))
     matters = {item.matter, *(occasion.matter for occasion in similar)}
     referrals = [referral for matter in matters for referral in list_referrals(tx, matter)]

@@ -116,7 +116,9 @@ def _cancel_meeting(tx: Transaction, meeting: MeetingFacts, required: tuple[str,
 
 def agreed_to_stand_down(tx: Transaction, house: MeetingFacts) -> frozenset[str]:
     """Return the seats whose holders have agreed to cancel the meeting since it was last moved."""
-    agreements = [agreement for agreement in tx.agreements(house.meeting.id) if agreement.about is Consent.STAND_DOWN]
+    agreements = [
+        agreement for agreement in tx.all(Agreement, meeting=house.meeting.id) if agreement.about is Consent.STAND_DOWN
+    ]
     moved_at = max((move.at for move in tx.movings(house.meeting.id)), default=None) if agreements else None
     agreements = [agreement for agreement in agreements if moved_at is None or agreement.at > moved_at]
     return frozenset(seat for agreement in agreements for seat in (agreement.seat, *house.seats_of(agreement.person)))
@@ -132,5 +134,5 @@ def _record_agreement(tx: Transaction, meeting: MeetingFacts, seat: str, now: da
         person=tx.act.person,
         at=now,
     )
-    tx.add_agreement(fact)
+    tx.add(fact)
     tx.log(meeting.body.id, "slack:meeting:stand-down-agreed", {"meeting": meeting.meeting.id, "seat": seat})

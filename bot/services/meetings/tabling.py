@@ -85,7 +85,7 @@ from bot.services.record.roll import MeetingRoll, take_roll
 from bot.services.record.ties import check_no_waiting_tie
 from bot.services.votes.calling import start_as_vote_if_contested
 from bot.services.votes.show_of_hands import allows_show_of_hands
-from storage.facts import Act, ItemKind, ItemState, Tabled
+from storage.facts import Act, ItemKind, ItemState, Sitting, Tabled
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -487,7 +487,7 @@ def _put(
         covers=item.motion_covers,
         covers_chosen=form.covers is not None or None,
     )
-    tx.add_tabled(tabled)
+    tx.add(tabled)
     if decision.again_of:  # Any sooner, the item would have no motion, and could be taken off as finished business.
         update_agendas(tx, decision.body)
     tx.update_item(item.id, progress="", motion_text=None, motion_cost=None, motion_covers=item.motion_covers)
@@ -500,7 +500,7 @@ def _put(
     if item.heading:
         apply_to_item(tx, item, announce=False)
     apply_to_decision(tx, decision)
-    tx.update_sitting(house.meeting.id, item=item.id)
+    tx.update(Sitting, house.meeting.id, item=item.id)
     if not (agreed or form.is_uncounted or was_entered_late(house.meeting, decision)):
         suggest_on(tx, decision, now)
     if form.is_in_slack and not (agreed or was_entered_late(house.meeting, decision)):

@@ -44,7 +44,7 @@ def change_venue(tx: Transaction, meeting: MeetingFacts, place: str, reason: str
         team=tx.team, id=tx.new_id(), meeting=ident, was=held_at, held=held_at, moved_by=tx.act.person, reason=reason,
         at=now,
     )  # fmt: skip
-    tx.add_moving(fact)
+    tx.add(fact)
     data = {"meeting": ident, "place": tx.text(place), "reason": tx.text(reason) if reason else None}
     tx.log(meeting.body.id, "slack:meeting:venue-changed", data)
     is_announced = dispersed(meeting.terms, meeting.meeting, now) is None

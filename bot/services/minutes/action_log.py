@@ -91,14 +91,14 @@ def read_action_log(tx: Transaction, query: ActionsQuery) -> ActionLog:
 
 def find_kept_action(tx: Transaction, query: ItemQuery) -> ActionPoint | None:
     """Return an action that the reader may change, or None."""
-    action = tx.action(query.about)
+    action = tx.get(ActionPoint, query.about)
     meeting = load_meeting(tx, action.meeting, lock=False) if action and action.removed_at is None else None
     return action if action and meeting and can_keep(tx, meeting, action, query.act.person) else None
 
 
 def is_draft_left_alone(tx: Transaction, query: ItemQuery) -> bool:
     """Return whether changing an action leaves its meeting's draft alone, because a later meeting has started."""
-    action = tx.action(query.about)
+    action = tx.get(ActionPoint, query.about)
     meeting = tx.meeting(action.meeting) if action else None
     return action is not None and meeting is not None and has_moved_on(tx, action, meeting)
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import partial
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
@@ -142,7 +143,7 @@ def add_action(
     if isinstance(action, FieldErrors):
         return action
 
-    tx.add_action(action)
+    tx.add(action)
     _log_entry(tx, ENTERED, action)
     return ActionAdded(
         action=action.id,
@@ -168,7 +169,7 @@ def change_action(
         return ActionsChanged()
 
     fields = {name: getattr(action, name) for name in ("words", "owner", "due", "position")}
-    tx.update_action(action.id, changed_at=tx.now(), **fields)
+    tx.update(ActionPoint, action.id, changed_at=tx.now(), **fields)
     _log_entry(tx, CHANGED, action)
     is_reassigned = action.owner != before.owner
     if is_reassigned:
@@ -188,7 +189,7 @@ def remove_action(
     if isinstance(loaded, Refusal):
         return loaded
     action, meeting = loaded
-    tx.update_action(action.id, removed_at=tx.now())
+    tx.update(ActionPoint, action.id, removed_at=tx.now())
     tx.log(action.body, REMOVED, {"action": action.id, "keeps_number": is_number_fixed(tx, action)})
     _update_message(tx, meeting, action, ended="removed")
     changes = [(action, replace(action, removed_at=tx.now()))]
@@ -228,7 +229,7 @@ def reopen_action(
 
 def tick_actions(tx: Transaction, command: TickActions, redrafter: Redrafter | None = None) -> ActionsChanged | Refusal:
     """Close earlier actions at a meeting. Any that someone has since ticked, unticked or removed are skipped."""
-    listed = filter(None, map(tx.action, (*command.closed, *command.reopened)))
+    listed = filter(None, map(partial(tx.get, ActionPoint), (*command.closed, *command.reopened)))
     earlier = filter(None, map(tx.meeting, {action.meeting for action in listed}))
     for held in sorted(earlier, key=lambda held: (held.held_at, held.id)):  # An action's lock is its meeting's.
         tx.lock_meeting(held.id)
@@ -261,9 +262,9 @@ def _check_keeper(tx: Transaction, meeting: MeetingFacts, action: ActionPoint, p
 
 
 def _load_action(tx: Transaction, action_id: str) -> tuple[ActionPoint, MeetingFacts] | Refusal:
-    action = tx.action(action_id)
+    action = tx.get(ActionPoint, action_id)
     meeting = load_meeting(tx, action.meeting) if action else None
-    action = tx.action(action_id)  # It may have changed before the lock was taken.
+    action = tx.get(ActionPoint, action_id)  # It may have changed before the lock was taken.
     if action is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
     if action.removed_at is not None:

@@ -133,7 +133,7 @@ def _find_copy_duty(meeting: MeetingFacts) -> DutyForm | None:
 
 
 def _list_recipients(tx: Transaction, meeting: MeetingFacts, office: str) -> tuple[Recipient, ...]:
-    copies = {copy.recipient: copy for copy in tx.copies(meeting.meeting.id)}
+    copies = {copy.recipient: copy for copy in tx.all(MinutesCopy, meeting=meeting.meeting.id)}
     inside = [(person, person, "", "") for person in tx.officers(meeting.body.id, office)]
     outside = [
         (contact.id, "", contact.name, contact.email)
@@ -206,7 +206,7 @@ def keep_copy(tx: Transaction, house: MeetingFacts, one: Recipient, way: CopyWay
     copy = MinutesCopy(
         team=tx.team, id=tx.new_id(), meeting=house.meeting.id, recipient=one.key, way=way, copied_by=by, at=tx.now()
     )
-    tx.add_copy(copy)
+    tx.add(copy)
     data = {"meeting": house.meeting.id, "way": way.value, "recipient": tx.text(_format_recipient(one))}
     tx.log(house.body.id, "slack:minutes:copied", data)
 

@@ -25,6 +25,7 @@ from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, amend_time
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.record.approved_drafts import refresh_approval_requests
 from storage.facts import Act, Correction, MinutesState, SittingState
+from storage.facts.issued import Issued
 from storage.facts.record_corrections import CorrectionState
 from storage.message_keys import make_key
 from storage.queries.inbox import service_result
@@ -34,7 +35,6 @@ if TYPE_CHECKING:
 
     from bot.services.minutes.stored import StoreCopies
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts.issued import Issued
     from storage.transaction import Transaction
 
 WORDS_LIMIT = 1500
@@ -323,7 +323,7 @@ def _keep(
     author: str = "",
 ) -> str:
     correction_id = tx.new_id()
-    tx.add_correction(
+    tx.add(
         Correction(
             team=house.meeting.team,
             id=correction_id,
@@ -387,7 +387,7 @@ def _list_issued_files(tx: Transaction, meeting: MeetingFacts) -> dict[str, list
     """Return the files of these minutes that were issued, by person, for people who may still read them."""
     day = meeting.meeting.held_at.astimezone(ZoneInfo(meeting.terms.time_zone)).date().isoformat()
     by_person: dict[str, list[Issued]] = {}
-    for file in tx.issued(meeting.body.id, "minutes", day):
+    for file in tx.all(Issued, body=meeting.body.id, document="minutes", about=day):
         if file.person:
             by_person.setdefault(file.person, []).append(file)
     return {

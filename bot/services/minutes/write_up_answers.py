@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
@@ -40,14 +41,14 @@ def answer_write_up(
 
     Minutes that were amended after their approval was recorded are confirmed only if it lists that amendment too.
     """
-    first = next(filter(None, map(tx.meeting_entry, command.decisions)), None)
+    first = next(filter(None, map(partial(tx.get, MeetingEntry), command.decisions)), None)
     meeting = load_meeting(tx, first.meeting) if first else None
     if meeting is None:
         result, tabled = answer_entries(tx, command), tx.tabled(command.decisions[0]) if command.decisions else None
         if tabled is not None and isinstance(result, EntriesAnswered):
             _follow_answers(tx, tabled.meeting, store_copies, is_correct=command.is_correct)
         return result
-    listed = [entry for entry in tx.meeting_entries(meeting.meeting.id) if entry.id in command.decisions]
+    listed = [entry for entry in tx.all(MeetingEntry, meeting=meeting.meeting.id) if entry.id in command.decisions]
     entries = [entry for entry in listed if _can_answer(tx, meeting, entry, is_correct=command.is_correct)]
     motions = [motion for motion in _list_own_motions(tx, meeting) if motion.decision.id in command.decisions]
     if not entries and not motions:
@@ -87,7 +88,7 @@ def settle_nominated(
     waiting = [row for row in list_entries(tx, meeting.meeting) if row.nominee == nominee and is_waiting(tx, row)]
     for entry in waiting:
         if is_confirmed:
-            tx.clear_entry_nominee(entry.id)
+            tx.update(MeetingEntry, entry.id, nominee=None)
             release_entry(tx, meeting, replace(entry, nominee=None), store_copies)
         else:
             void_entry(tx, meeting, entry)

@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 from bot.services.people.at_meeting import named_for
 from bot.services.people.stays import find_attenders
 from storage.facts import SittingState
+from storage.facts.around_meetings import ViewShared
 
 if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts.around_meetings import ViewShared
     from storage.transaction import Transaction
 
 
@@ -37,7 +37,7 @@ def absent_partners(tx: Transaction, house: MeetingFacts) -> tuple[AbsentPartner
     there = set(house.there)
     if house.sitting.state is SittingState.CLOSED:
         there |= {seat for seat, _ in find_attenders(tx, house.meeting.id)}
-    views = tx.views_shared(house.meeting.id)
+    views = tx.all(ViewShared, meeting=house.meeting.id)
     partners = []
     for organisation in house.terms.organisations:
         seats = {seat.id for seat in house.terms.seats if seat.votes and organisation in seat.organisations}

@@ -21,7 +21,7 @@ from bot.services.people.proxy_items import (
     match_to_agenda,
 )
 from storage.facts import MandateKind, OfferState
-from storage.facts.acting import ASSUMED, FREE, NO_VOTE
+from storage.facts.acting import ASSUMED, FREE, NO_VOTE, ProxyInstruction
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping
@@ -29,7 +29,6 @@ if TYPE_CHECKING:
 
     from bot.services.matters.headings import Scope
     from storage.facts import AgendaItem, LodgedProxy, Mandate, Meeting
-    from storage.facts.acting import ProxyInstruction
     from storage.transaction import Transaction
 
 REST = ""
@@ -200,7 +199,7 @@ def read_choice(answer: str | None) -> Choice | None:
 
 def load_instructions(tx: Transaction, mandate: Mandate, meeting: str) -> Instructions:
     """Return the instructions of the member who gave a proxy, under whichever of their proxies they were lodged."""
-    own = (row for row in tx.proxy_instructions(meeting) if row.person == mandate.given_by)
+    own = (row for row in tx.all(ProxyInstruction, meeting=meeting) if row.person == mandate.given_by)
     rows = [_carry(row, mandate) for row in own if row.mandate == mandate.id or _outlasts_proxy(tx, row)]
     agenda = {item.id: item for item in tx.items(meeting)} if rows else {}
     if mandate.id in _find_withdrawn(rows):
@@ -237,7 +236,7 @@ def list_general_proxies(tx: Transaction, meeting: Meeting) -> list[Mandate]:
         if mandate.instruction and _has_kept_votes(mandate)
         if mandate.presumed or mandate.given_at <= meeting.held_at
     ]
-    withdrawn = _find_withdrawn(tx.proxy_instructions(meeting.id) if given else ())
+    withdrawn = _find_withdrawn(tx.all(ProxyInstruction, meeting=meeting.id) if given else ())
     return [mandate for mandate in given if mandate.id not in withdrawn]
 
 
@@ -254,7 +253,9 @@ def add_unheld(
     It has the ID of the proxy under which the votes were last lodged, and casts nothing on other business.
     """
     cover = list(cover)
-    lodged = filter(None, map(tx.mandate, dict.fromkeys(row.mandate for row in tx.proxy_instructions(meeting.id))))
+    lodged = filter(
+        None, map(tx.mandate, dict.fromkeys(row.mandate for row in tx.all(ProxyInstruction, meeting=meeting.id)))
+    )
     latest = {m.given_by: m for m in (*list_general_proxies(tx, meeting), *lodged) if _has_kept_votes(m)}
     held = {mandate.given_by for mandate in cover if mandate.kind is MandateKind.PROXY}
     for member, mandate in latest.items():
@@ -303,7 +304,7 @@ def has_lodged_votes(tx: Transaction, mandate: Mandate) -> bool:
 
 def map_instructions(tx: Transaction, meeting: str) -> dict[str, Instructions]:
     """Return each member's latest instructions for a meeting, even if their proxy has ended."""
-    latest = {row.person: row.mandate for row in tx.proxy_instructions(meeting)}
+    latest = {row.person: row.mandate for row in tx.all(ProxyInstruction, meeting=meeting)}
     mandates = filter(None, map(tx.mandate, latest.values()))
     return {mandate.given_by: load_instructions(tx, mandate, meeting) for mandate in mandates}
 

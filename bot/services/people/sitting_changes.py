@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.people.at_meeting import after_votes
 from bot.services.people.meeting_facts import MeetingFacts
-from storage.facts import Presence, PresenceState
+from storage.facts import Presence, PresenceState, Sitting
 
 if TYPE_CHECKING:
     from storage.transaction import Transaction
@@ -18,9 +18,9 @@ def change(tx: Transaction, house: MeetingFacts, **changes: object) -> MeetingFa
     """Store changes to a meeting's `Sitting`, creating the row if necessary, and return the updated facts."""
     sitting = replace(house.sitting, **changes)  # type: ignore[arg-type]  # names and values are those of Sitting
     if house.stored:
-        tx.update_sitting(house.meeting.id, **changes)
+        tx.update(Sitting, house.meeting.id, **changes)
     else:
-        tx.add_sitting(sitting)
+        tx.add(sitting)
     return replace(house, sitting=sitting, stored=True)
 
 
@@ -38,7 +38,7 @@ def store_presence(
         recorded_by=tx.act.person,
         at=after_votes(tx, meeting.meeting.id, now),
     )
-    tx.add_presence(fact)
+    tx.add(fact)
     is_outside_slack = not seat and tx.person(person) is None
     who = {"guest": tx.text(person)} if is_outside_slack else {"person": person}
     data = {"meeting": meeting.meeting.id, "of_seat": seat, "state": state.value, **who}

@@ -23,7 +23,7 @@ from bot.services.petitions.meeting_requests import weigh_meeting
 from bot.services.petitions.stopping import weigh_stop
 from bot.services.votes.petitions import back, enough, show, told_of
 from storage.facts import Act, DecisionState
-from storage.facts.petitions import Wanted
+from storage.facts.petitions import Petition, Wanted
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -32,7 +32,6 @@ if TYPE_CHECKING:
 
     from bot.rules.facts.findings import Refusal
     from storage.facts import Body
-    from storage.facts.petitions import Petition
     from storage.transaction import Transaction
 
 
@@ -46,7 +45,7 @@ def weigh_vote(tx: Transaction, body: Body, petition: Petition) -> None:
     opened = _try_open(tx, _postpone_deadline(tx, body, form, petition.asked_at))
     now, became = tx.now(), "" if opened is None else opened.decision
     done = replace(petition, enough_at=now, answered_at=now, became=became)
-    tx.update_petition(done.id, enough_at=now, answered_at=now, became=became)
+    tx.update(Petition, done.id, enough_at=now, answered_at=now, became=became)
     tx.log(body.id, "slack:petition:answered", {"petition": done.id, "decision": became}, decision=became or None)
     ref = "" if opened is None else opened.ref
     show(tx, body, done, ref=ref)
@@ -103,10 +102,10 @@ _EVALUATORS: Mapping[Wanted, Callable[[Transaction, Body, Petition], None]] = {
 
 def join(tx: Transaction, command: Join) -> Joined | Refusal:
     """Add the acting member's support to a petition, and carry it out if it now has enough."""
-    petition = tx.petition(command.petition)
+    petition = tx.get(Petition, command.petition)
     decision = tx.lock_decision(petition.decision, exclusive=True) if petition and petition.decision else None
     body = tx.lock_body(petition.body) if petition else None
-    petition = tx.petition(command.petition)
+    petition = tx.get(Petition, command.petition)
     if petition is None or body is None:
         return refuse_unknown("no-such-offer")
     terms = tx.terms(body.terms)

@@ -26,7 +26,7 @@ from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import seated_under
 from bot.services.votes.petitions import asking, back, begin_petition, enough, show, told_of, vacant_in
 from storage.facts import Act
-from storage.facts.petitions import Wanted
+from storage.facts.petitions import Petition, Wanted
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -34,7 +34,6 @@ if TYPE_CHECKING:
 
     from bot.rules.terms.parts import Terms
     from storage.facts import Body, Meeting
-    from storage.facts.petitions import Petition
     from storage.transaction import Transaction
 
 ORDINARY = "ordinary"
@@ -126,7 +125,7 @@ def weigh_meeting(tx: Transaction, body: Body, petition: Petition) -> None:
         show(tx, body, petition, **_describe_deadline(terms, petition))
         return
     petition = replace(petition, enough_at=tx.now())
-    tx.update_petition(petition.id, enough_at=petition.enough_at)
+    tx.update(Petition, petition.id, enough_at=petition.enough_at)
     tx.log(body.id, "slack:petition:enough", {"petition": petition.id, "count": len(asking(tx, petition))})
     _notify_callers(tx, body, terms, petition, **_describe_deadline(terms, petition))
 
@@ -183,7 +182,7 @@ def asked_for(tx: Transaction, body: Body, terms: Terms) -> Asked | None:
 
 def wanted(tx: Transaction, query: WantedQuery) -> tuple[Petition, str] | None:
     """Return a meeting petition that has enough support and is unanswered, with the kind of meeting, or None."""
-    petition = tx.petition(query.petition)
+    petition = tx.get(Petition, query.petition)
     body = tx.body(petition.body) if petition else None
     on_request = tx.terms(body.terms).meetings.on_request if body else None
     if petition is None or on_request is None or petition.answered_at is not None or petition.enough_at is None:
@@ -198,7 +197,7 @@ def answer_with(tx: Transaction, body: Body, terms: Terms, meeting: Meeting) -> 
         return
     for petition in meetings_wanted(tx, body.id):
         done = replace(petition, answered_at=tx.now(), became=meeting.id)
-        tx.update_petition(petition.id, answered_at=done.answered_at, became=done.became)
+        tx.update(Petition, petition.id, answered_at=done.answered_at, became=done.became)
         tx.log(body.id, "slack:petition:answered", {"petition": petition.id, "meeting": meeting.id})
         _notify_callers(tx, body, terms, done, held_at=meeting.held_at.isoformat())
 

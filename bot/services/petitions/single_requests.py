@@ -81,7 +81,7 @@ def store_request(tx: Transaction, body: Body, title: str, form: Mapping[str, ob
         route=BY_MEETING,
         form=form,
     )
-    tx.add_proposal(request)
+    tx.add(request)
     tx.log(body.id, "slack:meeting:requested", {"proposal": request.id, "title": tx.text(title)})
     _send(tx, body, request, list_answerers(tx, body, request))
     _send_receipt(tx, body, request)
@@ -119,7 +119,7 @@ def _find_kind(tx: Transaction, body: Body, request: Proposal | None) -> str:
 
 def find_request(tx: Transaction, query: RequestQuery) -> Proposal | Finding:
     """Return a request that this person can answer now, or why they cannot."""
-    request = tx.proposal(query.proposal)
+    request = tx.get(Proposal, query.proposal)
     body = tx.body(request.body) if request else None
     if request is None or body is None or request.route != BY_MEETING:
         return refuse_unknown("no-such-offer").finding
@@ -131,7 +131,7 @@ def find_request(tx: Transaction, query: RequestQuery) -> Proposal | Finding:
 
 
 def decline_request(tx: Transaction, command: DeclineRequest) -> ProposalDeclined | FieldErrors | Refusal:
-    stored = tx.proposal(command.proposal)
+    stored = tx.get(Proposal, command.proposal)
     if stored is None or (body := tx.lock_body(stored.body)) is None:
         return refuse_unknown("no-such-offer")
     request = find_request(tx, RequestQuery(act=command.act, proposal=command.proposal))
@@ -146,10 +146,10 @@ def decline_request(tx: Transaction, command: DeclineRequest) -> ProposalDecline
 
 def withdraw_request(tx: Transaction, command: RequestQuery) -> ProposalDeclined | Refusal:
     """Let the sender take back a request that has not been answered."""
-    stored = tx.proposal(command.proposal)
+    stored = tx.get(Proposal, command.proposal)
     if stored is None or stored.route != BY_MEETING or (body := tx.lock_body(stored.body)) is None:
         return refuse_unknown("no-such-offer")
-    request = tx.proposal(command.proposal) or stored
+    request = tx.get(Proposal, command.proposal) or stored
     if (finding := check_can_withdraw(tx, body, request)) is not None:
         return refuse_in(tx, "meeting", finding, body=body.id)
     _answer(tx, body, request)

@@ -16,13 +16,12 @@ from bot.services.decisions.opening import take_back
 from bot.services.people.in_body import roles_in
 from bot.services.votes.petitions import asking, back, begin_petition, show, vacant_in
 from storage.facts import Act, DecisionState
-from storage.facts.petitions import Wanted
+from storage.facts.petitions import Petition, Wanted
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Refusal
     from storage.facts import Body, Decision
-    from storage.facts.petitions import Petition
     from storage.transaction import Transaction
 
 
@@ -73,7 +72,7 @@ def weigh_stop(tx: Transaction, body: Body, petition: Petition) -> None:
     held_at = _move_to_meeting(tx, body, decision)
     now = tx.now()
     done = replace(petition, enough_at=now, answered_at=now)
-    tx.update_petition(done.id, enough_at=now, answered_at=now)
+    tx.update(Petition, done.id, enough_at=now, answered_at=now)
     tx.log(body.id, "slack:petition:answered", {"petition": done.id}, decision=decision.id)
     show(tx, body, done, **held_at)
 

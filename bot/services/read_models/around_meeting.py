@@ -24,6 +24,7 @@ from bot.services.people.unconfirmed_alternates import disavowed, doubted, lates
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
 from storage.facts import Invitation, PresenceState, SittingState
+from storage.facts.around_meetings import ViewShared
 
 if TYPE_CHECKING:
     from datetime import date
@@ -32,7 +33,7 @@ if TYPE_CHECKING:
     from bot.services.people.absent_partners import AbsentPartner
     from bot.services.people.meeting_facts import MeetingFacts
     from storage.facts import Decision
-    from storage.facts.around_meetings import Moving, Sending, ViewShared
+    from storage.facts.around_meetings import Moving, Sending
     from storage.facts.matters import Marked
     from storage.transaction import Transaction
 
@@ -114,7 +115,7 @@ def load_details(tx: Transaction, meeting: MeetingFacts, then: MeetingFacts) -> 
         silent=silent_seats(tx, meeting) if is_open else (),
         undeclared=undeclared(tx, meeting) if meeting.sitting.state is SittingState.SITTING else (),
         nothing=list_nil_seats(tx, meeting),
-        views=tx.views_shared(meeting.meeting.id),
+        views=tx.all(ViewShared, meeting=meeting.meeting.id),
         invitations=tx.invitations(meeting.meeting.id),
         absent={seat: arranged(tx, meeting, seat) for seat in attendance.apologies if seat in meeting.holders},
         chair_covered=chair_is_covered(tx, meeting) if is_open else True,

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.services.people.confidence import can_read_in_confidence
 from bot.services.people.recusals import recusals_on
+from storage.facts.stating import Comment
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -28,7 +29,7 @@ class CommentBrief:
 
 def describe_comments(tx: Transaction, decision: Decision, reader: str) -> tuple[tuple[CommentBrief, ...], int]:
     """Return the comments that the reader may see, and how many there are. An empty `reader` means the channel."""
-    if not (comments := tx.comments(decision.id)):
+    if not (comments := tx.all(Comment, decision=decision.id)):
         return (), 0
     has_confidential = any(comment.is_confidential for comment in comments)
     reads_all = has_confidential and can_read_in_confidence(tx, decision, reader)

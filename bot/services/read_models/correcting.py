@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.services.corrections.applying import list_taken_order
@@ -32,6 +33,7 @@ from storage.facts.record_corrections import (
     InterestChange,
     ItemChange,
     ProxyChange,
+    RecordCorrection,
     RecordedChange,
     ResultChange,
     SupportChange,
@@ -45,7 +47,7 @@ if TYPE_CHECKING:
     from bot.services.people.meeting_facts import MeetingFacts
     from bot.services.read_models.meeting import MeetingBrief
     from storage.facts import Decision
-    from storage.facts.record_corrections import Change, Effect, Preview, RecordCorrection
+    from storage.facts.record_corrections import Change, Effect, Preview
     from storage.transaction import Transaction
 
 
@@ -78,7 +80,7 @@ def read_correcting(tx: Transaction, query: CorrectingQuery) -> MeetingBrief | N
     drafts = list_drafts(tx, query.meeting, reader) if may_correct else []
     stored = _describe_set(tx, meeting, waiting, waiting, hidden)
     is_asked = reader in (*stored.confirmers, *stored.preview.set_aside) or stored.is_ruler(reader)
-    named = filter(None, map(tx.record_correction, query.corrections))
+    named = filter(None, map(partial(tx.get, RecordCorrection), query.corrections))
     together = join_waiting(tx, query.meeting, drafts)
     drafted = _describe_set(tx, meeting, drafts, together, hidden)
     correcting = Correcting(

@@ -15,7 +15,7 @@ from bot.services.record.consensus_sought import at_consensus
 from bot.services.record.presence_denials import denials
 from bot.services.record.rules_input import load_facts
 from bot.services.votes.my_votes import MeantQuery, check_officer, meant_here
-from storage.facts import Decision
+from storage.facts import Decision, RecordedVote
 from storage.transaction import Transaction
 
 
@@ -50,6 +50,6 @@ def _check_roles(tx: Transaction, query: MeantQuery, decision: Decision) -> Find
 
 
 def _is_recorded_for(tx: Transaction, decision: Decision, person: str) -> bool:
-    has_vote = any(vote.decision == decision.id for vote in tx.recorded_for(person))
+    has_vote = any(vote.decision == decision.id for vote in tx.all(RecordedVote, person=person))
     has_objected = any(denial.person == person for denial in denials(tx, decision.id))
     return has_vote or has_objected or bool(counted_as(tx, load_facts(tx, decision), person))

@@ -116,7 +116,7 @@ class Replaced:
 
 def draft_brief(tx: Transaction, query: DraftQuery) -> DraftBrief | None:
     """Return a draft with what it still lacks, or None if it doesn't exist or the user has no part in it."""
-    draft = tx.draft(query.draft)
+    draft = tx.get(Draft, query.draft)
     if draft is None:
         return None
     terms, person = terms_of(draft), query.act.person
@@ -153,7 +153,7 @@ def draft_brief(tx: Transaction, query: DraftQuery) -> DraftBrief | None:
 
 def find_draft_to_approve(tx: Transaction, query: ApprovalQuery) -> Draft | Finding:
     """Return a submitted draft that the user may approve, or why they may not."""
-    draft = tx.draft(query.draft)
+    draft = tx.get(Draft, query.draft)
     if draft is None:
         return refuse_unknown("no-such-draft").finding
     terms = check_answerer(tx, draft, query.act.person, activates=True)
@@ -162,7 +162,7 @@ def find_draft_to_approve(tx: Transaction, query: ApprovalQuery) -> Draft | Find
 
 def find_draft_to_return(tx: Transaction, query: ApprovalQuery) -> Draft | Finding:
     """Return a submitted draft that the user may send back, or why they may not."""
-    draft = tx.draft(query.draft)
+    draft = tx.get(Draft, query.draft)
     if draft is None:
         return refuse_unknown("no-such-draft").finding
     terms = check_answerer(tx, draft, query.act.person, activates=False)
@@ -171,7 +171,7 @@ def find_draft_to_return(tx: Transaction, query: ApprovalQuery) -> Draft | Findi
 
 def find_replaced(tx: Transaction, query: DraftQuery) -> Replaced:
     """Return the terms in force, the interview behind them, and the people whose roles the draft removes."""
-    draft = tx.draft(query.draft)
+    draft = tx.get(Draft, query.draft)
     body = tx.body(draft.body) if draft and draft.body else None
     if draft is None or body is None:
         return Replaced()

@@ -31,6 +31,7 @@ from bot.services.record.unnamed_counts import COUNT_RECORDED, describe_count
 from bot.services.record.withdrawn_actions import WITHDRAWN
 from storage.facts import Act, DecisionState, StepKind
 from storage.facts.departures import map_reseated
+from storage.facts.stating import StoredCount
 from storage.proof.going_through import GoingThrough
 from storage.queries.audit import verify_chain
 
@@ -288,7 +289,7 @@ def _check_rescission(decision: Decision, openings: list[Mapping[str, Any]]) -> 
 
 
 def _check_counts(tx: Transaction, decision: Decision, logged: list[Mapping[str, Any]]) -> Iterator[str]:
-    stored = [describe_count(count) for count in tx.unnamed_counts(decision.id)]
+    stored = [describe_count(count) for count in tx.all(StoredCount, decision=decision.id)]
     if len(stored) != len(logged) or any(
         not row.items() <= data.items() for row, data in zip(stored, logged, strict=True)
     ):

@@ -16,6 +16,7 @@ from bot.services.minutes.stored import Source
 from bot.services.people.confidence import can_read_decision, is_item_hidden, privy
 from bot.services.people.covered_business import list_current_deputies
 from bot.services.read_models.minutes_editions import list_decisions, list_items
+from storage.facts.issued import Issued
 
 if TYPE_CHECKING:
     from bot.services.read_models.meeting import MeetingBrief
@@ -38,7 +39,7 @@ def find_issued_minutes(
     disputes = [item.disputed_at for item in whole.items if item.disputed_at]
     disputes += [put.disputed_at for item in whole.items for put in item.put if put.disputed_at]
     draft = approved = None
-    for file in tx.issued(whole.body.id, "minutes", day):
+    for file in tx.all(Issued, body=whole.body.id, document="minutes", about=day):
         # The file must report the disputes that the meeting knew of when it approved the minutes, and no others.
         if file.language != language or any((at <= file.at) != (at <= approved_at) for at in disputes):
             continue

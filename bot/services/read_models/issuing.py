@@ -91,7 +91,9 @@ def require_no_hold(tx: Transaction, query: HoldQuery) -> None:
 def issued_before(tx: Transaction, query: IssuedQuery) -> tuple[str, ...]:
     """Return the packed content of each distinct issued version, latest first, skipping any that was erased."""
     files = (
-        file for file in reversed(tx.issued(query.body, query.document, query.about)) if file.language == query.language
+        file
+        for file in reversed(tx.all(Issued, body=query.body, document=query.document, about=query.about))
+        if file.language == query.language
     )
     texts = (tx.text_of(tree) for tree in dict.fromkeys(file.tree for file in files))
     return tuple(text for text in texts if text is not None)
@@ -99,7 +101,10 @@ def issued_before(tx: Transaction, query: IssuedQuery) -> tuple[str, ...]:
 
 def was_issued(tx: Transaction, query: IssueFile) -> bool:
     """Return whether exactly this file has been logged before."""
-    return any(file.sha256 == query.sha256 for file in tx.issued(query.body, query.document, query.about))
+    return any(
+        file.sha256 == query.sha256
+        for file in tx.all(Issued, body=query.body, document=query.document, about=query.about)
+    )
 
 
 def keep_with(tx: Transaction, command: KeepWith) -> bool:
@@ -110,7 +115,9 @@ def keep_with(tx: Transaction, command: KeepWith) -> bool:
 def issue_file(tx: Transaction, command: IssueFile) -> FileIssued:
     """Record an issued file and add an audit event. Content that was issued before is stored only once."""
     before = [
-        file for file in tx.issued(command.body, command.document, command.about) if file.language == command.language
+        file
+        for file in tx.all(Issued, body=command.body, document=command.document, about=command.about)
+        if file.language == command.language
     ]
     trees = {file.tree: file.version for file in before}
     known = next((tree for tree in reversed(trees) if _is_same_tree(tx.text_of(tree), command.tree)), "")
@@ -118,9 +125,7 @@ def issue_file(tx: Transaction, command: IssueFile) -> FileIssued:
     version = trees[known] if known else 1 + max(trees.values(), default=0)
     facts = {name: getattr(command, name) for name in ("document", "about", "language", "form", "sha256", "person")}
 
-    tx.add_issued(
-        Issued(team=tx.team, id=tx.new_id(), body=command.body, version=version, tree=tree, at=tx.now(), **facts)
-    )
+    tx.add(Issued(team=tx.team, id=tx.new_id(), body=command.body, version=version, tree=tree, at=tx.now(), **facts))
     source = command.act.via if command.act.via in ("terminal", "site", "mail") else "slack"
     tx.log(command.body, f"{source}:paper:issued", {**facts, "version": version, "tree": tree})
     return FileIssued(version=version)

@@ -105,7 +105,7 @@ def keep_letterhead(tx: Transaction, command: KeepLetterhead) -> LetterheadKept 
     letterhead = Letterhead(
         team=tx.team, id=tx.new_id(), body=body.id, name=name, data=command.data, given_by=person, given_at=tx.now()
     )
-    tx.add_letterhead(letterhead)
+    tx.add(letterhead)
     tx.log(body.id, f"{source}:letterhead:given", {"letterhead": letterhead.id, "name": tx.text(name)})
     return LetterheadKept(body=body.id, shown=_queue_preview(tx, command.act, body, letterhead.id) if person else "")
 

@@ -22,7 +22,7 @@ from bot.services.record.draft_updates import DraftUpdate, list_draft_updates
 from bot.services.record.outcomes import list_motions
 from bot.services.record.presence_denials import find_latest_denials
 from bot.services.record.roll import list_mandates, take_roll
-from storage.facts import ItemState, MandateKind, PresenceState
+from storage.facts import ItemConflict, ItemState, MandateKind, PresenceState
 from storage.facts.around_meetings import Denies
 from storage.facts.record_corrections import CorrectionState, InterestChange
 
@@ -145,7 +145,7 @@ def _map_what_happened(tx: Transaction, meeting: Meeting) -> dict[tuple[str, str
     elsewhere: dict[tuple[str, str, str], str] = {}
     # A new draft is stored by the transaction that applies a correction, before that reaches the log.
     for data in (*(json.loads(event.bytes)["data"] for event in events), *tx.pending_data(meeting.body, kinds)):
-        entry = tx.item_conflict(data["conflict"]) if "conflict" in data else None
+        entry = tx.get(ItemConflict, data["conflict"]) if "conflict" in data else None
         if (item := tx.item(data.get("item", ""))) is not None and data["ruling"]:
             key = (item.matter, entry.declared_by if entry else data.get("person", ""), data["ruling"])
             is_recorded = "by" in data or "correction" in data

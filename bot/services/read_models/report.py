@@ -22,7 +22,7 @@ from bot.services.registers.decisions import decision_lines
 from bot.services.registers.financial_log import budgets_told
 from bot.services.registers.people import names_told
 from storage.facts import DecisionState
-from storage.facts.between import Asks
+from storage.facts.between import Asks, SentUp
 
 if TYPE_CHECKING:
     from datetime import date, datetime
@@ -32,7 +32,6 @@ if TYPE_CHECKING:
     from bot.services.registers.asked import Asked
     from bot.services.registers.decisions import DecisionLine
     from storage.facts import Body, Meeting
-    from storage.facts.between import SentUp
     from storage.transaction import Transaction
 
 LATELY = timedelta(days=92)
@@ -77,7 +76,7 @@ class ReportBrief:
 
 def reports(tx: Transaction, body: str) -> tuple[SentUp, ...]:
     """Return the reports that a body has sent to its parent, earliest first, leaving out reviews."""
-    sent = [entry for entry in tx.sent_up(body) if entry.asks is not Asks.REVIEW]
+    sent = [entry for entry in tx.all(SentUp, body=body) if entry.asks is not Asks.REVIEW]
     return tuple(sorted(sent, key=lambda entry: (entry.at, entry.id)))
 
 

@@ -15,6 +15,7 @@ from bot.services.record.disputes import is_disputed
 from bot.services.record.meeting_entries import is_waiting, list_entries
 from bot.services.record.outcomes import ended
 from storage.facts import MinutesState, StepKind
+from storage.facts.meeting_entries import MeetingEntry
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -110,7 +111,7 @@ def is_only_confirmed(tx: Transaction, before: StoredMinutes, after: StoredMinut
 
 
 def _was_confirmed(tx: Transaction, name: str, before: StoredMinutes) -> bool:
-    if (entry := tx.meeting_entry(name)) is not None:
+    if (entry := tx.get(MeetingEntry, name)) is not None:
         return entry.is_correct is True
     if (request := tx.sending(name)) is not None:
         answer = latest(tx.sendings(request.meeting)).get((request.seat, request.person))

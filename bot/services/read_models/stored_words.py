@@ -13,7 +13,11 @@ from bot.services.people.confidence import can_read_decision, is_item_hidden, ma
 from bot.services.petitions.single_requests import list_answerers
 from bot.services.record.matter_questions import describe_question
 from bot.services.record.similar_matters import Occasion, can_read, find_occasion, show_occasion
-from storage.facts import Act, Decision, ItemConflict, OutboxMessage
+from storage.facts import Act, ActionPoint, Decision, ItemConflict, OutboxMessage
+from storage.facts.matter_questions import MatterQuestion
+from storage.facts.matters import Marked
+from storage.facts.petitions import Petition
+from storage.facts.proposals import Proposal
 from storage.message_keys import get_subject
 from storage.transaction import Transaction
 
@@ -86,7 +90,7 @@ def _read_abstention(tx: Transaction, message: OutboxMessage, person: str) -> Da
 
 
 def _read_question(tx: Transaction, message: OutboxMessage, person: str) -> Data:
-    question = tx.matter_question(_get_text(message.data, "question"))
+    question = tx.get(MatterQuestion, _get_text(message.data, "question"))
     current = describe_question(tx, question, person) if question else {}
     if question is None or not current:
         return message.data
@@ -99,7 +103,7 @@ def _read_question(tx: Transaction, message: OutboxMessage, person: str) -> Data
 
 
 def _read_proposal(tx: Transaction, message: OutboxMessage, person: str) -> Data:
-    proposal, body = tx.proposal(_get_text(message.data, "proposal")), tx.body(message.body)
+    proposal, body = tx.get(Proposal, _get_text(message.data, "proposal")), tx.body(message.body)
     if proposal is None or body is None:
         return message.data
     vote = tx.decision(proposal.decision) if proposal.decision else None
@@ -115,7 +119,7 @@ def _read_proposal(tx: Transaction, message: OutboxMessage, person: str) -> Data
 
 
 def _read_petition(tx: Transaction, message: OutboxMessage, person: str) -> Data:
-    petition = tx.petition(_get_text(message.data, "petition"))
+    petition = tx.get(Petition, _get_text(message.data, "petition"))
     if petition is None:
         return _read_meeting_draft(tx, message, person)
     form = petition.form or {}
@@ -130,7 +134,7 @@ def _read_petition(tx: Transaction, message: OutboxMessage, person: str) -> Data
 
 def _read_meeting_draft(tx: Transaction, message: OutboxMessage, person: str) -> Data:
     """Those who can call the meeting must be able to read all of it. A deputy no longer can once their cover ends."""
-    draft, body = tx.proposal(_get_text(message.data, "request")), tx.body(message.body)
+    draft, body = tx.get(Proposal, _get_text(message.data, "request")), tx.body(message.body)
     if draft is None or body is None or not draft.has_confidential_lines:
         return message.data
     is_readable = bool(person) and (privy(tx, body.id, person) or person in list_answerers(tx, body, draft))
@@ -138,7 +142,7 @@ def _read_meeting_draft(tx: Transaction, message: OutboxMessage, person: str) ->
 
 
 def _read_mark(tx: Transaction, message: OutboxMessage, person: str) -> Data:
-    mark = tx.mark(get_subject(message.key))
+    mark = tx.get(Marked, get_subject(message.key))
     return message.data if mark is None else {**message.data, "title": marks_told(tx, [mark], person)[0].title}
 
 
@@ -149,9 +153,9 @@ def _read_task(tx: Transaction, message: OutboxMessage, _person: str) -> Data:
 
 
 def _is_confidential(tx: Transaction, ident: str) -> bool:
-    if (action := tx.action(ident)) is not None:
+    if (action := tx.get(ActionPoint, ident)) is not None:
         return is_item_hidden(tx, action.item, "")
-    question = tx.matter_question(ident)
+    question = tx.get(MatterQuestion, ident)
     subject = find_occasion(tx, question.later if question else ident) or _find_subject(tx, ident)
     return subject is not None and subject.confidential is not None
 

@@ -13,12 +13,12 @@ from bot.services.people.confidence import can_read_decision
 from bot.services.people.seats import signs_for
 from bot.services.read_models.uploads import ItemPaper
 from storage.facts import Act, DecisionState
+from storage.facts.proposals import Proposal
 
 if TYPE_CHECKING:
     from datetime import datetime
 
     from storage.facts import Body, Decision
-    from storage.facts.proposals import Proposal
     from storage.transaction import Transaction
 
 
@@ -47,7 +47,7 @@ class VotePapers:
 def read_vote_papers(tx: Transaction, query: VotePapersQuery) -> VotePapers | None:
     """Return the papers, or None if the user may not have them. Being in the channel gives no access to uploads."""
     person = query.act.person
-    if (proposal := tx.proposal(query.subject)) is not None:
+    if (proposal := tx.get(Proposal, query.subject)) is not None:
         return _read_proposal(tx, proposal, person) if is_party_to(tx, proposal, person) else None
     decision = tx.decision(query.subject)
     if decision is None or not person or not _can_read(tx, decision, person):

@@ -21,6 +21,7 @@ from bot.services.record.chosen_budget import (
 from bot.services.record.outcomes import can_replace, get_closing_order, list_versions
 from bot.services.record.spending import list_commitments
 from bot.services.record.totals import EVERYONE, THE_RECORD, Coverage, could_draw_on, count_for, was_open_during
+from storage.facts.money import BudgetMove
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
@@ -225,7 +226,7 @@ def load_briefs(
 def list_spending_decisions(tx: Transaction, body: str, budgets: Iterable[Budget]) -> tuple[Decision, ...]:
     """Return the decisions that name one of these budgets, and all whose budget a report or a move decides."""
     ids = [funding.decision for budget in budgets for funding in tx.fundings(budget.id)]
-    ids += [*tx.reclassified_decisions(body), *(move.decision for move in tx.body_budget_moves(body))]
+    ids += [*tx.reclassified_decisions(body), *(move.decision for move in tx.all(BudgetMove, body=body))]
     tx.together("decisions", ids)
     return tuple(filter(None, map(tx.decision, dict.fromkeys(ids))))
 

@@ -10,13 +10,13 @@ from bot.services.common.spending import find_spending_word
 from bot.services.people.confidence import can_read_decision
 from bot.services.people.meeting_dates import date_decision
 from bot.services.record.outcomes import list_versions
+from storage.facts.money import BudgetMove
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
     from datetime import date, datetime
 
     from storage.facts import Body, Budget, Decision, Meeting
-    from storage.facts.money import BudgetMove
     from storage.transaction import Transaction
 
 NO_BUDGET = "-"
@@ -74,7 +74,7 @@ def _list_moves(tx: Transaction, decision: Decision, until: datetime | None) -> 
         return []
     if not decision.amount_pence and find_spending_word(tx, decision) is None:
         return []
-    return [move for move in tx.budget_moves(decision.id) if until is None or move.at <= until]
+    return [move for move in tx.all(BudgetMove, decision=decision.id) if until is None or move.at <= until]
 
 
 def describe_moves(tx: Transaction, decision: Decision, until: datetime | None = None) -> tuple[MoveBrief, ...]:
@@ -84,7 +84,7 @@ def describe_moves(tx: Transaction, decision: Decision, until: datetime | None =
 
 def describe_body_moves(tx: Transaction, body: str, reader: str) -> tuple[MoveBrief, ...]:
     """Return each move in a body once, oldest first, unless `reader` may not read the decision that was moved."""
-    moves = [move for move in tx.body_budget_moves(body) if move.decision == move.subject]
+    moves = [move for move in tx.all(BudgetMove, body=body) if move.decision == move.subject]
     tx.together("decisions", [move.decision for move in moves])
     return tuple(
         _describe_move(tx, decision, move)

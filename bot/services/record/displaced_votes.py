@@ -58,7 +58,7 @@ def void_displaced_votes(tx: Transaction, decision: Decision) -> None:
         if facts.consenting:
             response = facts.consensus[seat]
             vote, deputy = response.id, response.person
-            tx.end_statement(vote, OVER_LIMIT)
+            tx.update(Statement, vote, ended=OVER_LIMIT)
         else:
             ballot = facts.answered[seat]
             vote, deputy = ballot.id, ballot.cast_by

@@ -18,7 +18,7 @@ from bot.services.record.second_person import (
     has_avoided_rule,
 )
 from bot.services.record.who_counts import map_newcomers
-from storage.facts import Step, StepKind
+from storage.facts import Sitting, Step, StepKind
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 
 if TYPE_CHECKING:
@@ -44,7 +44,7 @@ def add_entry_step(
     tx: Transaction, decision: Decision, kind: StepKind, *, seat: str = "", choice: Choice | None = None, by: str = ""
 ) -> None:
     step = Step(team=decision.team, decision=decision.id, kind=kind, seat=seat, person=by or tx.act.person, at=tx.now())
-    tx.add_step(replace(step, choice=choice))
+    tx.add(replace(step, choice=choice))
 
 
 def hold_if_unchecked(tx: Transaction, meeting: MeetingFacts, motion: Decision, closes_at: datetime) -> None:
@@ -104,7 +104,7 @@ def hold_entry(
 def hold_appointments(tx: Transaction, meeting: MeetingFacts) -> None:
     """List as to be confirmed each member who is present under a backdated appointment, once something else waits."""
     newcomers = map_newcomers(tx, meeting.meeting, meeting.terms)
-    listed = {entry.about for entry in tx.meeting_entries(meeting.meeting.id)} if newcomers else set()
+    listed = {entry.about for entry in tx.all(MeetingEntry, meeting=meeting.meeting.id)} if newcomers else set()
     for person in sorted(set(newcomers).intersection(meeting.there.values()) - listed):
         _store_entry(tx, meeting, _build_entry(tx, meeting, EntryKind.APPOINTMENT, person, newcomers[person]))
 
@@ -117,8 +117,8 @@ def _build_entry(tx: Transaction, meeting: MeetingFacts, kind: EntryKind, about:
 
 
 def _store_entry(tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry) -> None:
-    tx.add_meeting_entry(entry)
-    tx.update_sitting(entry.meeting, has_entries=True)
+    tx.add(entry)
+    tx.update(Sitting, entry.meeting, has_entries=True)
     data = {"entry": entry.id, "meeting": entry.meeting, "kind": entry.kind.value, "about": entry.about}
     decision = entry.about if entry.is_ratification else None
     details = build_vote_fields(tx, tx.decision(decision) if decision else None, entry.vote)

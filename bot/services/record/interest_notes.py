@@ -28,6 +28,7 @@ from bot.services.record.separate_business import is_separate_business
 from bot.services.record.settled_lifts import list_cleared_by_interested
 from bot.services.record.similar_matters import describe_with_number, find_occasion
 from storage.facts import DecisionState, InError, ItemState
+from storage.facts.matter_questions import MatterQuestion
 from storage.facts.meeting_entries import EntryKind
 from storage.facts.record_corrections import InterestChange, WordingChange
 
@@ -208,7 +209,7 @@ def _list_called_different(tx: Transaction, decision: Decision, matters: Collect
     for matter in matters:
         occasions: list[Occasion] = [*tx.matter_items(matter), *tx.matter_decisions(matter)]
         for occasion in occasions:
-            for question in tx.matter_questions(decision.body, occasion.id):
+            for question in tx.all(MatterQuestion, body=decision.body, later=occasion.id):
                 if question.conflicted and question.later == decision.id:
                     continue  # A chair's action says this itself, through `list_denied_links`.
                 earlier = find_occasion(tx, question.earlier) if question.denied or question.same is False else None

@@ -32,6 +32,7 @@ from bot.services.record.spending_reports import is_open_spending_vote
 from bot.services.record.waiting_matters import was_listed_beside
 from bot.services.record.withdrawn_actions import check_action_withdrawal, find_correctable
 from storage.facts import DecisionState, ItemState
+from storage.facts.matter_questions import MatterQuestion
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -304,7 +305,7 @@ def _list_denials(tx: Transaction, matters: Iterable[str], earlier: EarlierMatte
     return [
         occasion
         for occasion in occasions
-        for question in tx.matter_questions(occasion.body, occasion.id)
+        for question in tx.all(MatterQuestion, body=occasion.body, later=occasion.id)
         if question.denied or question.same is False
         if (about := find_occasion(tx, question.earlier)) is not None and about.matter == earlier.id
     ]

@@ -56,7 +56,7 @@ def raise_question(
         asked=next(iter(reviewers), ""),
         form=form,
     )
-    tx.add_matter_question(question)
+    tx.add(question)
     data = {"question": question.id, "earlier": earlier.id, "later": question.later, "by": person}
     event = "slack:matter:denied" if doubt.denied else "slack:matter:questioned"
     tx.log(body.id, event, {**data, "asked": question.asked}, decision=_get_decision_id(later))
@@ -130,7 +130,7 @@ def send_question(tx: Transaction, body: Body, question: MatterQuestion, person:
 
 def withdraw_questions(tx: Transaction, body: Body, motion: Decision) -> None:
     """Clear the unanswered questions about a motion that was removed as a slip. A new entry is asked about afresh."""
-    for question in tx.matter_questions(body.id, motion.id):
+    for question in tx.all(MatterQuestion, body=body.id, later=motion.id):
         if question.asked and question.answered_at is None:
             data = {"question": question.id, "is_withdrawn": True}
             notify_about_body(tx, "matter-question", body, question.asked, question.id, data=data, anew=True)

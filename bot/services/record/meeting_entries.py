@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 def list_entries(tx: Transaction, meeting: Meeting) -> tuple[MeetingEntry, ...]:
     """Return a meeting's entries, oldest first. Not all meetings have any, which saves a query for the rest."""
     sitting = tx.sitting(meeting.id)
-    return tx.meeting_entries(meeting.id) if sitting is not None and sitting.has_entries else ()
+    return tx.all(MeetingEntry, meeting=meeting.id) if sitting is not None and sitting.has_entries else ()
 
 
 def find_entry(tx: Transaction, meeting: Meeting | None, about: str) -> MeetingEntry | None:

@@ -11,6 +11,7 @@ from bot.rules.facts.findings import Finding
 from bot.services.common.outside_copies import select_outside
 from bot.services.record.urgency import is_urgent
 from storage.facts import DecisionState
+from storage.facts.between import SentUp
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -63,7 +64,7 @@ def periods_of(tx: Transaction, decision: Decision, outcome: Outcome | None, now
         is_urgent=decision.state is DecisionState.OPEN and is_urgent(tx.terms_on(decision), decision),
         downtime_minutes=downtime_minutes,
         is_downtime_in_slack=bool(downtime_minutes) and _has_slack_and_web_voters(tx, decision),
-        sent_above=above and any(sent.id == decision.id for sent in tx.sent_up(decision.body)),
+        sent_above=above and any(sent.id == decision.id for sent in tx.all(SentUp, body=decision.body)),
     )
 
 

@@ -21,6 +21,7 @@ from bot.services.record.ratification_votes import find_ratification_item, judge
 from bot.services.record.roll import list_mandates
 from bot.services.record.rules_input import build_record
 from storage.facts import MandateKind, OfferState, StepKind
+from storage.facts.acting import ProxyInstruction
 from storage.facts.around_meetings import Denies
 
 if TYPE_CHECKING:
@@ -94,7 +95,7 @@ def list_awaited_on_answer(tx: Transaction, decision: Decision, answer: Ratifica
     vote, meeting = answer.vote, tx.meeting(answer.meeting)
     if vote is None or meeting is None or not (answer.ratified or vote.voted):
         return {}
-    if not (vote.proxies or tx.proxy_instructions(meeting.id)):
+    if not (vote.proxies or tx.all(ProxyInstruction, meeting=meeting.id)):
         return {}
     confirmed = _list_confirmed(tx, decision, meeting.id)
     doubts = {

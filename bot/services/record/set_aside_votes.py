@@ -92,7 +92,7 @@ def list_last_cast(votes: Iterable[_Cast]) -> list[_Cast]:
 def mark_vote(tx: Transaction, vote: Vote | ProxyVote, ended: str) -> None:
     """Store why a vote does not count or, with "", that it does."""
     if isinstance(vote, Statement):
-        tx.end_statement(vote.id, ended)
+        tx.update(Statement, vote.id, ended=ended)
     elif isinstance(vote, ProxyVote):
         tx.mark_proxy_vote(vote, ended)
     else:

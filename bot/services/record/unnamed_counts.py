@@ -35,7 +35,7 @@ def store_count(tx: Transaction, decision: Decision, count: UnnamedCount | None,
         abstentions=abstentions,
         seats=",".join(facts.count_voters),
     )
-    tx.add_unnamed_count(stored)
+    tx.add(stored)
     tx.log(decision.body, COUNT_RECORDED, describe_count(stored), decision=decision.id)
     return stored
 

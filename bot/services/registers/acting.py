@@ -11,6 +11,7 @@ from bot.rules.days.local_times import ends
 from bot.rules.facts.record import Channel
 from bot.services.people.meeting_dates import date_decision
 from storage.facts import DecisionState, MandateKind, OfferState
+from storage.facts.acting import ProxyInstruction
 
 if TYPE_CHECKING:
     from datetime import date, datetime
@@ -103,7 +104,11 @@ def _build_mandate_line(tx: Transaction, asked: Asked, mandate: Mandate) -> Acti
 
 def _date_mandate(tx: Transaction, asked: Asked, mandate: Mandate) -> datetime:
     """A proxy that an officer lodged was given on the day that it reached them, even if they entered it later."""
-    rows = tx.proxy_instructions(mandate.meeting) if mandate.meeting and mandate.kind is MandateKind.PROXY else ()
+    rows = (
+        tx.all(ProxyInstruction, meeting=mandate.meeting)
+        if mandate.meeting and mandate.kind is MandateKind.PROXY
+        else ()
+    )
     days = (row.received_on for row in rows if row.mandate == mandate.id and row.received_on)
     return min([mandate.given_at, *(ends(day, ZoneInfo(asked.terms.time_zone)) - INSTANT for day in days)])
 

@@ -17,7 +17,8 @@ from bot.services.people.recusals import list_declared_at
 from bot.services.record.owing_votes import unused_proxies
 from bot.services.record.presence_denials import ratified_since
 from bot.services.record.rules_input import load_facts
-from storage.facts import DecisionState, MinutesState, OfferState, SittingState
+from storage.facts import ActionPoint, DecisionState, MinutesState, OfferState, SittingState
+from storage.facts.around_meetings import NothingDeclared
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping
@@ -80,7 +81,7 @@ def what_became(tx: Transaction, line: ToldLine, said: Mapping[str, DutyDone], s
 
 
 def _find_action_outcome(tx: Transaction, ident: str) -> Ended:
-    action = tx.action(ident)
+    action = tx.get(ActionPoint, ident)
     if action is not None and action.removed_at is not None:
         return NOT_NEEDED
     return _done_if(action and action.done_at, CLOSED)
@@ -160,7 +161,7 @@ def _done_if(done: object, otherwise: Ended = MISSED) -> Ended:
 
 
 def _has_declared(tx: Transaction, facts: MeetingFacts, person: str) -> bool:
-    nil_returns = {entry.person for entry in tx.nothing_declared(facts.meeting.id)}
+    nil_returns = {entry.person for entry in tx.all(NothingDeclared, meeting=facts.meeting.id)}
     return person in nil_returns | {entry.declared_by for entry in list_declared_at(tx, facts.meeting.id)}
 
 

@@ -18,7 +18,7 @@ from bot.services.duties.body_that_day import DUTY_DONE
 from bot.services.duties.owed import owed_by
 from bot.services.people.at_meeting import days_off
 from bot.services.people.confidence import to_everybody
-from storage.facts import Consent, DecisionState, SittingState
+from storage.facts import Agreement, Consent, DecisionState, SittingState
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -113,7 +113,9 @@ def _build_meeting_entries(tx: Transaction, body: Body, meeting: Meeting) -> Ite
     movings, versions = tx.date_and_venue_changes(meeting.id), tx.versions(body.id)
     off = sitting is not None and sitting.state is SittingState.STOOD_DOWN
     changed = [move.at for move in movings]
-    changed += [consent.at for consent in tx.agreements(meeting.id) if off and consent.about is Consent.STAND_DOWN]
+    changed += [
+        consent.at for consent in tx.all(Agreement, meeting=meeting.id) if off and consent.about is Consent.STAND_DOWN
+    ]
     called = sitting.called_at if sitting is not None and sitting.called_by else tx.adopted_at(body.id)
     zone = ZoneInfo(meeting.zone)
     held = day_of(meeting.held_at, zone)

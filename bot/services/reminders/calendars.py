@@ -134,7 +134,7 @@ def make_feed(tx: Transaction, command: MakeFeed) -> FeedMade | Refusal:
     feed = Feed(
         team=tx.team, id=tx.new_id(), person=person, body=command.body or None, digest=command.digest, made_at=now
     )
-    tx.add_feed(feed)
+    tx.add(feed)
     tx.log(command.body, "slack:calendar-address:made", {"feed": feed.id, "person": person})
     return FeedMade(feed=feed.id, body=command.body, digest=feed.digest)
 

@@ -21,6 +21,7 @@ from bot.services.record.outcomes import list_versions
 from bot.services.record.status_facts import read_status
 from bot.services.reminders.calendar_invitations import build_invitation
 from storage.facts import DecisionState
+from storage.facts.addresses import Address
 from storage.message_keys import get_subject, is_key_of, make_key, remove_recipient
 from storage.message_kinds import has_trait
 from storage.message_traits import Mail, Sending, Spending
@@ -30,7 +31,6 @@ if TYPE_CHECKING:
 
     from bot.services.reminders.calendar_entries import Entry
     from storage.facts import Act, Body, OutboxMessage
-    from storage.facts.addresses import Address
     from storage.queries.feeds import MessageSummary
     from storage.transaction import Transaction
 
@@ -108,7 +108,7 @@ def read_envelope(tx: Transaction, query: EmailQuery) -> Envelope | None:
     """Return how to address a message, or None if its recipient has no address."""
     message = query.message
     is_old = message.kind == TO_OLD_ADDRESS
-    if (address := tx.address(str(message.data["address"])) if is_old else tx.address_of(message.to)) is None:
+    if (address := tx.get(Address, str(message.data["address"])) if is_old else tx.address_of(message.to)) is None:
         return None
     concerned = _list_bodies(tx, message)
     body = next(iter(concerned), None)
@@ -319,5 +319,5 @@ def _list_bodies(tx: Transaction, message: OutboxMessage) -> tuple[Body, ...]:
 def _set_failing(tx: Transaction, person: str, *, failing: bool) -> None:
     address = tx.address_of(person, lock=True)
     if address is not None and address.failing is not failing:
-        tx.update_address(address.id, failing=failing)
+        tx.update(Address, address.id, failing=failing)
         tx.log("", "slack:address:tried", {"address": address.id, "person": person, "failing": failing})

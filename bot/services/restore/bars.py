@@ -85,7 +85,7 @@ def _apply(tx: Transaction, subject: Subject[Any], bar: Bar) -> bool:
         entry = replace(entry, declared_at=bar.declared_at or entry.declared_at, raised_by=bar.raised_by)
         if _is_closed(subject):  # An entry of the vote's own would change how it is counted.
             entry = replace(entry, is_later=True, ruling=bar.ruling, ruled_by=bar.ruled_by, ruled_at=tx.now())
-            tx.add_conflict(entry)
+            tx.add(entry)
         else:
             subject.store(entry, choose_ruler(subject.load_occasion(), entry))
     record_ruling(tx, record, entry, bar.ruling, by=bar.ruled_by)

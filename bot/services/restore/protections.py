@@ -12,7 +12,8 @@ from bot.services.people.at_meeting import load_meeting
 from bot.services.record.restored import PROTECTION_KEPT
 from bot.services.restore.bars import Bar, keep_bar
 from bot.services.restore.rulings import list_lost_bars
-from storage.facts import Act, PersonKind
+from storage.facts import Act, Body, Contact, PersonKind
+from storage.facts.addresses import Address
 from storage.facts.around_meetings import InvitationChange, InvitationState
 from storage.facts.disclosures import DisclosureKind
 
@@ -115,7 +116,7 @@ def _end_ways_in(tx: Transaction, command: Protections) -> list[tuple[str, str, 
     addresses = [address for address in tx.addresses() if address.id in command.ended_ways_in]
     links = [link for link in tx.account_links() if link.id in command.ended_ways_in]
     for address in addresses:
-        tx.update_address(address.id, ended_at=tx.now())
+        tx.update(Address, address.id, ended_at=tx.now())
     for link in links:
         unlink_account(tx, link.person)
     return [*(("", "address", address.id) for address in addresses), *(("", "account-link", link.id) for link in links)]
@@ -143,7 +144,7 @@ def _hide_from_public(tx: Transaction, command: Protections) -> list[tuple[str, 
             applied.append((body, "interest", interest))
     for public in tx.bodies():
         if public.public and public.id in command.private_bodies:
-            tx.update_body(public.id, public=False)
+            tx.update(Body, public.id, public=False)
             tx.log(public.id, "slack:publishing:set", {"public": False})
             applied.append((public.id, "publishing", public.id))
     return applied
@@ -162,11 +163,11 @@ def _hide_from_outsiders(tx: Transaction, command: Protections) -> list[tuple[st
             applied.append((item.body, "item", item.id))
     for row in command.ended_contacts:
         if any(contact.id == row["id"] for contact in tx.contacts(row["body"])):
-            tx.end_contact(row["id"], row["ended_at"])
+            tx.update(Contact, row["id"], ended_at=row["ended_at"])
             applied.append((row["body"], "contact", row["id"]))
     for row in command.ended_invitations:
         meeting = tx.meeting(row["meeting"])
         if meeting is not None and any(live.id == row["invitation"] for live in tx.invitations(meeting.id)):
-            tx.add_invitation_change(InvitationChange(**{name: row[name] for name in row if name != "number"}))
+            tx.add(InvitationChange(**{name: row[name] for name in row if name != "number"}))
             applied.append((meeting.body, "invitation", row["invitation"]))
     return applied

@@ -122,7 +122,7 @@ def submit_draft(tx: Transaction, command: SubmitDraft) -> DraftSubmitted | Fiel
 
     draft, terms = save_counting_roles(tx, draft, terms, command.counts_first)
     now = tx.now()
-    tx.update_draft(draft.id, state=DraftState.SUBMITTED, submitted_by=person, submitted_at=now)
+    tx.update(Draft, draft.id, state=DraftState.SUBMITTED, submitted_by=person, submitted_at=now)
     tx.log(draft.body or "", "setup:draft:submitted", {"draft": draft.id, "asked": list(approvers)})
     for approver in approvers:
         retire_request(tx, "activation-request", draft.id, approver)
@@ -203,13 +203,13 @@ def answer_draft(tx: Transaction, command: AnswerDraft) -> DraftAnswered | Refus
         return refuse_in(tx, "activation", body, body=draft.body or "")
 
     state = DraftState.ACTIVATED if command.activate else DraftState.OPEN
-    tx.update_draft(draft.id, state=state, answered_by=person, answered_at=tx.now(), first_attempts={})
+    tx.update(Draft, draft.id, state=state, answered_by=person, answered_at=tx.now(), first_attempts={})
     if command.activate:
         forget_typed_people(tx, draft)
     if command.activate and draft.is_interviewed and command.approval is not None:
         keep_interview(tx, body, draft.interview, rename_in_cases(command.approval.cases, draft))
     if command.activate and draft.interview:
-        tx.update_draft(draft.id, interview={})
+        tx.update(Draft, draft.id, interview={})
     for approver in approvers:
         _queue_request(tx, draft, terms, approver, {"by": by, "answered_by": person, "state": state.value})
     _report_answer(tx, draft, terms, body, command)

@@ -116,7 +116,7 @@ def start_draft(tx: Transaction, command: StartDraft) -> DraftSaved | Refusal:
             return changed
         draft = changed
 
-    tx.add_draft(draft)
+    tx.add(draft)
     tx.log(command.body, "setup:draft:started", {"draft": draft.id, "key": draft.key})
     return DraftSaved(draft=draft.id)
 
@@ -342,11 +342,11 @@ def forget_typed_people(tx: Transaction, draft: Draft) -> None:
         for office, people in draft.officers.items()
     }
     cleared: dict[str, object] = {"outside": {}, "above": {}, "since": {}, "listed": None, "history": {}}
-    tx.update_draft(draft.id, seats=seats, attendees=attendees, officers=officers, list_answers={}, **cleared)
+    tx.update(Draft, draft.id, seats=seats, attendees=attendees, officers=officers, list_answers={}, **cleared)
 
 
 def saved(tx: Transaction, draft: Draft, **changes: Any) -> DraftSaved:
     """Store changes to a draft's fields, and log which fields changed."""
-    tx.update_draft(draft.id, **changes)
+    tx.update(Draft, draft.id, **changes)
     tx.log(draft.body or "", "setup:draft:changed", {"draft": draft.id, "parts": sorted(changes)})
     return DraftSaved(draft=draft.id)

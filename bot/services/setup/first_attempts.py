@@ -10,7 +10,7 @@ from bot.services.common.refusals import refuse_in, refuse_unknown
 from bot.services.setup.activation import check_answerer
 from bot.services.setup.approval import Difference, check_current
 from bot.services.setup.drafts import DraftSaved
-from storage.facts import Act
+from storage.facts import Act, Draft
 
 if TYPE_CHECKING:
     from storage.transaction import Transaction
@@ -39,7 +39,7 @@ def record_attempt(tx: Transaction, command: RecordAttempt) -> DraftSaved | Refu
             {"question": tx.text(example.question), "given": example.given, "expected": example.expected}
             for example in command.differences
         ]
-        tx.update_draft(draft.id, first_attempts={**draft.first_attempts, person: examples})
+        tx.update(Draft, draft.id, first_attempts={**draft.first_attempts, person: examples})
         if examples:
             tx.log(draft.body or "", "setup:draft:examples-differed", {"draft": draft.id, "examples": examples})
     return DraftSaved(draft=draft.id)

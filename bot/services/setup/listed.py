@@ -22,11 +22,10 @@ from bot.services.setup.people import seated
 from bot.services.setup.reseating import vacate_earlier
 from bot.services.setup.rule_changes import ChangeRule, change_rule
 from bot.services.setup.shared_roles import list_shareable, move_to_shared_roles, plan_shared_roles
-from storage.facts import Act, PlaceKind
+from storage.facts import Act, Draft, PlaceKind
 
 if TYPE_CHECKING:
     from bot.rules.editing.edit import Written
-    from storage.facts import Draft
     from storage.transaction import Transaction
 
 
@@ -92,7 +91,7 @@ def tick_voters(tx: Transaction, command: TickVoters) -> DraftSaved | FieldError
 
 def listed(tx: Transaction, query: ListQuery) -> Roster | None:
     """Return the parsed member list of the requester's own draft, or None if there is none."""
-    draft = tx.draft(query.draft)
+    draft = tx.get(Draft, query.draft)
     if draft is None or draft.started_by != query.act.person or not draft.listed:
         return None
     return _read(tx, draft, query.said, is_preview=True)[0]
@@ -170,7 +169,7 @@ def _seat_roster(tx: Transaction, draft: Draft, roster: Roster, **changes: objec
 def _fit_roles(tx: Transaction, draft: Draft, plan: RolePlan) -> Draft | None:
     """Save the roles as the form for them would, and return the draft without the holders of any that have gone."""
     result = change_rule(tx, ChangeRule(act=tx.act, draft=draft.id, topic=TOPIC, values=plan.values))
-    fitted = tx.draft(draft.id) if isinstance(result, DraftSaved) else None
+    fitted = tx.get(Draft, draft.id) if isinstance(result, DraftSaved) else None
     if fitted is None:
         return None
     seats = read_terms(fitted.terms, fitted.fill).seat_ids

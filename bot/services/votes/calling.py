@@ -265,9 +265,7 @@ def _select_asked(tx: Transaction, voters: set[tuple[str, str]]) -> list[tuple[s
 
 
 def _record_call(tx: Transaction, decision: Decision, *, seat: str, person: str) -> None:
-    tx.add_step(
-        Step(team=decision.team, decision=decision.id, kind=StepKind.VOTE, seat=seat, person=person, at=tx.now())
-    )
+    tx.add(Step(team=decision.team, decision=decision.id, kind=StepKind.VOTE, seat=seat, person=person, at=tx.now()))
     entry: dict[str, str | None] = {"seat": seat}
     if can_skip_vote(tx.terms_on(decision), decision):  # The deadline tells an auditor that it was planned spending.
         entry["closes_at"] = decision.closes_at.isoformat() if decision.closes_at else None

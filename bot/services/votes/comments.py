@@ -59,7 +59,7 @@ def add_comment(tx: Transaction, command: AddComment) -> Commented | Refusal | F
         is_confidential=command.is_confidential or decision.confidential is not None,
         at=tx.now(),
     )
-    tx.add_comment(comment)
+    tx.add(comment)
     tx.log(decision.body, "slack:comment:made", {"comment": comment.id, "seat": comment.seat}, decision=decision.id)
     _send(tx, decision, comment)
     return Commented(comment=comment.id, is_confidential=comment.is_confidential)

@@ -141,8 +141,8 @@ def _find_answer(tx: Transaction, decision: Decision, seat: str) -> Statement | 
 def _store_answer(tx: Transaction, decision: Decision, terms: Terms, statement: Statement) -> ConsensusAnswered:
     previous = _find_answer(tx, decision, statement.seat)
     if previous is not None:
-        tx.end_statement(previous.id, "superseded")
-    tx.add_statement(statement)
+        tx.update(Statement, previous.id, ended="superseded")
+    tx.add(statement)
     apply_deputy_limit(tx, decision)
     tell_member_covered(tx, decision, statement)
     facts = {"statement": statement.id, "seat": statement.seat, "capacity": statement.capacity.value}
@@ -193,7 +193,7 @@ def move_to_vote(tx: Transaction, command: MoveToVote) -> VoteOpened | Refusal:
         person=command.act.person,
         at=now,
     )
-    tx.add_step(step)
+    tx.add(step)
     tx.log(decision.body, "slack:vote:opened", {"seat": presiding.seat}, decision=decision.id)
 
     announce(tx, "vote-opened", decision, {"by": command.act.person})

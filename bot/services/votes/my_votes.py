@@ -20,7 +20,7 @@ from bot.services.record.rules_input import load_facts
 from bot.services.record.withdrawals import check_withdrawal
 from bot.services.record.withdrawn_actions import check_still_withdrawable, is_chairs_action
 from bot.services.votes.typed_votes import is_like_a_vote
-from storage.facts import Act, DecisionState, OfferState
+from storage.facts import Act, DecisionState, OfferState, RecordedVote
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -92,7 +92,7 @@ def my_votes(tx: Transaction, query: VotesQuery) -> tuple[MyVote, ...]:
     person = query.act.person
     decisions = {decision.id: decision for decision in tx.voted_on(person)}
     tx.together("decisions", list(decisions))
-    received = {(vote.decision, vote.ballot): vote.received.value for vote in tx.recorded_for(person)}
+    received = {(vote.decision, vote.ballot): vote.received.value for vote in tx.all(RecordedVote, person=person)}
     cast = [
         _describe_ballot(tx, decisions[ballot.decision], ballot, received.get((ballot.decision, ballot.id), ""))
         for ballot in tx.ballots_by(person)

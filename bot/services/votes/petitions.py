@@ -60,7 +60,7 @@ def begin_petition(
         form=form,
         decision=decision,
     )
-    tx.add_petition(petition)
+    tx.add(petition)
     data = {"petition": petition.id, "wants": wants.value, "title": tx.text(title)}
     tx.log(body.id, "slack:petition:begun", data)
     return petition
@@ -72,9 +72,9 @@ def back(tx: Transaction, body: Body, petition: Petition) -> bool:
     if moves := list_moves(tx, body.id, petition.asked_at):  # Support is kept by the seats as they were at the start.
         then = undo_moves(moves, tx.holders(body.id), find_first_seats(moves))
         held = tuple(seat for seat, holder in then.items() if holder == person)
-    if not held or not {backing.seat for backing in tx.backings(petition.id)}.isdisjoint(held):
+    if not held or not {backing.seat for backing in tx.all(Backing, petition=petition.id)}.isdisjoint(held):
         return False
-    tx.add_backing(
+    tx.add(
         Backing(
             team=tx.team,
             id=tx.new_id(),
@@ -101,7 +101,7 @@ def asking(tx: Transaction, petition: Petition) -> dict[str, str]:
     holders = tx.holders(petition.body)
     backers = (
         (find_seat(tx, petition.body, holders, entry.seat, entry.person), entry.person)
-        for entry in tx.backings(petition.id)
+        for entry in tx.all(Backing, petition=petition.id)
     )
     return {seat: person for seat, person in backers if holders.get(seat) == person}
 
@@ -168,7 +168,7 @@ def hide_petition(tx: Transaction, body: Body, petition: Petition, reason: str) 
     """Take a petition out of the channel, because its subject is now confidential. A proposal's vote will be too."""
     if petition.form is not None and not petition.form["confidential"]:
         petition = replace(petition, form={**petition.form, "confidential": reason})
-        tx.update_petition(petition.id, form=petition.form)
+        tx.update(Petition, petition.id, form=petition.form)
     tx.amend_message(make_key("petition", petition.id), {"title": "", "text": "", "is_removed": True})
     vote = tx.decision(petition.decision) if petition.decision else None
     if petition.answered_at is None and (vote is None or vote.state is DecisionState.OPEN):

@@ -139,7 +139,7 @@ def give_proxy(tx: Transaction, command: GiveProxy) -> ProxyGiven | Refusal:
 
 
 def _store_proxy(tx: Transaction, decision: Decision, proxy: LodgedProxy, instruction: Choice | None) -> ProxyGiven:
-    tx.add_proxy(proxy)
+    tx.add(proxy)
     data = {"proxy": proxy.id, "seat": proxy.grantor, "holder": proxy.holder, "person": proxy.holder_person}
     tx.log(
         decision.body,
@@ -184,9 +184,9 @@ def _check_proxy(tx: Transaction, decision: Decision, terms: Terms, proxy: Lodge
 
 def found_proxy(tx: Transaction, ident: str) -> tuple[LodgedProxy, Decision] | None:
     """Lock the decision of the proxy with ID `ident`, and return the proxy and decision, or None if not found."""
-    proxy = tx.proxy(ident)
+    proxy = tx.get(LodgedProxy, ident)
     decision = tx.lock_decision(proxy.decision, exclusive=True) if proxy else None
-    proxy = tx.proxy(ident)
+    proxy = tx.get(LodgedProxy, ident)
     return (proxy, decision) if proxy and decision else None
 
 

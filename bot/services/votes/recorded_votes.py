@@ -154,7 +154,7 @@ def store_recorded_vote(
 
     With `batch`, the vote is listed on their receipt for that meeting.
     """
-    tx.add_recorded_vote(vote)
+    tx.add(vote)
     facts = {"ballot": vote.ballot, "of_seat": vote.seat, "received": vote.received.value}
     data: dict[str, object] = {"of": vote.person, "choice": tx.text(choice.value)}
     if vote.proxy is not None:

@@ -35,7 +35,7 @@ from bot.services.votes.ballots import check_ballot
 from bot.services.votes.calling import call_vote_if_opposed
 from bot.services.votes.proxy_votes import check_proxy_vote
 from bot.services.votes.recorded_votes import has_objected, store_recorded_vote
-from storage.facts import Act, CastBallotFact, ProxyVote, ReceivedBy, RecordedVote
+from storage.facts import Act, CastBallotFact, ProxyVote, ReceivedBy, RecordedVote, Sitting
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
@@ -433,4 +433,4 @@ def mark_recorded_vote(tx: Transaction, meeting: str, motion: str, *, is_recorde
     marked = list_marked(tx, meeting)
     wanted = marked | {motion} if is_recorded else marked - {motion}
     if wanted != marked:
-        tx.update_sitting(meeting, named_votes=" ".join(sorted(wanted)) or None)
+        tx.update(Sitting, meeting, named_votes=" ".join(sorted(wanted)) or None)

@@ -182,7 +182,7 @@ def _list_statements(tx: Transaction, decision: Decision, kinds: Iterable[Said],
 
 def _end_statements(tx: Transaction, statements: Iterable[Statement], why: str) -> None:
     for statement in statements:
-        tx.end_statement(statement.id, why)
+        tx.update(Statement, statement.id, ended=why)
 
 
 def state(tx: Transaction, decision: Decision, statement: Statement) -> Stated:
@@ -194,7 +194,7 @@ def state(tx: Transaction, decision: Decision, statement: Statement) -> Stated:
         and (entry.organisation == statement.organisation if statement.organisation else entry.seat == statement.seat)
     ]
     _end_statements(tx, superseded, "superseded")
-    tx.add_statement(statement)
+    tx.add(statement)
     facts = {"statement": statement.id, "seat": statement.seat, "capacity": statement.capacity.value}
     logged_text = tx.text(statement.words) if statement.words else None
     data = {**facts, "kind": statement.kind.value, "organisation": statement.organisation}

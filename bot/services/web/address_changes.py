@@ -116,7 +116,7 @@ def ask_to_change_address(tx: Transaction, command: AskToChangeAddress) -> Addre
     if (bar := _check_change(tx, change)) is not None:
         return refuse_in(tx, "address", bar, body=body.id)
     close_requests(tx, change.person)
-    tx.add_address_change(change)
+    tx.add(change)
     tx.log(body.id, "slack:address:asked", {"change": change.id, "person": change.person, "successor": bool(name)})
     return AddressChangeAsked(change=change.id, asked=_ask_for_approval(tx, change))
 
@@ -139,7 +139,7 @@ def answer_address_change(tx: Transaction, command: AnswerAddressChange) -> Refu
         _settle(tx, change, "declined")
         return None
     change = replace(change, agreed_by=f"{change.agreed_by} {person}")
-    tx.update_address_change(change.id, agreed_by=change.agreed_by)
+    tx.update(AddressChange, change.id, agreed_by=change.agreed_by)
     if not _ask_for_approval(tx, change):
         apply_change(tx, change)
     return None
@@ -154,8 +154,8 @@ def change_own_address(tx: Transaction, command: ChangeOwnAddress) -> FieldError
         return FieldErrors(errors={"email": error})
     for earlier in tx.address_changes():
         if earlier.is_own and (earlier.person == person or earlier.email == email):
-            tx.update_address_change(earlier.id, ended_at=tx.now())
-    tx.add_address_change(_make_change(tx, person, email))
+            tx.update(AddressChange, earlier.id, ended_at=tx.now())
+    tx.add(_make_change(tx, person, email))
     return None
 
 
@@ -286,7 +286,7 @@ def _ask_for_approval(tx: Transaction, change: AddressChange) -> tuple[str, ...]
     """Send or refresh the request to everyone involved. Return those whose approval would still count."""
     awaited = _list_awaited(tx, change)
     involved = {change.asked_by, *change.asked.split(), *awaited}
-    tx.update_address_change(change.id, asked=" ".join(sorted(involved)))
+    tx.update(AddressChange, change.id, asked=" ".join(sorted(involved)))
     for person in sorted(involved) if awaited else ():
         state = "asked" if person in awaited else "waiting"
         _post(tx, "address-asked", change, person, state, body=awaited[person].id if person in awaited else "")
@@ -294,7 +294,7 @@ def _ask_for_approval(tx: Transaction, change: AddressChange) -> tuple[str, ...]
 
 
 def _settle(tx: Transaction, change: AddressChange, state: str) -> None:
-    tx.update_address_change(change.id, ended_at=tx.now())
+    tx.update(AddressChange, change.id, ended_at=tx.now())
     has_answer = not change.is_own and state != "replaced" and tx.act.person != change.asked_by
     for person in change.asked.split():
         _post(tx, "address-asked", change, person, "answered" if has_answer and person == change.asked_by else state)

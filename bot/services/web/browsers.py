@@ -16,11 +16,11 @@ from bot.services.web.address_changes import can_be_given_address, check_in_char
 from bot.services.web.parts import list_own_bodies
 from bot.services.web.sign_in import is_signed_in
 from storage.facts import Act
+from storage.facts.addresses import Browser
 
 if TYPE_CHECKING:
     from bot.services.web.parts import OwnQuery
     from storage.facts import Person
-    from storage.facts.addresses import Browser
     from storage.transaction import Transaction
 
 
@@ -69,15 +69,15 @@ def list_access(tx: Transaction, query: AboutPerson) -> list[Access] | Refusal:
 
 def _read_access(tx: Transaction, person: Person, zone: str) -> Access:
     address, now = tx.address_of(person.id), tx.now()
-    browsers = tuple(browser for browser in reversed(tx.browsers_of(person.id)) if is_signed_in(browser, now))
+    browsers = tuple(browser for browser in reversed(tx.all(Browser, person=person.id)) if is_signed_in(browser, now))
     email, can_change = address.email if address else "", can_be_given_address(tx, person)
     return Access(person=person, email=email, browsers=browsers, zone=zone, can_change=can_change)
 
 
 def end_own_browser(tx: Transaction, command: EndOwnBrowser) -> None:
-    for browser in tx.browsers_of(command.act.person):
+    for browser in tx.all(Browser, person=command.act.person):
         if browser.id == command.browser and browser.ended_at is None:
-            tx.update_browser(browser.id, ended_at=tx.now())
+            tx.update(Browser, browser.id, ended_at=tx.now())
             tx.log("", "slack:browser:ended", {"person": browser.person, "browser": browser.id})
 
 

@@ -54,7 +54,7 @@ def answer_address_check(tx: Transaction, command: AnswerAddressCheck) -> Refusa
     if command.confirm:
         approve_address(tx, address.person)
     else:
-        tx.update_address(address.id, refused_by=officer)
+        tx.update(Address, address.id, refused_by=officer)
     tx.log("", "slack:address:checked", {"person": address.person, "confirmed": command.confirm})
     announce_answer(tx, address, is_confirmed=command.confirm)
     return None
@@ -66,7 +66,7 @@ def review_addresses(tx: Transaction, command: ReviewAddresses) -> None:
     for person in sorted(people):
         for address in tx.addresses_ever(person):
             if address.sponsors and address.check_from is None:
-                tx.update_address(address.id, check_from=tx.now())
+                tx.update(Address, address.id, check_from=tx.now())
                 tx.log("", "sweep:address:check-started", {"address": address.id, "person": person})
     request_address_checks(tx, command.body)
     forward_address_changes(tx, command.body)

@@ -19,6 +19,7 @@ from storage.facts.addresses import (
     OWN_DEVICE_LIFETIME,
     OWN_DEVICE_UNUSED,
     SHARED_DEVICE_LIFETIME,
+    Address,
     Browser,
     Code,
     CodePurpose,
@@ -125,7 +126,7 @@ def ask_for_code(tx: Transaction, command: AskForCode) -> CodeToSend | None:
         digest=command.digest,
         change=change.id if change else None,
     )
-    tx.add_code(code)
+    tx.add(code)
     return CodeToSend(
         id=code.id,
         email=(change or address).email,
@@ -153,7 +154,7 @@ def use_code(tx: Transaction, purpose: CodePurpose, lookup: str, digest: str) ->
     if code is None or code.purpose is not purpose or code.ended_at is not None or now >= code.made_at + CODE_LIFETIME:
         return None
     is_right, tries = compare_digest(code.digest, digest), code.tries + 1
-    tx.update_code(code.id, tries=tries, ended_at=now if is_right or tries >= MAX_TRIES else None)
+    tx.update(Code, code.id, tries=tries, ended_at=now if is_right or tries >= MAX_TRIES else None)
     return code if is_right else None
 
 
@@ -170,7 +171,7 @@ def sign_in(tx: Transaction, command: SignIn) -> Browser | None:
             return None
         apply_change(tx, change)
     if earlier is not None:
-        tx.update_browser(earlier.id, ended_at=now)
+        tx.update(Browser, earlier.id, ended_at=now)
     browser = Browser(
         team=tx.team,
         id=tx.new_id(),
@@ -181,10 +182,10 @@ def sign_in(tx: Transaction, command: SignIn) -> Browser | None:
         made_at=now,
         seen_at=now,
     )
-    tx.add_browser(browser)
+    tx.add(browser)
     address = tx.address_of(code.person)
     if address is not None and code.purpose is CodePurpose.EMAIL and (address.proven_at is None or address.failing):
-        tx.update_address(address.id, proven_at=address.proven_at or now, failing=False)
+        tx.update(Address, address.id, proven_at=address.proven_at or now, failing=False)
     tx.log("", "slack:browser:signed-in", {"browser": browser.id, "person": code.person, "code": code.purpose.value})
     if earlier is None or earlier.person != code.person or not is_signed_in(earlier, now):
         data = {"browser": browser.id, "at": now.isoformat(), "zone": tx.terms(bodies[0].terms).time_zone}
@@ -224,9 +225,9 @@ def find_visitor(tx: Transaction, query: BrowserQuery) -> Visitor | None:
 def note_visit(tx: Transaction, command: BrowserQuery) -> None:
     """Record that a browser is still in use."""
     if (browser := tx.browser_by_digest(command.cookie)) is not None:
-        tx.update_browser(browser.id, seen_at=tx.now())
+        tx.update(Browser, browser.id, seen_at=tx.now())
 
 
 def sign_out(tx: Transaction, command: BrowserQuery) -> None:
     if (browser := tx.browser_by_digest(command.cookie)) is not None:
-        tx.update_browser(browser.id, ended_at=tx.now())
+        tx.update(Browser, browser.id, ended_at=tx.now())

@@ -54,8 +54,8 @@ def _store_code(tx: Transaction, purpose: CodePurpose, digest: str) -> None:
     person, now = tx.act.person, tx.now()
     for earlier in tx.codes_of(person, now - CODE_LIFETIME):
         if earlier.purpose is purpose and earlier.ended_at is None:
-            tx.update_code(earlier.id, ended_at=now)
-    tx.add_code(
+            tx.update(Code, earlier.id, ended_at=now)
+    tx.add(
         Code(team=tx.team, id=tx.new_id(), person=person, purpose=purpose, lookup=digest, digest=digest, made_at=now)
     )
 
@@ -70,7 +70,7 @@ def link_account(tx: Transaction, command: LinkAccount) -> Refusal | None:
         if _has_record(tx, account.id):
             return refuse_unknown("link-has-record")
         link = AccountLink(team=tx.team, id=tx.new_id(), person=person.id, account=account.id, linked_at=tx.now())
-        tx.add_account_link(link)
+        tx.add(link)
         # The account must not be offered as a second person with the same name.
         store_person(tx, Person(team=tx.team, id=account.id, name=account.id, kind=PersonKind.STRANGER))
     tx.log("", "slack:account:linked", {"person": person.id, "account": account.id})

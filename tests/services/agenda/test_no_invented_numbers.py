@@ -16,7 +16,7 @@ from bot.views.meetings.items import cite_item, cite_items
 from bot.views.papers.agenda import agenda
 from bot.views.papers.in_short import in_short
 from bot.views.papers.minutes import minutes
-from storage.facts import ItemKind, ItemState
+from storage.facts import ItemKind, ItemState, Sitting
 from tests.services.agenda.helpers.agenda_check import show
 from tests.services.agenda.helpers.pasted import DECLARATIONS, EN, OTHER, WELCOME, titles
 from tests.services.agenda.helpers.sub_items import act_on, find, find_next, mark, read_headings, read_items, renumber
@@ -171,7 +171,7 @@ async def test_part_one_of_the_minutes_never_has_a_confidential_title(world):
         await agree(world, meeting, setter)
     await start(world, meeting, 9)
     other_business = await find(world, meeting, "AOB")
-    await world.do(lambda tx, _: tx.update_sitting(meeting, item=other_business), Query, SECRETARY, request="")
+    await world.do(lambda tx, _: tx.update(Sitting, meeting, item=other_business), Query, SECRETARY, request="")
     await add(world, meeting, "lead", "Grievance", confidential="Personal")
     text = await take(world, meeting, dict.fromkeys(("AOB", "Staff", "Grievance"), "done"))
     part_one = text[: next(at for at, line in enumerate(text) if line.startswith("# Part II"))]

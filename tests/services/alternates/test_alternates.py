@@ -12,7 +12,7 @@ from bot.services.alternates.nominations import (
 )
 from bot.services.record.rules_input import build_record, load_facts
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from storage.facts import OfferState
+from storage.facts import LodgedProxy, OfferState
 from tests.support.services.alternates.alternates import answer, nominate
 from tests.support.services.alternates.naming import name
 from tests.support.services.world import ATTENDING, COLLEAGUE, DEADLINE, OTHER, PEOPLE, STRANGER, refused
@@ -147,9 +147,9 @@ async def test_an_alternate_who_accepts_ends_the_seats_free_proxy(world):
     given = await world.do(give_proxy, GiveProxy, PEOPLE["dental"], **facts)
     await world.do(answer_proxy, AnswerProxy, PEOPLE["gp"], proxy=given.proxy, accept=True)
     nominated = await nominate(world, decision)
-    assert (await world.look(lambda tx: tx.proxy(given.proxy))).state is OfferState.ACCEPTED
+    assert (await world.look(lambda tx: tx.get(LodgedProxy, given.proxy))).state is OfferState.ACCEPTED
     await answer(world, nominated)
-    assert (await world.look(lambda tx: tx.proxy(given.proxy))).state is OfferState.ENDED
+    assert (await world.look(lambda tx: tx.get(LodgedProxy, given.proxy))).state is OfferState.ENDED
     assert {p["to"] for p in await world.parcels("proxy-void")} == {PEOPLE["dental"], PEOPLE["gp"]}
     refused(await world.do(give_proxy, GiveProxy, PEOPLE["dental"], **facts), "alternate-acts", "3.2.2")
 

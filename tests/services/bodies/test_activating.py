@@ -14,7 +14,7 @@ from bot.services.setup.activation import (
 from bot.services.setup.blanks import FillBlanks, fill_blanks
 from bot.services.setup.drafts import DraftSaved
 from bot.services.setup.people import NameOfficers, name_officers
-from storage.facts import DraftState
+from storage.facts import Draft, DraftState
 from tests.support.services.bodies.founding import ready
 from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, refused
 
@@ -51,7 +51,7 @@ async def test_the_chair_submits_and_the_secretariat_activates(world):
 async def test_nobody_but_chair_or_secretariat_submits(world):
     draft = await ready(world, by=COLLEAGUE)
     refused(await world.do(submit_draft, SubmitDraft, COLLEAGUE, draft=draft), "not-chair-or-secretariat", "2.2")
-    assert (await world.look(lambda tx: tx.draft(draft))).state is DraftState.OPEN
+    assert (await world.look(lambda tx: tx.get(Draft, draft))).state is DraftState.OPEN
 
 
 async def test_chair_and_secretariat_in_one_person_make_no_two_people(world):
@@ -85,7 +85,7 @@ async def test_whoever_submitted_a_draft_takes_it_back_and_a_stranger_does_not(w
     assert [one.id for one in await world.ask(my_drafts, DraftsQuery, SECRETARY)] == [draft]
     taken = await world.do(answer_draft, AnswerDraft, SECRETARY, draft=draft, activate=False)
     assert not taken.activated
-    assert (await world.look(lambda tx: tx.draft(draft))).state is DraftState.OPEN
+    assert (await world.look(lambda tx: tx.get(Draft, draft))).state is DraftState.OPEN
     assert await world.parcels("activation-answered") == []
 
 

@@ -17,6 +17,7 @@ from bot.services.record.confirmers import list_confirmers
 from bot.services.record.rules_input import load_facts
 from bot.text import words
 from bot.views.people.members import members as render_members
+from storage.facts.bodies import Handover
 from tests.services.bodies.helpers.annual_meeting import AGAINST, VICE, cast
 from tests.services.bodies.helpers.elections import FIVE, move, read_minutes
 from tests.support.services import meeting_world as m
@@ -121,7 +122,7 @@ async def test_one_meetings_elections_do_not_withdraw_each_other(world, agrees):
     await agree(world, vice)
     await sweep(world)
     assert await read_seats(world) == FIVE
-    assert await world.look(lambda tx: seconders(tx, tx.handover(chair.handover))) == chair.asked == (BOB,)
+    assert await world.look(lambda tx: seconders(tx, tx.get(Handover, chair.handover))) == chair.asked == (BOB,)
     accepted(await world.do(answer_handover, AnswerHandover, BOB, handover=chair.handover, agree=agrees))
     await sweep(world)
     after = FIVE | {"vice-chair": DAN, "councillor-2": BOB}

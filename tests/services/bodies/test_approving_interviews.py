@@ -14,6 +14,7 @@ from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
 from bot.views.bodies.review import review
 from bot.views.messages import RENDER
+from storage.facts import Draft
 from tests.support.interview.secretary import EN
 from tests.support.services.bodies.approving_interviews import CHAIR, SEATS, VICE_CHAIR, activate, agree
 from tests.support.services.bodies.interviewed import LEFT, hall, send, submit_hall
@@ -45,7 +46,7 @@ async def test_agreeing_answers_adopt_the_rules_with_their_interview_and_cases(e
     body = (await activate(either, draft, approval)).body
     assert await either.look(lambda tx: find_interview(tx, tx.body(body))) == hall().model_dump(mode="json")
     assert await either.look(lambda tx: list_cases(tx, body)) == build_cases(hall(), EN) != []
-    assert await either.look(lambda tx: tx.draft(draft).interview) == {}, "the document is stored once"
+    assert await either.look(lambda tx: tx.get(Draft, draft).interview) == {}, "the document is stored once"
 
 
 async def test_every_example_needs_an_agreeing_answer(world):
@@ -79,7 +80,7 @@ async def test_answers_for_an_earlier_submission_approve_nothing(world):
 async def test_a_draft_whose_step_has_reopened_is_not_activated(world):
     draft = await submit(world)
     reopened = hall().change(confirmed=()).model_dump(mode="json")
-    await world.do(lambda tx, _: tx.update_draft(draft, interview=reopened), Query, SECRETARY)
+    await world.do(lambda tx, _: tx.update(Draft, draft, interview=reopened), Query, SECRETARY)
     refused(await activate(world, draft, await agree(world, draft)), "approval-unfinished")
 
 

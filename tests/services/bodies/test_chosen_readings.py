@@ -11,6 +11,7 @@ from bot.services.setup.blanks import FillBlanks, fill_blanks
 from bot.services.setup.drafts import StartDraft, start_draft
 from bot.text import words
 from bot.views.messages import render
+from storage.facts import Draft
 from tests.support.services.alternates.alternate_confirmations import named
 from tests.support.services.meeting_world import HELD, LEAD, called, here, look
 from tests.support.services.votes.urgent import URGENT
@@ -59,4 +60,4 @@ async def test_the_usual_answer_is_not_kept_and_another_is(world):
     draft = (await world.do(start_draft, StartDraft, SECRETARY, body=world.body)).draft
     for answer, kept in (("members", None), ("votes", "votes"), ("members", None)):
         await world.do(fill_blanks, FillBlanks, SECRETARY, draft=draft, values={"majority_of": answer})
-        assert (await world.look(lambda tx: tx.draft(draft))).fill.get("majority_of") == kept
+        assert (await world.look(lambda tx: tx.get(Draft, draft))).fill.get("majority_of") == kept

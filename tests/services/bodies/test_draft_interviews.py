@@ -8,6 +8,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.read_models.drafts import DraftQuery, draft_brief
 from bot.services.setup.activation import DraftSubmitted, SubmitDraft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, DraftSaved, DropDraft, choose_terms, digest_of, drop_draft
+from storage.facts import Draft
 from tests.support.services.bodies.founding import NEW, ready
 from tests.support.services.world import SECRETARY, Query, terms_data
 
@@ -21,7 +22,7 @@ async def switch(world, draft, source, terms=None):
 
 async def save(world, draft, interview, terms=None):
     built = {"terms": terms, "interview_digest": digest_of(interview, terms)} if terms else {"interview_digest": None}
-    await world.do(lambda tx, _: tx.update_draft(draft, interview=interview, **built), Query, SECRETARY)
+    await world.do(lambda tx, _: tx.update(Draft, draft, interview=interview, **built), Query, SECRETARY)
 
 
 async def stored(world, draft):

@@ -12,7 +12,7 @@ from bot.services.decisions.disclosure import Disclose, disclose
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import saved
 from bot.upgrades.records import KIND
-from storage.facts import Act
+from storage.facts import Act, Draft
 from tests.services.decisions.helpers.signatories import names
 from tests.support.services.bodies.founding import ready
 from tests.support.services.decisions.spending import start
@@ -44,7 +44,9 @@ async def upgrade(world):
 async def set_up(world, *, is_listed):
     draft = await ready(world)
     if is_listed:
-        await write(world, lambda tx: saved(tx, tx.draft(draft), listed=None, officers=tx.draft(draft).officers))
+        await write(
+            world, lambda tx: saved(tx, tx.get(Draft, draft), listed=None, officers=tx.get(Draft, draft).officers)
+        )
     await world.do(submit_draft, SubmitDraft, SECRETARY, draft=draft)
     world.body = (await world.do(answer_draft, AnswerDraft, LEAD, draft=draft, activate=True)).body
 

@@ -8,6 +8,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.setup.activation import AnswerDraft, DraftAnswered, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, DraftSaved, choose_terms
 from bot.services.setup.people import SeatPeople, SetFirstDays, seat_people, set_first_days
+from storage.facts import Draft
 from tests.support.services.bodies.founding import NEW, SEATS, ready, started
 from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, refused
 
@@ -56,7 +57,7 @@ async def test_an_emptied_field_is_the_day_it_goes_live_again(world):
     draft = await ready(world)
     await set_days(world, draft, all="2026-05-05")
     await set_days(world, draft, all="")
-    assert (await world.look(lambda tx: tx.draft(draft))).since == {}
+    assert (await world.look(lambda tx: tx.get(Draft, draft))).since == {}
 
 
 @pytest.mark.parametrize(("day", "code"), [("2026-11-25", "day-ahead"), ("soon", "due-unreadable")])
@@ -77,7 +78,7 @@ async def test_the_day_goes_with_the_person_and_not_with_the_place(world):
     draft = await ready(world)
     await set_days(world, draft, seats_gp="2026-04-01", seats_lead="2026-04-02")
     await world.do(seat_people, SeatPeople, SECRETARY, draft=draft, seats={**SEATS, "gp": OTHER}, attendees={})
-    assert (await world.look(lambda tx: tx.draft(draft))).since == {"seats.lead": "2026-04-02"}
+    assert (await world.look(lambda tx: tx.get(Draft, draft))).since == {"seats.lead": "2026-04-02"}
 
 
 @pytest.mark.parametrize(("chosen", "written"), [("cy", "cy"), ("both", "both"), ("", "en")])
@@ -96,4 +97,4 @@ async def started_again(world, draft, language):
 async def test_a_language_that_there_is_not_changes_nothing(world):
     draft = await started(world, language="both")
     await started_again(world, draft, "klingon")
-    assert (await world.look(lambda tx: tx.draft(draft))).language == "both"
+    assert (await world.look(lambda tx: tx.get(Draft, draft))).language == "both"

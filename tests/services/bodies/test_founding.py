@@ -19,6 +19,7 @@ from bot.services.setup.drafts import (
     start_draft,
 )
 from bot.services.setup.people import NameOfficers, SeatPeople, name_officers, seat_people
+from storage.facts import Draft
 from tests.support.services.bodies.founding import NEW, VALUES, ready, started
 from tests.support.services.world import COLLEAGUE, FILL, GUEST, PEOPLE, SECRETARY, STRANGER, refused, terms_data
 
@@ -69,7 +70,7 @@ async def test_a_value_that_does_not_fit_its_blank_is_answered_at_its_field(worl
     answer = await world.do(fill_blanks, FillBlanks, SECRETARY, draft=draft, values=values)
     assert isinstance(answer, FieldErrors)
     assert [answer.errors[field].code] == ["blank-unfit"]
-    assert (await world.look(lambda tx: tx.draft(draft))).fill == {}
+    assert (await world.look(lambda tx: tx.get(Draft, draft))).fill == {}
 
 
 @pytest.mark.parametrize(
@@ -95,7 +96,7 @@ async def test_a_gap_is_no_name_in_set_up_or_in_adoption(world, value):
     answer = await world.do(fill_blanks, FillBlanks, SECRETARY, draft=draft, values={**VALUES, "cluster_name": value})
     assert isinstance(answer, FieldErrors)
     assert {field: one.code for field, one in answer.errors.items()} == {"fill.cluster_name": "blank-open-asked"}
-    assert (await world.look(lambda tx: tx.draft(draft))).fill == {}
+    assert (await world.look(lambda tx: tx.get(Draft, draft))).fill == {}
     adopted = await world.adopt(key="north", channel="C0NORTH", fill={**FILL, "cluster_name": value})
     assert isinstance(adopted, FieldErrors)
     assert set(adopted.errors) == {"fill.cluster_name"}
@@ -106,7 +107,7 @@ async def test_other_terms_keep_what_still_fits_of_the_blanks(world):
     await world.do(fill_blanks, FillBlanks, SECRETARY, draft=draft, values=VALUES)
     changed = {**NEW, "source": "pmg", "terms": terms_data("pmg")}
     await world.do(choose_terms, ChooseTerms, SECRETARY, draft=draft, **changed)
-    assert (await world.look(lambda tx: tx.draft(draft))).fill == {}
+    assert (await world.look(lambda tx: tx.get(Draft, draft))).fill == {}
 
 
 @pytest.mark.parametrize("person", [STRANGER, PEOPLE["dental"]])
@@ -177,7 +178,7 @@ async def test_the_first_answers_are_kept_while_the_channel_is_seen_to(world):
 )
 async def test_a_body_without_a_short_name_gets_one_from_its_name(world, name, key):
     draft = await started(world, name=name, key="")
-    assert (await world.look(lambda tx: tx.draft(draft))).key == key
+    assert (await world.look(lambda tx: tx.get(Draft, draft))).key == key
 
 
 @pytest.mark.parametrize(

@@ -10,6 +10,7 @@ from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft
 from bot.services.setup.blanks import FillBlanks, fill_blanks, told_blanks
 from bot.services.setup.checks import terms_of
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
+from storage.facts import Draft
 from tests.services.bodies.helpers.appointing import AGREED, day, give
 from tests.services.bodies.helpers.versions import change
 from tests.support.services.bodies.boards import sweep
@@ -37,7 +38,7 @@ async def holders(world, body):
 async def drafted(world, **values):
     draft = (await world.do(start_draft, StartDraft, SECRETARY, body=world.body)).draft
     answer = await world.do(fill_blanks, FillBlanks, SECRETARY, draft=draft, values=values)
-    return answer, await world.look(lambda tx: tx.draft(draft))
+    return answer, await world.look(lambda tx: tx.get(Draft, draft))
 
 
 class TestSeveralUnderOneTitle:

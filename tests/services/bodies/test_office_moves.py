@@ -20,7 +20,7 @@ from bot.text import words
 from bot.views.bodies.handovers import asked
 from bot.views.console.screen import render_console
 from bot.views.people import members as views
-from storage.facts import Person, PersonKind
+from storage.facts import Draft, Person, PersonKind
 from tests.services.bodies.helpers.elections import day, leave_role, move, read_minutes
 from tests.services.bodies.helpers.office_moves import (
     CHAIR,
@@ -188,7 +188,7 @@ async def test_an_open_draft_of_the_rules_gets_the_new_chair(world):
     await make_partnership(world)
     started = await world.do(start_draft, StartDraft, SECRETARY, body=world.body)
     await elect(world, CAT, CHAIR)
-    draft = await world.look(lambda tx: tx.draft(started.draft))
+    draft = await world.look(lambda tx: tx.get(Draft, started.draft))
     assert read_terms(draft.terms, draft.fill).chair == "trust"
 
 

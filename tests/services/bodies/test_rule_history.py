@@ -18,6 +18,7 @@ from bot.services.setup.drafts import (
     start_draft,
 )
 from bot.services.setup.rule_changes import ChangeRule, change_rule
+from storage.facts import Draft
 from tests.support.rules.editing import editing
 from tests.support.services.bodies.founding import NEW, VALUES, started
 from tests.support.services.world import PEOPLE, SECRETARY, terms_data
@@ -26,12 +27,12 @@ from tests.support.services.world import PEOPLE, SECRETARY, terms_data
 async def answer(world, draft, topic, **values):
     saved = await world.do(change_rule, ChangeRule, SECRETARY, draft=draft, topic=topic, values=values)
     assert isinstance(saved, DraftSaved), saved
-    return await world.look(lambda tx: tx.draft(draft))
+    return await world.look(lambda tx: tx.get(Draft, draft))
 
 
 async def start_change(world):
     draft = (await world.do(start_draft, StartDraft, SECRETARY, body=world.body)).draft
-    return await world.look(lambda tx: tx.draft(draft))
+    return await world.look(lambda tx: tx.get(Draft, draft))
 
 
 def spend(draft, in_favour):
@@ -61,8 +62,8 @@ async def test_details_that_were_entered_in_between_are_kept(world):
 async def test_a_draft_from_an_earlier_release_starts_from_the_terms_that_it_has(world):
     draft = (await start_change(world)).id
     await answer(world, draft, "majority", tie="casting")
-    await world.do(lambda tx, _: tx.update_draft(draft, history={}), DropDraft, SECRETARY, request="", draft=draft)
-    before = await world.look(lambda tx: tx.draft(draft))
+    await world.do(lambda tx, _: tx.update(Draft, draft, history={}), DropDraft, SECRETARY, request="", draft=draft)
+    before = await world.look(lambda tx: tx.get(Draft, draft))
     await answer(world, draft, "majority", share="three-quarters")
     assert await answer(world, draft, "majority", share="majority") == before
     assert read_terms(before.terms, before.fill).tie.casting_vote
@@ -81,7 +82,7 @@ async def test_a_discarded_draft_keeps_no_history(world):
     draft = await started(world)
     assert (await answer(world, draft, "majority", tie="casting")).history
     await world.do(drop_draft, DropDraft, SECRETARY, draft=draft)
-    assert (await world.look(lambda tx: tx.draft(draft))).history == {}
+    assert (await world.look(lambda tx: tx.get(Draft, draft))).history == {}
 
 
 @pytest.mark.parametrize(("signatory", "offices"), [("no", ["secretariat"]), ("own", ["secretariat", "signatory"])])

@@ -23,6 +23,7 @@ from bot.text import words
 from bot.text.naming import numbered_title_of, title_of
 from bot.views.bodies.renewal import change_lines
 from bot.views.people import members as member_views
+from storage.facts import Appointment, Draft
 from tests.support.rules.editing.editing import change, load, read
 from tests.support.services.running.own_terms import verified
 from tests.support.services.secrecy.months import accepted
@@ -57,7 +58,7 @@ async def resize(world, directors, days=0, **lists):
     saved = await world.do(change_rule, ChangeRule, SECRETARY, draft=draft, topic="members", values=values)
     assert isinstance(saved, DraftSaved), saved
     await world.do(date_change, DateChange, SECRETARY, draft=draft, holds_from=get_day(world, days), agreed="Minute 4")
-    leavers = await world.look(lambda tx: list_leavers(tx, tx.draft(draft), terms_of(tx.draft(draft))))
+    leavers = await world.look(lambda tx: list_leavers(tx, tx.get(Draft, draft), terms_of(tx.get(Draft, draft))))
     await world.do(submit_draft, SubmitDraft, SECRETARY, draft=draft)
     assert (await world.do(answer_draft, AnswerDraft, CHAIR, draft=draft, activate=True)).activated
     return [person for _, _, person in leavers]
@@ -142,7 +143,7 @@ async def test_a_member_whose_role_now_only_attends_keeps_their_first_day_and_th
 
     await resize(board, 4, voteless="Adviser")
     accepted(await board.do(appoint, Appoint, CHAIR, body=board.body, place="seat:adviser", person="U06", agreed="AGM"))
-    await board.do(lambda tx, _: tx.update_appointment(find_post(tx).id, member_since="2020-05-01"), Query, SECRETARY)
+    await board.do(lambda tx, _: tx.update(Appointment, find_post(tx).id, member_since="2020-05-01"), Query, SECRETARY)
     await resign(board, "adviser", days=30)
     assert await resize(board, 4, voteless="", attendees="Company Secretary\nAdviser") == []
     post = await board.look(find_post)

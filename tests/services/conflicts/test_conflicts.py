@@ -18,7 +18,7 @@ from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, giv
 from bot.text import words
 from bot.views.decisions.conflicts import many_recused
 from bot.views.messages import render
-from storage.facts import OfferState
+from storage.facts import LodgedProxy, OfferState
 from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.inbox import Inbox
 from tests.support.services.world import ATTENDING, COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, STRANGER, refused
@@ -170,7 +170,7 @@ async def test_a_conflict_bars_a_lodged_proxy_too_and_both_are_told(world):
     given = await world.do(give_proxy, GiveProxy, PEOPLE["pharmacy"], **facts)
     await world.do(answer_proxy, AnswerProxy, PEOPLE["gp"], proxy=given.proxy, accept=True)
     await rule(world, await declare(world, decision))
-    kept = await world.look(lambda tx: tx.proxy(given.proxy))
+    kept = await world.look(lambda tx: tx.get(LodgedProxy, given.proxy))
     assert kept.state is OfferState.ENDED
     assert {p["to"] for p in await world.parcels("proxy-void")} == {PEOPLE["pharmacy"], PEOPLE["gp"]}
 

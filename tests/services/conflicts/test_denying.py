@@ -16,7 +16,7 @@ from bot.views.decisions.result import result
 from bot.views.votes import explanation as pages
 from bot.views.votes.objection import render_objection
 from bot.views.votes.presence_denied import counted
-from storage.facts import MinutesState
+from storage.facts import MinutesState, Sitting
 from storage.facts.around_meetings import Denies
 from tests.services.conflicts.denying import MONEY, by_the_secretary, says
 from tests.services.meetings.helpers.everybody_heard import sits
@@ -162,7 +162,7 @@ async def test_who_was_there_is_settled_with_the_minutes_and_a_denial_can_still_
     decision = (await put(world, meeting, consensus="agreed")).decision
     await says(world, decision, "gp")
     approved = {"minutes": MinutesState.APPROVED, "minutes_approved_at": world.now}
-    await world.do(lambda tx, _: tx.update_sitting(meeting, **approved), Query, SECRETARY)
+    await world.do(lambda tx, _: tx.update(Sitting, meeting, **approved), Query, SECRETARY)
     refused(await says(world, decision, "pharmacy"), "counted-in-minutes")
     assert not (await says(world, decision, "gp", Denies.NOTHING)).disputed
 

@@ -30,6 +30,7 @@ from bot.views.meetings.item_conflicts import ruling_asked
 from bot.views.messages import render
 from bot.views.votes.decided import render_modal
 from bot.views.votes.ruling_request import conflict_ruling
+from storage.facts import ItemConflict
 from storage.facts.record_corrections import InterestChange
 from tests.support.services.conflicts.lifting import (
     INTEREST,
@@ -87,7 +88,7 @@ async def test_declared_in_error_needs_the_ruler_and_is_a_real_withdrawal(world)
     assert await list_barred(world, item) == {LEAD}
     accepted(await world.do(answer_withdrawal, AnswerWithdrawal, SECRETARY, conflict=conflict, agree=True))
     assert not await list_barred(world, item)
-    assert not await world.look(lambda tx: is_mistaken_entry(tx, tx.item_conflict(conflict)))
+    assert not await world.look(lambda tx: is_mistaken_entry(tx, tx.get(ItemConflict, conflict)))
 
 
 @pytest.mark.parametrize("how", ["none", "took part", "only spoke", "member", "item"])
@@ -103,7 +104,7 @@ async def test_the_leads_change_to_her_own_bar_waits_for_the_secretary(world, tm
         refused(await confirm(world, meeting, person), "not-asked-to-confirm")
     assert (await get_interest(world, item)).ruling is Ruling.WITHDRAW
     assert not accepted(await confirm(world, meeting, SECRETARY)).is_waiting
-    entry = await world.look(lambda tx: tx.item_conflict(conflict))
+    entry = await world.look(lambda tx: tx.get(ItemConflict, conflict))
     assert (entry.ruling, entry.ruled_by) == (Ruling.SPEAK if how == "only spoke" else Ruling.TAKE_PART, SECRETARY)
     assert not await world.look(lambda tx: is_mistaken_entry(tx, entry))
     assert not await audit(world, tmp_path)

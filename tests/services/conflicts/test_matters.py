@@ -23,7 +23,7 @@ from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.text import words
 from bot.views.votes.further_buttons import acts
-from storage.facts import ItemState
+from storage.facts import Conflict, ItemState
 from tests.services.conflicts.helpers.matters import (
     DENTAL,
     EIGHT,
@@ -410,5 +410,5 @@ async def test_a_lead_who_is_ruled_out_cannot_restart_a_vote_until_it_has_a_resu
     assert (await world.close(first)).result is Result.UNDETERMINED
     form = {**VAN, "after": first if is_named else "", "date": f"{SECOND_DEADLINE:%Y-%m-%d}"}
     refused(await world.open(**form, if_asked="replaces"), "ruled-out-of-withdrawing")
-    await rule(world, conflict, by=(await world.look(lambda tx: tx.conflict(conflict))).asked)
+    await rule(world, conflict, by=(await world.look(lambda tx: tx.get(Conflict, conflict))).asked)
     assert await again(world, first)

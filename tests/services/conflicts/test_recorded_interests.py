@@ -21,6 +21,7 @@ from bot.views.messages import render
 from bot.views.papers.documents import drawn
 from bot.views.papers.minutes import minutes
 from bot.views.votes.decided import render_modal
+from storage.facts import ItemConflict
 from tests.services.conflicts.helpers.recorded_interests import DENTIST, GP, NATURE, OTHERS, record, start
 from tests.services.minutes.stored_world import change
 from tests.services.participation.helpers.declared_in_error import assert_verifies
@@ -42,7 +43,7 @@ async def read_messages(world, kind):
 async def test_the_ruling_is_the_chairs_and_applies_to_the_motion(world, tmp_path, ruling, base):
     meeting, item = await start(world)
     recorded = await record(world, item, ruling)
-    entry = await world.look(lambda tx: tx.item_conflict(recorded.conflict))
+    entry = await world.look(lambda tx: tx.get(ItemConflict, recorded.conflict))
     assert (entry.declared_by, entry.ruling, entry.ruled_by) == (DENTIST, ruling, LEAD)
     decision = (await put(world, meeting)).decision
     await world.votes(decision, OTHERS[:6])
@@ -125,7 +126,7 @@ async def test_where_members_decide_it_is_the_members_own_choice(world):
     _, item = await start(world)
     assert isinstance(await record(world, item, None), FieldErrors)
     recorded = await record(world, item)
-    assert (await world.look(lambda tx: tx.item_conflict(recorded.conflict))).ruled_by == DENTIST
+    assert (await world.look(lambda tx: tx.get(ItemConflict, recorded.conflict))).ruled_by == DENTIST
     assert not await world.parcels("item-ruling")
 
 

@@ -13,7 +13,7 @@ from bot.services.decisions.vote_reminders import Remind, remind
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.proxies import GiveProxy, give_proxy
-from storage.facts import OfferState
+from storage.facts import Nomination, OfferState
 from tests.services.votes.helpers.one_vote import acts, moves, seated, unseated
 from tests.services.votes.helpers.proxy_votes import choose, give
 from tests.support.services import meeting_world as meetings
@@ -171,7 +171,7 @@ async def test_the_member_hears_at_once_that_nobody_votes_for_the_seat(world):
     await rule(world, await declare(world, decision, COLLEAGUE))
     told = {p["to"]: p["data"] for p in await world.parcels("alternate-ended")}
     assert told[PEOPLE["gp"]]["nomination"] == nominated.nomination
-    assert (await world.look(lambda tx: tx.nomination(nominated.nomination))).state is OfferState.ENDED
+    assert (await world.look(lambda tx: tx.get(Nomination, nominated.nomination))).state is OfferState.ENDED
     assert (await world.vote(decision, "gp")).seat == "gp"
 
 

@@ -13,7 +13,7 @@ from bot.services.common.write_ups import MAX_HOLD
 from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
 from bot.services.corrections.mistaken_ticks import CorrectTicks, correct_ticks, save_attendance
 from bot.services.meetings.attendance import NoteOthers, note_others
-from storage.facts import PresenceState
+from storage.facts import ItemConflict, PresenceState
 from tests.services.conflicts.denying import hands
 from tests.services.corrections.helpers.own_entries import SEAT, begin, record, remove
 from tests.support.services.corrections.correcting import (
@@ -52,7 +52,7 @@ async def test_an_interest_that_someone_else_knows_of_needs_a_reason(world, why)
     if why == "vote in Slack":
         accepted(await put(world, meeting, SECRETARY, item))
     assert not (await remove(world, item, conflict)).is_saved
-    assert (await world.look(lambda tx: tx.item_conflict(conflict))).ruling is Ruling.WITHDRAW
+    assert (await world.look(lambda tx: tx.get(ItemConflict, conflict))).ruling is Ruling.WITHDRAW
 
 
 @pytest.mark.parametrize(("was_there_all_along", "votes"), [(True, 10), (False, 9)])

@@ -23,7 +23,7 @@ from bot.views.meetings.closing import closing
 from bot.views.minutes.drafted import minutes
 from bot.views.votes.explanation import explanation
 from bot.views.votes.steps import casting_given, casting_request
-from storage.facts import PresenceState, Step, StepKind
+from storage.facts import ItemConflict, PresenceState, Step, StepKind
 from tests.services.decisions.helpers.casting import OTHERS, THREE, gives
 from tests.services.decisions.helpers.casting import tied as tied_between_meetings
 from tests.services.decisions.helpers.casting_ends import closes_meeting, declines
@@ -139,7 +139,7 @@ async def test_a_chair_who_is_ruled_out_after_the_tie_does_not_pass_it_to_an_abs
     await here(world, meeting, VICE, PresenceState.LEFT)
     item = (await matters(world, meeting))[0].id
     declared = await world.do(declare_on_item, DeclareOnItem, CHAIR, item=item, kind="financial", nature="I own it")
-    ruler = await world.look(lambda tx: tx.item_conflict(declared.conflict).asked)
+    ruler = await world.look(lambda tx: tx.get(ItemConflict, declared.conflict).asked)
     await world.do(rule_on_item, RuleOnItem, ruler, conflict=declared.conflict, ruling=Ruling.WITHDRAW)
     await assert_ended(world, decision, "no-voter")
     refused(await gives(world, decision, VICE), "casting-ended", "6")
@@ -306,7 +306,7 @@ async def test_the_auditor_counts_a_tie_that_ended_and_sees_a_changed_result(wor
 async def test_verify_sees_a_declined_casting_vote_that_is_not_in_the_log(world):
     decision = await tied_between_meetings(world)
     step = Step(team=TEAM, decision=decision, kind=StepKind.CASTING_DECLINED, seat="lead", person=LEAD, at=world.now)
-    await world.do(lambda tx, _: tx.add_step(step), VerifyQuery, "")
+    await world.do(lambda tx, _: tx.add(step), VerifyQuery, "")
     (problem,) = (await world.ask(verify, VerifyQuery, "")).problems
     assert "its casting vote is not what the log says" in problem
 

@@ -17,6 +17,7 @@ from bot.services.minutes.write_up_answers import answer_write_up
 from bot.services.record.confirmers import list_entry_confirmers
 from bot.services.record.unchecked_rules import list_held_results, map_rule_confirmers
 from storage.facts import ItemState
+from storage.facts.meeting_entries import MeetingEntry
 from storage.facts.stating import Verdict
 from tests.model.comparing import allows_spending
 from tests.services.meetings.helpers.record_outcome import AFTER, record
@@ -148,7 +149,7 @@ async def test_a_confirmed_decision_can_be_ratified(world, tmp_path):
     world.now = AFTER
     await record(world, ItemOutcome(decision=decision, answer=Answer.CONSENSUS))
     (entry,) = await world.look(
-        lambda tx: [row for held in tx.meetings_ever(world.body) for row in tx.meeting_entries(held.id)]
+        lambda tx: [row for held in tx.meetings_ever(world.body) for row in tx.all(MeetingEntry, meeting=held.id)]
     )
     confirmers = await world.look(lambda tx: list_entry_confirmers(tx, entry))
     await world.do(answer_write_up, AnswerEntries, confirmers[0], decisions=(entry.id,), is_correct=True)

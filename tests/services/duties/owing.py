@@ -34,7 +34,7 @@ async def meet(world, held, kind="ordinary"):
     ident = f"M{held:%m%d%H}"
 
     def added(tx, _):
-        tx.add_meeting(Meeting(team=TEAM, id=ident, body=world.body, kind=kind, held_at=held, zone="Europe/London"))
+        tx.add(Meeting(team=TEAM, id=ident, body=world.body, kind=kind, held_at=held, zone="Europe/London"))
 
     await world.do(added, AskYearly, "", body=world.body)
     return ident

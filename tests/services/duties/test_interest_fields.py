@@ -26,7 +26,7 @@ async def interest(world):
     first = await declare(world, kind="personal", nature="Friend", organisation="")
     answers = read_register_fields(SimpleNamespace(entered=ANSWERS.get))
     changed = await world.do(change_interest, ChangeInterest, PEOPLE["pharmacy"], interest=first.interest, **answers)
-    return await world.look(lambda tx: tx.interest(changed.interest))
+    return await world.look(lambda tx: tx.get(Interest, changed.interest))
 
 
 def read_initial_value(element):
@@ -46,7 +46,7 @@ async def test_the_form_for_a_change_has_every_answer_but_the_date_of_the_last_c
 async def test_a_future_last_day_keeps_everything_else_that_was_declared(world, interest):
     world.now += timedelta(days=1)
     ended = await end(world, interest.id, ends_on="2027-06-30")
-    version = await world.look(lambda tx: tx.interest(ended.interest))
+    version = await world.look(lambda tx: tx.get(Interest, ended.interest))
     differing = (name for name in field_names(Interest) if getattr(version, name) != getattr(interest, name))
     assert {name: getattr(version, name) for name in differing} == {
         "id": ended.interest,

@@ -15,7 +15,7 @@ from bot.services.interests.declarations import (
     change_interest,
     declare_interest,
 )
-from storage.facts import InterestEnd
+from storage.facts import Interest, InterestEnd
 from tests.services.duties.helpers.interests import SHOP, declare, end, register
 from tests.support.examples import each
 from tests.support.services.world import ATTENDING, CHANNEL, COLLEAGUE, PEOPLE, SECRETARY, SIGNATORY, STRANGER, refused
@@ -72,7 +72,7 @@ async def test_nothing_to_declare_is_recorded_and_gives_way_to_an_interest(eithe
     assert [one.id for one in await standing(either, "pharmacy")] == [second.interest] != [first.interest]
     made = await declare(either)
     assert [one.id for one in await standing(either, "pharmacy")] == [made.interest]
-    kept = await either.look(lambda tx: tx.interest(second.interest))
+    kept = await either.look(lambda tx: tx.get(Interest, second.interest))
     assert kept.ended is InterestEnd.OVERTAKEN
     finding = refused(await nothing(either, "pharmacy"), "interests-stand", "3.2.7")
     assert finding.facts["count"] == 1
@@ -92,7 +92,7 @@ async def test_what_is_said_anew_leaves_the_earlier_words_on_record(either):
     assert [(one.id, one.nature, one.replaces) for one in await standing(either)] == [
         (anew.interest, "I own half of it", made.interest)
     ]
-    kept = await either.look(lambda tx: tx.interest(made.interest))
+    kept = await either.look(lambda tx: tx.get(Interest, made.interest))
     assert (kept.nature, kept.ended) == ("I own a third of it", InterestEnd.CHANGED)
     refused(await change(either, made.interest), "interest-ended", "3.2.7")
     refused(await end(either, made.interest), "interest-ended", "3.2.7")

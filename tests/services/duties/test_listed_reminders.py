@@ -35,7 +35,7 @@ async def store_as_earlier_release(world, terms):
     def store(tx):
         last = tx.versions(world.body)[-1]
         sha = tx.put_terms(terms, FILL)
-        tx.add_version(replace(last, version=last.version + 1, terms=sha, has_exact_reminders=None))
+        tx.add(replace(last, version=last.version + 1, terms=sha, has_exact_reminders=None))
 
     await acted(world, store)
 

@@ -10,7 +10,7 @@ from bot.services.duties.owed import to_do
 from bot.services.minutes.copies import CopyMinutes, ReleaseMinutes, copy_minutes, release_minutes
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
-from storage.facts import MinutesState
+from storage.facts import Body, MinutesState
 from tests.services.decisions.helpers.casting import confirms, gives, tied
 from tests.services.duties.conftest import partners, planning
 from tests.services.duties.helpers.owed_others import held
@@ -94,7 +94,7 @@ async def test_the_secretary_is_asked_to_release_approved_minutes_that_the_site_
     first = datetime(2027, 1, 14, 14, tzinfo=UTC)
     meetings = [await held(world, first + WEEK * number, MinutesState.APPROVED) for number in range(5)]
     assert await list_releases() == {}
-    await change(world, lambda tx: tx.update_body(world.body, public=True))
+    await change(world, lambda tx: tx.update(Body, world.body, public=True))
     assert await list_releases() == dict.fromkeys(meetings, (SECRETARY,))
     await world.do(release_minutes, ReleaseMinutes, SECRETARY, meeting=meetings[0])
     assert set(await list_releases()) == set(meetings[1:])

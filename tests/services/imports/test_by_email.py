@@ -12,7 +12,7 @@ from bot.services.imports.reading import read_roster
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import DropDraft, drop_draft
-from storage.facts import PersonKind
+from storage.facts import Draft, PersonKind
 from tests.services.imports.helpers.listed import pasted, take
 from tests.services.imports.helpers.rosters import FOLK, TERMS, person, read, society
 from tests.support.services.bodies.founding import ready
@@ -131,22 +131,22 @@ async def test_someone_by_email_cannot_be_the_only_approver_and_a_discarded_draf
     assert [finding.code for finding in answer.errors.values()] == ["approver-not-in-slack"]
     await world.do(drop_draft, DropDraft, SECRETARY, draft=draft)
     assert await world.look(lambda tx: (tx.everybody(), tx.addresses())) == (everybody, ())
-    assert not NAMES_ANN.search(repr(await world.look(lambda tx: tx.draft(draft))))
+    assert not NAMES_ANN.search(repr(await world.look(lambda tx: tx.get(Draft, draft))))
 
 
 async def test_an_adopted_draft_keeps_no_name_or_address(world):
     draft = await ready(world)
-    stored = await world.look(lambda tx: tx.draft(draft))
+    stored = await world.look(lambda tx: tx.get(Draft, draft))
     typed = {
         "seats": {**stored.seats, "dental": ANN},
         "officers": {**stored.officers, "signatory": [ANN]},
         "since": {f"officers.signatory.{ANN}": "2025-01-06"},
         "above": {"parent": "outside", "name": "Ann Lee", "email": "ann@example.org"},
     }
-    await world.do(lambda tx, _: tx.update_draft(draft, **typed), Query, SECRETARY)
+    await world.do(lambda tx, _: tx.update(Draft, draft, **typed), Query, SECRETARY)
     submitted = await world.do(submit_draft, SubmitDraft, SECRETARY, draft=draft)
     assert (await world.do(answer_draft, AnswerDraft, submitted.asked[0], draft=draft, activate=True)).activated
-    assert not NAMES_ANN.search(repr(await world.look(lambda tx: tx.draft(draft))))
+    assert not NAMES_ANN.search(repr(await world.look(lambda tx: tx.get(Draft, draft))))
     assert len(await world.look(lambda tx: tx.addresses())) == 1
 
 

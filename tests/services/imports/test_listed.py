@@ -5,12 +5,13 @@ from __future__ import annotations
 from bot.services.common.fields import FieldErrors
 from bot.services.setup.drafts import DraftSaved
 from bot.services.setup.listed import ListQuery, listed
+from storage.facts import Draft
 from tests.services.imports.helpers.listed import pasted, take
 from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY
 
 
 async def kept(world, draft):
-    return await world.look(lambda tx: tx.draft(draft))
+    return await world.look(lambda tx: tx.get(Draft, draft))
 
 
 async def test_a_list_may_give_the_first_day_in_post(world):

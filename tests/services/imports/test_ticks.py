@@ -11,6 +11,7 @@ from bot.services.setup.listed import TickVoters, tick_voters
 from bot.text import words
 from bot.views.bodies.listed import listed
 from bot.views.bodies.voters import list_shown, render_voters
+from storage.facts import Draft
 from tests.model.product import FILLS
 from tests.services.imports.helpers.ordinary_lists import IDS, NAMES, PEOPLE, setup
 from tests.support.imports.ticks import read_ticked
@@ -98,7 +99,7 @@ async def test_a_change_to_a_model_whose_organisations_vote_asks_again(setup):
     await setup.start("company")
     await setup.paste("Ann Lee, Founder")
     await setup.world.do(
-        lambda tx, _: tx.update_draft(setup.draft, source="pmg", terms=terms_data("pmg")), Query, SECRETARY
+        lambda tx, _: tx.update(Draft, setup.draft, source="pmg", terms=terms_data("pmg")), Query, SECRETARY
     )
     assert len((await setup.enter("Ann Lee, Founder")).unanswered) == 1
 

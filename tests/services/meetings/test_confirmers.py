@@ -242,7 +242,7 @@ async def test_a_result_that_was_waiting_before_the_upgrade_can_be_answered(
     def hold_as_released(tx, _meeting, motion, _closes_at):
         """Write the rows of 0.3.0, which held a late entry even if members' own votes carried it."""
         step = Step(team=TEAM, decision=motion.id, kind=StepKind.TO_CONFIRM, seat="", person=SECRETARY, at=tx.now())
-        tx.add_step(step)
+        tx.add(step)
         tx.log(motion.body, "slack:entry:to-confirm", {"seat": "", "why": "appointment"}, decision=motion.id)
 
     meeting = await start_write_up(world)

@@ -18,6 +18,7 @@ from bot.services.people.proxy_items import match_to_agenda
 from bot.services.read_models.proxy_votes import ProxyVotesQuery, read_proxy_votes_form
 from bot.text import words
 from bot.views.meetings.proxy_votes import BLANK, ask_votes, render_recording_form
+from storage.facts.meeting_entries import MeetingEntry
 from tests.support.services.corrections.correcting import LEAD, confirm, correct, get_count, voted
 from tests.support.services.inbox import Inbox
 from tests.support.services.meetings.proxy_world import (
@@ -167,7 +168,7 @@ async def test_a_ratification_takes_its_headings_vote(world, tmp_path, is_added_
     (told,) = await Inbox(world, "write-up-request", "write-up-receipt").texts(DENTIST)
     assert ("added or renamed afterwards" if is_added_later else "heading was counted") in told
     assert "not used" not in told
-    for entry in await world.look(lambda tx: tx.meeting_entries(meeting)):
+    for entry in await world.look(lambda tx: tx.all(MeetingEntry, meeting=meeting)):
         accepted(await world.do(answer_write_up, AnswerEntries, DENTIST, decisions=(entry.id,), is_correct=True))
     assert await get_result(world, decision) == ("carried",)
     assert not await audit(world, tmp_path)

@@ -35,8 +35,9 @@ from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from bot.text import words
 from bot.views.console.business import render_not_quorate
 from bot.views.meetings.proxy_votes import render_recording_form
-from storage.facts import ReceivedBy
+from storage.facts import ReceivedBy, Sitting
 from storage.facts.around_meetings import Denies
+from storage.facts.meeting_entries import MeetingEntry
 from tests.support.services.alternates.naming import answer as accept
 from tests.support.services.alternates.naming import lodge as give_for_period
 from tests.support.services.deciding import adopt
@@ -100,7 +101,7 @@ async def test_run_meeting_says_that_proxies_do_not_count_if_they_would_make_a_q
     await instruct(world, meeting, {first: "for"})
     await start(world, meeting, present)
     query = MeetingQuery(act=world.act(SECRETARY), meeting=meeting)
-    await world.store.run(lambda tx, _: tx.update_sitting(meeting, item=first), query)
+    await world.store.run(lambda tx, _: tx.update(Sitting, meeting, item=first), query)
     console = await world.ask(read_console, MeetingQuery, SECRETARY, meeting=meeting)
     shown = str(render_not_quorate(console, None, words("en")).blocks)
     assert ("Proxies don’t count towards the quorum." in shown) is is_explained
@@ -427,7 +428,7 @@ async def test_a_ratification_that_a_late_vote_decides_waits_for_the_member(worl
     assert accepted(await ask_to_ratify(world, decision, voted=True)).is_unconfirmed is waits
     if waits:
         assert await get_result(world, decision) == ("carried", "ratification")
-        (entry,) = await world.look(lambda tx: tx.meeting_entries(meeting))
+        (entry,) = await world.look(lambda tx: tx.all(MeetingEntry, meeting=meeting))
         confirm = {"decisions": (entry.id,), "is_correct": True}
         refused(await world.do(answer_write_up, AnswerEntries, LEAD, **confirm), "not-asked-to-confirm")
         accepted(await world.do(answer_write_up, AnswerEntries, DENTIST, **confirm))

@@ -19,6 +19,7 @@ from bot.services.record.confirmation_requests import map_other_entries
 from bot.services.record.ratification_meetings import passed_over
 from bot.text import words
 from bot.views.decisions.result import result as result_card
+from storage.facts.meeting_entries import MeetingEntry
 from tests.support.services.meeting_world import LEAD, attended, begun, close, gathered, look, put
 from tests.support.services.meetings.following import carried, ratifies
 from tests.support.services.meetings.recorded_nominations import (
@@ -106,7 +107,7 @@ async def test_a_ratification_waits_for_the_leads_one_tap(world, tmp_path, *, ra
     decision, meeting = await ready_to_ratify(world)
     assert (await ratifies(world, decision, "gp", ratified=ratified)).awaits_nomination
     assert (await world.brief(decision)).status.may_act == before
-    (entry,) = await world.look(lambda tx: tx.meeting_entries(meeting))
+    (entry,) = await world.look(lambda tx: tx.all(MeetingEntry, meeting=meeting))
     confirm = {"decisions": (entry.id,), "is_correct": True}
     refused(await world.do(answer_write_up, AnswerEntries, PEOPLE["dental"], **confirm), "not-asked-to-confirm")
     await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True)

@@ -18,6 +18,7 @@ from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.minutes.write_up_answers import answer_write_up
 from bot.services.record.ratification_votes import on_record
 from bot.services.record.rules_input import load_facts
+from storage.facts.meeting_entries import MeetingEntry
 from storage.facts.record_corrections import ChairChange, SeatVote
 from tests.services.meetings.helpers.one_line_each import read_minutes
 from tests.services.meetings.helpers.ratification_roll import convene, give_proxies
@@ -75,7 +76,7 @@ async def enter(world, decision, casting, by=SECRETARY, **hands):
 
 async def answer(world, meeting, by=LEAD, *, is_correct=True):
     world.now += timedelta(minutes=1)
-    entry = (await world.look(lambda tx: tx.meeting_entries(meeting)))[-1]
+    entry = (await world.look(lambda tx: tx.all(MeetingEntry, meeting=meeting)))[-1]
     return await world.do(answer_write_up, AnswerEntries, by, decisions=(entry.id,), is_correct=is_correct)
 
 
@@ -209,7 +210,7 @@ async def test_a_casting_vote_does_not_pass_to_a_corrected_chair(world):
     accepted(await enter(world, decision, FOR, LEAD))
     await correct_later(world, meeting, ChairChange(seat="gp"))
     assert await get_result(world, decision) == WAITING
-    assert not await world.look(lambda tx: tx.meeting_entries(meeting))
+    assert not await world.look(lambda tx: tx.all(MeetingEntry, meeting=meeting))
 
 
 async def test_a_revealed_tie_is_counted_again_by_the_next_correction(world, tmp_path):

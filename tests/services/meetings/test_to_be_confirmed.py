@@ -379,6 +379,6 @@ async def test_the_auditor_sees_a_false_confirmation(world, tmp_path, tamper, pr
 async def test_verify_sees_a_confirmation_that_is_not_in_the_log(world):
     decision = await enter_motion(world, await start_write_up(world), **SPENDING)
     step = Step(team=TEAM, decision=decision, kind=StepKind.ENTRY_CONFIRMED, seat="", person=LEAD, at=world.now)
-    await change(world, lambda tx: tx.add_step(step))
+    await change(world, lambda tx: tx.add(step))
     (problem,) = (await world.ask(verify, VerifyQuery, "")).problems
     assert "its confirmation is not what the log says" in problem

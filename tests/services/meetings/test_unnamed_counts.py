@@ -18,6 +18,7 @@ from bot.services.votes.show_of_hands import ConsensusReply
 from bot.views.meetings.count_form import render_count_form
 from bot.views.votes.decided import render_sections
 from storage.facts.around_meetings import Denies
+from storage.facts.stating import StoredCount
 from tests.support.services.meeting_world import close, here, look, matters
 from tests.support.services.meetings.to_be_confirmed import (
     CARRIED,
@@ -93,7 +94,7 @@ async def test_the_numbers_are_checked_against_those_who_can_vote(world):
     assert get_errors(await count(world, decision, "", "0")) == {"for": "count-empty"}
     for typed in ("-1", "two", "1.5", "²", "1000"):
         assert get_errors(await count(world, decision, 5, typed)) == {"against": "count-not-a-number"}
-    assert await world.look(lambda tx: tx.unnamed_counts(decision)) == ()
+    assert await world.look(lambda tx: tx.all(StoredCount, decision=decision)) == ()
     assert accepted(await count(world, decision, " 7", 2)).result == "carried"
 
 
@@ -115,7 +116,7 @@ async def test_the_recorder_is_asked_only_if_the_missing_hands_could_change_the_
     if is_asked:
         (question,) = response.errors.values()
         assert (question.code, question.facts["missing"]) == ("count-incomplete", 12 - sum(figures))
-        assert await world.look(lambda tx: tx.unnamed_counts(decision)) == ()
+        assert await world.look(lambda tx: tx.all(StoredCount, decision=decision)) == ()
     else:
         assert accepted(response).result == ("carried" if figures[0] >= 7 else "lost")
 
@@ -172,7 +173,7 @@ async def test_a_count_that_is_entered_again_replaces_the_first(world, tmp_path)
     accepted(await count(world, decision, 2, 10, closes=False))
     accepted(await world.do(clear_hands, ClearHands, SECRETARY, decision=decision))
     assert accepted(await count(world, decision, 10, 2)).result == "carried"
-    rows = await world.look(lambda tx: tx.unnamed_counts(decision))
+    rows = await world.look(lambda tx: tx.all(StoredCount, decision=decision))
     assert [(row.votes_for, row.votes_against) for row in rows] == [(2, 10), (0, 0), (10, 2)]
     assert await audit(world, tmp_path) == ""
 
@@ -200,7 +201,7 @@ async def test_a_unanimous_count_that_is_too_small_may_have_been_a_consensus(wor
     assert get_errors(asked) == {"was_consensus": "unanimous-but-short"}
     accepted(await count(world, decision, 8, consensus=ConsensusReply.YES))
     await confirm_carried(world, decision)
-    assert await world.look(lambda tx: tx.unnamed_counts(decision)) == ()
+    assert await world.look(lambda tx: tx.all(StoredCount, decision=decision)) == ()
 
 
 async def test_names_are_asked_for_if_an_awaited_ruling_matters(world):

@@ -10,7 +10,8 @@ from bot.services.minutes.copies import ReleaseMinutes, release_minutes
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.people.meeting_facts import MeetingQuery
 from bot.services.read_models.meetings import MeetingsQuery, list_minutes_to_copy, named_meeting
-from storage.facts import MinutesState
+from storage.facts import MinutesState, Sitting
+from storage.facts.around_meetings import MinutesCopy
 from tests.services.duties.owing import owed
 from tests.support.services.duties.confirming import FILL, SEATS
 from tests.support.services.meeting_world import LEAD, attended, gathered, look
@@ -28,7 +29,7 @@ async def test_who_has_a_copy_since_when_and_how_is_kept(either):
     assert (answer.copied, answer.left) == (1, 1)
     after = await copying(either, meeting)
     assert [(one.key, one.way) for one in after.recipients if one.copied_at] == [(outside, "email")]
-    (kept,) = await either.look(lambda tx: tx.copies(meeting))
+    (kept,) = await either.look(lambda tx: tx.all(MinutesCopy, meeting=meeting))
     assert (kept.copied_by, kept.at) == (SECRETARY, either.now)
     await copies(either, meeting, OTHER, way="hand")
     refused(await copies(either, meeting, OTHER), "copied-already", "4.5")
@@ -51,7 +52,7 @@ async def test_it_must_be_said_who_has_it_and_how(world):
         "recipients": "recipient-missing",
         "way": "copy-way-missing",
     }
-    assert await world.look(lambda tx: tx.copies(meeting)) == ()
+    assert await world.look(lambda tx: tx.all(MinutesCopy, meeting=meeting)) == ()
 
 
 async def test_a_member_does_not_say_so(world):
@@ -110,7 +111,7 @@ async def test_a_planning_groups_minutes_go_to_the_regional_board_once_they_are_
     refused(await copies(world, meeting, wanted.missing[0].key), "minutes-not-approved")
 
     def approved(tx, _):
-        tx.update_sitting(meeting, minutes=MinutesState.APPROVED, minutes_approved_at=next_met)
+        tx.update(Sitting, meeting, minutes=MinutesState.APPROVED, minutes_approved_at=next_met)
 
     async def find_meeting_to_copy():
         (brief,) = await world.ask(list_minutes_to_copy, MeetingsQuery, SECRETARY, channel="C0PCPG")

@@ -21,6 +21,7 @@ from bot.services.read_models.meetings import named_meeting
 from bot.text import words
 from bot.views.messages import render
 from bot.views.minutes import copy_forms
+from storage.facts.around_meetings import MinutesCopy
 from tests.services.minutes.helpers.letters import carried, sent
 from tests.support.services.meeting_world import look
 from tests.support.services.minutes.copying import closed, copies, copying
@@ -46,7 +47,7 @@ async def test_a_copy_is_recorded_when_the_mail_server_has_taken_it(either, box)
     assert await state(either, meeting) == (None, True)
     assert await carried(either, box.url) == 1
     assert await state(either, meeting) == ("email", False)
-    (kept,) = await either.look(lambda tx: tx.copies(meeting))
+    (kept,) = await either.look(lambda tx: tx.all(MinutesCopy, meeting=meeting))
     assert kept.copied_by == SECRETARY
     assert await carried(either, box.url) == 0
     assert len(box.letters) == 1
@@ -137,7 +138,7 @@ async def test_after_an_answer_that_was_lost_the_same_letter_goes_again_under_th
     await carried(world, box.url)
     first, second = box.letters
     assert first["Message-ID"] == second["Message-ID"]
-    assert len(await world.look(lambda tx: tx.copies(meeting))) == 1
+    assert len(await world.look(lambda tx: tx.all(MinutesCopy, meeting=meeting))) == 1
 
 
 @pytest.mark.parametrize(("more", "told"), [(-timedelta(seconds=1), 0), (timedelta(0), 1)])

@@ -26,6 +26,7 @@ from bot.views.minutes.drafted import minutes
 from bot.views.minutes.notes import notes, show_other_item
 from bot.web.slack_http import MAX_BYTES
 from bot.writers import plain, written
+from storage.facts.note_drafts import NoteDraft
 from tests.services.minutes.stored_world import hold_meeting, read, send
 from tests.services.proof.helpers.erasing import SAID, erased, everything
 from tests.support.services.meeting_world import LEAD, gathered, look, matters
@@ -185,7 +186,7 @@ async def test_erasure_reaches_a_motion_in_a_draft_and_what_was_saved_from_it(ei
     await either.do(take_item, TakeItem, LEAD, item=item)
     await type_motion(either, meeting, item, SAID)
     await either.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
-    (draft,) = await either.look(lambda tx: tx.note_drafts(SECRETARY))
+    (draft,) = await either.look(lambda tx: tx.all(NoteDraft, person=SECRETARY))
     assert (draft.saved, draft.motion_text, draft.motion_cost) == (SAID, SAID, SAID)
     await erased(either)
-    assert SAID not in str(await either.look(lambda tx: tx.note_drafts(SECRETARY)))
+    assert SAID not in str(await either.look(lambda tx: tx.all(NoteDraft, person=SECRETARY)))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.services.common.visibility import Readers
+from storage.facts import Sitting
 from tests.services.minutes import stored_world as stored
 from tests.support.services.world import SECRETARY
 from tests.support.views.papers.reading import lines
@@ -29,7 +30,7 @@ async def test_the_venue_follows_the_time(world, venue, public):
     following = (await world.look(lambda tx: tx.meetings(world.body)))[-1].id
     if await world.look(lambda tx: tx.sitting(following)) is None:
         await stored.begin_next_meeting(world)
-    await stored.change(world, lambda tx: tx.update_sitting(following, place=venue))
+    await stored.change(world, lambda tx: tx.update(Sitting, following, place=venue))
     members, outsiders = (
         await read_next(world, held, person=SECRETARY),
         await read_next(world, held, readers=Readers.OUTSIDE),

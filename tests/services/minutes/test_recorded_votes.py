@@ -15,6 +15,7 @@ from bot.services.corrections.drafts import SaveCorrections
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
+from storage.facts import Sitting
 from storage.facts.record_corrections import HowDecided, RecordedChange, ResultChange
 from tests.services.meetings.helpers.show_of_hands import Motion
 from tests.services.minutes import stored_world as stored
@@ -103,7 +104,7 @@ async def test_a_vote_in_slack_can_be_marked(world):
 async def test_a_secret_ballot_cannot_be_marked_and_a_stray_mark_shows_nothing(world):
     meeting, motion = await vote_in_slack(world, "never")
     assert (await draft(world, meeting, mark(motion))).errors["subject"].code == "correction-not-listed"
-    await stored.change(world, lambda tx: tx.update_sitting(meeting, named_votes=motion))
+    await stored.change(world, lambda tx: tx.update(Sitting, meeting, named_votes=motion))
     assert "For: " not in await read(world, meeting, readers=Readers.MEMBERS)
 
 

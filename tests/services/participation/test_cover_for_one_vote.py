@@ -9,6 +9,7 @@ import pytest
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.meetings.coming_back import ComeBack, come_back
 from bot.views.decisions.readers import can_change_vote
+from storage.facts import Nomination
 from tests.services.participation.helpers.declared_in_error import assert_verifies
 from tests.support.services.alternates.naming import answer, appoint, end, name
 from tests.support.services.conflicts.conflicts import declare, rule
@@ -51,7 +52,7 @@ async def test_coming_back_leaves_a_vote_with_the_deputy_if_a_ruling_gave_it_to_
     decision, nomination = await cover_a_vote(world)
     await rule(world, await declare(world, decision, "dental"), Ruling.SEND_ALTERNATE)
     await world.do(come_back, ComeBack, MEMBER, mandate=await go_away(world))
-    assert (await world.look(lambda tx: tx.nomination(nomination))).state == "accepted"
+    assert (await world.look(lambda tx: tx.get(Nomination, nomination))).state == "accepted"
     assert (await world.vote(decision, COLLEAGUE)).seat == "dental"
 
 

@@ -5,6 +5,7 @@ from datetime import timedelta
 from bot.jobs import sweep
 from bot.services.record.checkpoints import words_at_close
 from storage.database.connection import DbConnection
+from storage.facts import Checkpoint
 from storage.proof.phrases import WORDS
 from tests.services.proof.helpers.checkpoints import latest, log
 from tests.support.services.world import SEATS
@@ -34,7 +35,7 @@ async def test_a_log_that_went_on_is_checked_once_a_day_and_one_that_did_not_is_
     for hours, more in ((23, 0), (24, 1), (49, 1)):
         world.now = first.at + timedelta(hours=hours)
         await sweep(world.store)
-        assert len(await world.look(lambda tx: tx.checkpoints(world.body))) == 1 + more, hours
+        assert len(await world.look(lambda tx: tx.all(Checkpoint, body=world.body))) == 1 + more, hours
 
 
 async def test_only_what_came_since_the_last_checkpoint_is_read(world, monkeypatch):

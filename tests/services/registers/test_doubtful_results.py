@@ -81,7 +81,7 @@ async def test_a_vote_between_meetings_that_a_majority_of_voters_decides_is_list
 def test_a_casting_vote_that_a_deputy_took_from_the_vice_chair_is_listed(seat, person, is_vice_chair_ruled_out, listed):
     def cast(tx, decision):
         step = {"kind": StepKind.CASTING, "seat": seat, "person": person, "choice": Choice.FOR}
-        tx.add_step(Step(team=decision.team, decision=decision.id, at=tx.now(), **step))
+        tx.add(Step(team=decision.team, decision=decision.id, at=tx.now(), **step))
 
     steps = [["add_item", VAN], ["open_meeting", [], [PCPG.chair], []]]
     if is_vice_chair_ruled_out:

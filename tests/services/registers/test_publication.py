@@ -36,6 +36,7 @@ from bot.services.registers.published import preview_site
 from bot.text import words
 from bot.views.papers import registers
 from bot.views.papers.documents import drawn
+from storage.facts import Body
 from tests.services.registers.helpers.publication import deliver, start
 from tests.support.services.meeting_world import LEAD, gathered, matters
 from tests.support.services.meetings.following import carried
@@ -127,7 +128,7 @@ async def test_an_interest_stays_off_the_site_if_its_notice_never_arrives(world)
 
 async def test_a_committee_that_published_before_the_upgrade_tells_its_members_first(world):
     await declare(world)
-    await world.do(lambda tx, _: tx.update_body(world.body, public=True), Query, SECRETARY)
+    await world.do(lambda tx, _: tx.update(Body, world.body, public=True), Query, SECRETARY)
     world.now += 2 * WEEK
     assert NATURE not in await published(world)
     await sweep(world.store)

@@ -20,6 +20,7 @@ from bot.services.petitions.meeting_requests import AskForMeeting, ask_for_meeti
 from bot.text import words
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemState
+from storage.facts.between import SentUp
 from tests.services.duties.owing import owed
 from tests.services.running.helpers.around_votes import DAY, PLAIN, VETO, carried
 from tests.services.running.helpers.motions import wrong
@@ -140,7 +141,9 @@ async def test_a_tie_goes_to_the_body_above(world, at_meeting):
         decision = await voted(world, 6)
     await at(world, world.now + 2 * DAY)
     assert (await stored(world, decision)).outcome.result is Result.REFERRED
-    assert [one.parent for one in await world.look(lambda tx: tx.sent_up(world.body)) if one.id == decision] == [parent]
+    assert [
+        one.parent for one in await world.look(lambda tx: tx.all(SentUp, body=world.body)) if one.id == decision
+    ] == [parent]
     assert "Referred to the parent committee" in (await read(world, "result", decision, m.LEAD)).text
 
 

@@ -30,6 +30,7 @@ from bot.services.web.deputy_addresses import (
 )
 from bot.text import words
 from bot.views.messages import render
+from storage.facts.addresses import Address
 from tests.services.minutes.stored_world import change
 from tests.services.participation.helpers.leaving import seat_person
 from tests.services.secrecy.helpers.deputies_and_leavers import (
@@ -132,7 +133,7 @@ async def test_the_request_passes_to_a_new_chair(world):
 async def test_a_deputy_from_before_the_upgrade_finishes_only_the_votes_that_were_open(world):
     deputy = await enter(world)
     await cover(world, deputy)
-    await change(world, lambda tx: tx.update_address(tx.address_of(deputy).id, check_from=None))
+    await change(world, lambda tx: tx.update(Address, tx.address_of(deputy).id, check_from=None))
     before = await world.opened(**SECRET)
     world.now += timedelta(minutes=1)
     await world.do(review_addresses, ReviewAddresses, "", body=world.body)

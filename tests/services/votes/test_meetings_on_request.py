@@ -16,6 +16,7 @@ from bot.services.petitions.meeting_requests import (
     wanted,
     where_to_ask,
 )
+from storage.facts.petitions import Petition
 from tests.support.services.residents import CHANNEL, RESIDENTS, residents
 from tests.support.services.world import PEOPLE, STRANGER, refused
 
@@ -69,7 +70,7 @@ async def test_until_the_last_day_only_the_chair_calls_it_and_then_those_who_ask
     assert await owed(either) == []
     (card,) = await either.parcels("petition")
     assert card["data"]["held_at"].startswith("2026-12-22T19:00")
-    assert await either.look(lambda tx: tx.petition(made.petition).became) == meeting
+    assert await either.look(lambda tx: tx.get(Petition, made.petition).became) == meeting
     refused((await joins(either, made.petition, WEST))[0], "petition-over", "9")
 
 

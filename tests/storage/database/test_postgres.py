@@ -10,6 +10,7 @@ from sqlalchemy import literal, select
 
 from storage.database import postgres
 from storage.database.failures import ForgetfulError, NotStoredError
+from storage.facts import Body
 from storage.store import open_store
 from tests.storage.database.helpers.postgres import KILL_OTHERS, url, voting
 from tests.support.storage.acting import DECISION, BallotIn, Cast, Do, act, cast, found_body, open_decision
@@ -80,10 +81,10 @@ async def test_a_true_deadlock_ends_with_both_acts_done(voting, url):
     def crossing(mine, other):
         def service(tx, _):
             tries.append(mine)
-            tx.update_body("B000000001", name=mine) if mine == "a" else tx.update_decision(DECISION, card_ts=mine)
+            tx.update(Body, "B000000001", name=mine) if mine == "a" else tx.update_decision(DECISION, card_ts=mine)
             loop.call_soon_threadsafe(first[mine].set)
             asyncio.run_coroutine_threadsafe(first[other].wait(), loop).result(TIMEOUT_SECONDS)
-            tx.update_decision(DECISION, result_ts=mine) if mine == "a" else tx.update_body("B000000001", name=mine)
+            tx.update_decision(DECISION, result_ts=mine) if mine == "a" else tx.update(Body, "B000000001", name=mine)
 
         return voting.run(service, Do(act=act()))
 

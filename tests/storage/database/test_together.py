@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from dataclasses import dataclass
 
-from storage.facts import Act
+from storage.facts import Act, Body
 from storage.queries.audit import verify_chain
 from tests.support.storage.acting import TEAM, act
 from tests.support.storage.raw import REFUSED
@@ -20,7 +20,7 @@ class Rename:
 
 def rename(tx, command):
     body = tx.bodies()[0]
-    tx.update_body(body.id, name=command.name)
+    tx.update(Body, body.id, name=command.name)
     assert tx.body(body.id).name == name_of(tx, command) == command.name  # by the question that the next act asks, too
     tx.log(body.id, "test:body:renamed", {"name": command.name})
     tx.post("card", body=body.id, to=body.channel, key="card:x", share=True)

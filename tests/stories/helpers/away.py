@@ -7,6 +7,7 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from storage.facts import Act
+from storage.facts.around_meetings import ViewShared
 from tests.stories.reminders import REQUEST, open_vote_from_digest
 from tests.support.simulated import list_dms
 from tests.support.storage.looking import list_open_decisions
@@ -88,7 +89,7 @@ class Away:
                 for m in tx.mandates(self.body.id)
             ],
             "apologies": [p.person for p in tx.presences(meeting) if p.state == "apologies"],
-            "views": [(v.person, v.words) for v in (*tx.statements(vote), *tx.views_shared(meeting))],
+            "views": [(v.person, v.words) for v in (*tx.statements(vote), *tx.all(ViewShared, meeting=meeting))],
         }
         return {name: rows for name, rows in stored.items() if rows}
 

@@ -21,6 +21,7 @@ from bot.handlers.personal.confidential_messages import render_own_message
 from bot.services.bodies.outside_addresses import give_address
 from bot.views.components.message_window import OPEN_MESSAGE
 from storage.facts import PersonKind
+from storage.facts.addresses import Address
 from tests.support.services.minutes.smtp_server import SmtpServer, open_post_box
 from tests.support.services.settled import settled
 from tests.support.services.world import PEOPLE, SECRETARY, Query, World
@@ -83,7 +84,7 @@ class PostRoom:
         def move(tx, _):
             tx.put_person(replace(tx.person(person), kind=PersonKind.OUTSIDE))
             entered = give_address(tx, person, email or f"{person}@practice.example")
-            tx.update_address(entered.id, **{"both_languages": False, "proven_at": tx.now(), **address})
+            tx.update(Address, entered.id, **{"both_languages": False, "proven_at": tx.now(), **address})
 
         await self.world.do(move, Query, SECRETARY)
 

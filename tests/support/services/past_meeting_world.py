@@ -9,6 +9,7 @@ from bot.services.decisions.entry_answers import AnswerEntries
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.papers.documents import drawn
+from storage.facts.meeting_entries import MeetingEntry
 from tests.support.services.deciding import adopt, casting_terms
 from tests.support.services.meeting_world import HELD, call, look
 from tests.support.services.secrecy.months import accepted
@@ -50,7 +51,7 @@ async def answer(world, by, *entries, is_correct=True):
 
 
 async def list_entry_ids(world, meeting):
-    return [entry.id for entry in await world.look(lambda tx: tx.meeting_entries(meeting))]
+    return [entry.id for entry in await world.look(lambda tx: tx.all(MeetingEntry, meeting=meeting))]
 
 
 async def list_agenda(world, meeting, kind):

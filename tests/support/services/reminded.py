@@ -41,7 +41,7 @@ async def give(world: Any, owner: str, *, due: date = DUE, body: str = "", ident
         team=TEAM, id=ident, body=body, meeting=meeting, item="", words="Write to the hub", owner=owner,
         due=due.isoformat(), entered_by="U32", entered_at=world.now,
     )  # fmt: skip
-    await acted(world, lambda tx: tx.add_action(point))
+    await acted(world, lambda tx: tx.add(point))
     if body != world.body:
         await world.store.run(lambda tx, _: tx.log(body, "test:something:done", {}), Query(act=world.act("U00")))
     return f"action:{ident}"

@@ -174,7 +174,7 @@ class World:
     async def meets(self, held: datetime) -> None:
         """Add an ordinary meeting to the body's calendar."""
         facts = {"team": TEAM, "body": self.body, "kind": "ordinary", "held_at": held, "zone": "Europe/London"}
-        await self.do(lambda tx, _: tx.add_meeting(Meeting(id=tx.new_id(), **facts)), Query, "U00")
+        await self.do(lambda tx, _: tx.add(Meeting(id=tx.new_id(), **facts)), Query, "U00")
 
     async def people(self) -> None:
         """Add all the test people to the workspace."""

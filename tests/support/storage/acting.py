@@ -56,7 +56,7 @@ class ClosedWith:
 
 def found_body(tx: Transaction, _: Do) -> None:
     sha = tx.put_terms(TERMS, {"lead": "U0"})
-    tx.add_body(Body(team=tx.team, id=BODY, key="cluster", name="Cluster", channel="C1", terms=sha))
+    tx.add(Body(team=tx.team, id=BODY, key="cluster", name="Cluster", channel="C1", terms=sha))
     for n, seat in enumerate(SEATS):
         tx.put_person(Person(team=tx.team, id=f"U{n}", name=f"Person {n}"))
         tx.appoint(BODY, seat, f"U{n}")

@@ -37,7 +37,7 @@ async def call_meeting_now(workspace):
 
     def add(tx, _):
         facts = {"body": tx.body_by_key("hall").id, "kind": "ordinary", "held_at": tx.now(), "zone": "Europe/London"}
-        tx.add_meeting(Meeting(team=tx.team, id=tx.new_id(), **facts))
+        tx.add(Meeting(team=tx.team, id=tx.new_id(), **facts))
 
     await make_runner(workspace)(add, Query, SECRETARY)
 

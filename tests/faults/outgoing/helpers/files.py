@@ -32,9 +32,7 @@ def _called(tx, _):
     """The body has a meeting, and so an agenda."""
     (body,) = tx.bodies()
     held = tx.now() + timedelta(days=20)
-    tx.add_meeting(
-        Meeting(team=tx.team, id=tx.new_id(), body=body.id, kind="ordinary", held_at=held, zone="Europe/London")
-    )
+    tx.add(Meeting(team=tx.team, id=tx.new_id(), body=body.id, kind="ordinary", held_at=held, zone="Europe/London"))
 
 
 def _asked(tx, _, number="1", **changes):

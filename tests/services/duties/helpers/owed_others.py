@@ -25,5 +25,5 @@ async def held(world, at, minutes=MinutesState.DRAFT):
         minutes=minutes,
         minutes_approved_at=approved,
     )
-    await world.do(lambda tx, _: tx.add_sitting(sitting), AnswerMandate, "", mandate="", accept=True)
+    await world.do(lambda tx, _: tx.add(sitting), AnswerMandate, "", mandate="", accept=True)
     return meeting

@@ -10,6 +10,7 @@ from bot.services.common.fields import FieldErrors
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of, duties_to_say
 from bot.services.duties.settled import DutySaidDone, SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
+from storage.facts import Body
 from tests.services.duties.owing import FUNDS, named, owed
 from tests.support.services.reminded import acted, entered, goes_to, told
 from tests.support.services.world import SECRETARY
@@ -86,7 +87,7 @@ async def test_who_says_that_it_is_no_longer_needed_says_why(partners):
 async def test_a_body_that_was_here_before_is_asked_only_about_what_it_missed_since(partners, since, left):
     """Of what was due before that day the last of each kind stays, as it always did."""
     day = datetime.fromisoformat(since).replace(hour=9, tzinfo=UTC)
-    await acted(partners, lambda tx: tx.update_body(partners.body, missed_since=day))
+    await acted(partners, lambda tx: tx.update(Body, partners.body, missed_since=day))
     partners.now = A_YEAR_ON
     assert await reports(partners) == ENDS[-left + 1 :]
     partners.now = datetime(2027, 5, 10, 9, tzinfo=UTC)

@@ -12,7 +12,7 @@ from bot.services.setup.rule_changes import ChangeRule, change_rule
 from bot.text import words
 from bot.views.bodies.listed import describe_unused
 from bot.views.bodies.listed import listed as render_list
-from storage.facts import Person
+from storage.facts import Draft, Person
 from tests.services.imports.helpers.listed import tick
 from tests.support.services.bodies.founding import started
 from tests.support.services.world import SECRETARY, TEAM, terms_data
@@ -61,7 +61,7 @@ class Setup:
         return await self.world.do(take_list, TakeList, SECRETARY, draft=self.draft, said=name_fields(said))
 
     async def load(self):
-        draft = await self.world.look(lambda tx: tx.draft(self.draft))
+        draft = await self.world.look(lambda tx: tx.get(Draft, self.draft))
         return draft, read_terms(draft.terms, draft.fill)
 
     async def save(self, **said):

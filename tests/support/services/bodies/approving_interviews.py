@@ -3,6 +3,7 @@ from __future__ import annotations
 from bot.interview.cases import build_cases, list_checks
 from bot.services.setup.activation import AnswerDraft, answer_draft
 from bot.services.setup.approval import Approval, stamp_of
+from storage.facts import Draft
 from tests.support.interview.secretary import EN
 from tests.support.services.bodies.interviewed import hall
 from tests.support.services.world import PEOPLE
@@ -14,7 +15,7 @@ SEATS = {"chair": CHAIR, "vice-chair": VICE_CHAIR, "treasurer": TREASURER}
 async def agree(world, draft, interview=None):
     interview = interview or hall()
     answers = {check.key: "yes" if check.outcome else "no" for check in list_checks(interview, EN)}
-    stamp = stamp_of(await world.look(lambda tx: tx.draft(draft)))
+    stamp = stamp_of(await world.look(lambda tx: tx.get(Draft, draft)))
     return Approval(stamp=stamp, answers=answers, cases=build_cases(interview, EN))
 
 

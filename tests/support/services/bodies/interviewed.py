@@ -9,6 +9,7 @@ from bot.services.setup.activation import DraftSubmitted, SubmitDraft, submit_dr
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, digest_of, start_draft
 from bot.services.setup.people import NameOfficers, SeatPeople, name_officers, seat_people
 from bot.services.setup.role_ids import keep_role_ids
+from storage.facts import Draft
 from tests.support.interview.secretary import DOCUMENT, EN, PLAIN, begin, finish
 from tests.support.services.world import Query
 
@@ -26,11 +27,11 @@ async def store_interview(do, secretary, draft, interview, *, is_finished=True):
     dumped, built = interview.model_dump(mode="json"), build_terms(interview, EN) if is_finished else None
 
     def store(tx, _):
-        tx.update_draft(draft, interview=dumped, interview_digest=None)
+        tx.update(Draft, draft, interview=dumped, interview_digest=None)
         if built:
-            body = tx.draft(draft).body
+            body = tx.get(Draft, draft).body
             terms = keep_role_ids(built, tx.terms(tx.body(body).terms)) if body else built
-            tx.update_draft(draft, terms=terms, fill={}, interview_digest=digest_of(dumped, terms))
+            tx.update(Draft, draft, terms=terms, fill={}, interview_digest=digest_of(dumped, terms))
 
     await do(store, Query, secretary)
 

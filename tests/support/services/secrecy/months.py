@@ -33,6 +33,7 @@ from bot.services.minutes.corrections import AnswerCorrection, Correct, correct
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.views.duties.sending import known
 from storage.facts import ItemState, PersonKind
+from storage.facts.addresses import Address
 from tests.support.services.bodies.budgets import enters
 from tests.support.services.duties.confirming import FILL
 from tests.support.services.meeting_world import DEVELOPMENT_MANAGER, HELD, LEAD, called, close, look, matters, put
@@ -127,7 +128,7 @@ def _move_to_email(tx, _command) -> None:
     for person in BY_EMAIL:
         tx.put_person(replace(tx.person(person), kind=PersonKind.OUTSIDE))
         address = give_address(tx, person, f"{person}@example.org")
-        tx.update_address(address.id, both_languages=False, proven_at=tx.now())
+        tx.update(Address, address.id, both_languages=False, proven_at=tx.now())
 
 
 async def _decide_between_meetings(outsiders: Outsiders, secrets: Secrets, item: str) -> tuple[str, str]:
