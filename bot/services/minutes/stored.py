@@ -13,8 +13,8 @@ from dataclasses import asdict, dataclass, field
 from enum import StrEnum
 from typing import Any, TypeAlias
 
-from bot.papers import Paper
 from bot.papers.kept import unpacked
+from bot.papers.paper import Paper
 from bot.services.common.visibility import Readers
 from bot.services.record.draft_updates import DraftUpdate, parse_updates
 from bot.services.record.minutes_file import MinutesFile, find_stored_data, parse_file

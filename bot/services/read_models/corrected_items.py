@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from storage.facts.record_corrections import RecordCorrection
     from storage.transaction import Transaction
 
-_Entry = TypeVar("_Entry", Conflict, ItemConflict)
+_Interest = TypeVar("_Interest", Conflict, ItemConflict)
 
 
 def list_applied(tx: Transaction, sitting: Sitting) -> Sequence[RecordCorrection]:
@@ -57,5 +57,5 @@ def _is_kept(item: ItemBrief, put: PutBrief) -> bool:
     return not is_struck_out or (motion.confidential is not None and item.item.confidential is None)
 
 
-def _keep_declared(entries: tuple[_Entry, ...], people: Collection[str]) -> tuple[_Entry, ...]:
+def _keep_declared(entries: tuple[_Interest, ...], people: Collection[str]) -> tuple[_Interest, ...]:
     return tuple(entry for entry in entries if entry.in_error is not InError.AGREED or entry.declared_by not in people)
