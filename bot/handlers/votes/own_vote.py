@@ -115,11 +115,11 @@ async def _read_decision(desk: HandlerContext, tap: Interaction, *, outlook: boo
 
 
 async def _show_own_vote(desk: HandlerContext, tap: Interaction, *, replace: bool, changing: bool = False) -> None:
-    brief, words = await _read_decision(desk, tap, outlook=False), await desk.words(tap)
-    if brief is None:
+    about, words = await _read_decision(desk, tap, outlook=False), await desk.words(tap)
+    if about is None:
         message = note([words.say("page-not-found")])
     else:
-        message = render_own_vote(read_in(brief, words), words, changing=changing, is_temporary=True)
-        if brief.decision.confidential is not None and not tap.is_ephemeral:
+        message = render_own_vote(read_in(about, words), words, changing=changing, is_temporary=True)
+        if about.decision.confidential is not None and not tap.is_ephemeral:
             replace = False  # A direct message lasts, so it must not be given the decision's words.
     await desk.send_ephemeral(tap, message.text, as_rich_text(message).blocks, replace=replace)
