@@ -244,3 +244,29 @@ async def test_without_the_old_database_the_answers_are_checked_and_applied(data
         ]
         assert [(await read_status(world, action)).state for action in actions] == [State.WITHDRAWN, State.CONFIRMATION]
         refused(await accept(world, SECRETARY, changed=(actions[0],)), "restore-accepted")
+
+
+async def test_a_chair_who_had_to_withdraw_cannot_ease_that_by_accepting_a_loss(database):
+    async with open_world(database) as before:
+        await before.adopt()
+        decision = await before.opened(confidential="Tender")
+        accepted(await rule(before, await declare(before, decision, "lead"), who=SECRETARY))
+        await database.back_up()
+
+    async with restored(database, before, is_lost=True) as world:
+        answer = await accept(world, bars=((decision, LEAD, Ruling.SPEAK),))
+        accepted(await accept(world))
+        assert not await can_read(world, await restart(world, decision), LEAD)
+        assert [error.code for error in answer.errors.values()] == ["restore-interest"]
+
+
+async def test_an_absent_leads_deputy_can_start_a_vote_again(database):
+    async with open_world(database) as before:
+        await before.adopt()
+        decision = await before.opened()
+        accepted(await naming.answer(before, await naming.name(before, by="lead", scope="open")))
+        await database.back_up()
+
+    async with restored(database, before, is_lost=True) as world:
+        accepted(await accept(world, SECRETARY))
+        accepted(await world.do(restart_vote, RestartVote, COLLEAGUE, decision=decision))

@@ -7,16 +7,18 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.rules.facts.record import Channel
+from bot.rules.facts.record import Channel, Ruling
 from bot.services.agenda.confidences import set_confidentiality
 from bot.services.agenda.item_interests import is_item_pending
 from bot.services.common.fields import REASON_LIMIT, check_words, clean_text
 from bot.services.conflicts.subjects import load_item, load_vote
 from bot.services.decisions.withdrawing_actions import withdraw_action
+from bot.services.matters.interests import list_interests
 from bot.services.matters.labels import label_items
 from bot.services.people.at_meeting import load_meeting
 from bot.services.people.confidence import decision_told, item_told
 from bot.services.record.restored import AcceptLoss, check_may_accept, is_loss_known
+from bot.services.record.similar_matters import has_conflict
 from bot.services.record.withdrawn_actions import check_still_withdrawable
 from bot.services.restore.bars import Bar, find_seat, keep_bar
 from bot.services.restore.doubts import can_take_effect, doubt_decisions
@@ -118,11 +120,20 @@ def check_answers(tx: Transaction, asked: LossQuestions, answers: LossAnswers) -
         if (business, person) in seen or subject is None or not find_seat(tx, subject, person):
             code = "restore-two-rulings" if (business, person) in seen else "restore-no-vote"
             errors[name_bar_field(business, ruling)] = Finding(code=code, met=False, reading="entry")
+        elif _changes_bar_with_interest(tx, subject.record.matter, person, ruling):
+            errors[name_bar_field(business, ruling)] = Finding(code="restore-interest", met=False, reading="conflicts")
         seen.add((business, person))
     reason = clean_text(answers.reason, lines=True)
     if error := check_words(reason, name="reason", limit=REASON_LIMIT, required=bool(answers.hidden)):
         errors["reason"] = error
     return errors
+
+
+def _changes_bar_with_interest(tx: Transaction, matter: str, person: str, ruling: Ruling) -> bool:
+    """An officer with an interest in a matter can report a new bar on it, but could otherwise ease one on record."""
+    interests = list_interests(tx, matter)
+    on_record = {interest.ruling for interest in interests if interest.declared_by == person and interest.recuses}
+    return ruling is not Ruling.WITHDRAW and bool(on_record - {ruling}) and has_conflict(interests, tx.act.person)
 
 
 def apply_answers(tx: Transaction, body: str, answers: LossAnswers) -> None:

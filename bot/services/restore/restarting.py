@@ -17,6 +17,7 @@ from bot.services.decisions.amounts import NONE, SOME
 from bot.services.decisions.funding import sum_written
 from bot.services.decisions.opening import open_decision, take_back
 from bot.services.decisions.proposal import OpenDecision
+from bot.services.people.chairs_deputy import add_deputies
 from bot.services.people.places import in_charge
 from bot.services.read_models.register import may_open_in
 from bot.services.record.chosen_budget import NO_BUDGET
@@ -50,12 +51,15 @@ class AlreadyRestarted:
 def withdraw_open_votes(tx: Transaction, body: Body, decisions: Iterable[Decision]) -> None:
     """Withdraw each open vote, because its ballots and rulings may be out of date.
 
-    A motion is put again at its meeting. Any other is offered to the officers who can start it, and to whoever did.
+    A motion is put again at its meeting. Any other is offered to the officers and deputies who can start it, and to
+    whoever did.
     """
-    chairs, secretariat = in_charge(tx, body.id, tx.terms(body.terms))
+    terms = tx.terms(body.terms)
+    chairs, secretariat = in_charge(tx, body.id, terms)
+    officers = add_deputies(tx, body.id, terms, chairs | secretariat)
     for decision in (decision for decision in decisions if decision.state is DecisionState.OPEN):
         take_back(tx, decision, by="", reason="", is_restored=True)
-        people = {*chairs, *secretariat, decision.opened_by} if decision.channel is Channel.REMOTE else ()
+        people = {*officers, decision.opened_by} if decision.channel is Channel.REMOTE else ()
         for person in sorted(person for person in people if may_open_in(tx, body, person, Channel.REMOTE).met):
             notify(tx, REQUEST, decision, person, decision.id)
 
