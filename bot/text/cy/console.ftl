@@ -165,6 +165,7 @@ console-close-request = Mae { $who } wedi cofnodi’r bleidlais codi dwylo. Caew
 console-vote-closed = Mae’r bleidlais wedi cau
 console-close-anyway = Cau beth bynnag
     .hint = Mae cau nawr yn cofnodi y gofynnwyd i bawb bleidleisio.
+console-as-of = { $turnout } erbyn { $time }
 console-moved-on = Mae’r bleidlais wedi cau, neu mae’r presenoldeb wedi newid. Tapiwch Diweddaru.
 console-tied = Cyfartal, { $ayes }–{ $noes }. Chi sydd â’r bleidlais fwrw.
 console-casting = Sut ydych chi’n pleidleisio?

@@ -168,6 +168,7 @@ console-close-request = { $who } has recorded the show of hands. Close the vote 
 console-vote-closed = The vote is closed
 console-close-anyway = Close vote anyway
     .hint = Closing now records that everyone was asked to vote.
+console-as-of = { $turnout } as of { $time }
 console-moved-on = The vote has closed, or attendance has changed. Tap Refresh.
 console-tied = Tied { $ayes }–{ $noes }. You have the casting vote.
 console-casting = How do you vote?

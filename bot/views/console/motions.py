@@ -358,8 +358,10 @@ def render_vote(console: Console, _entered: Entered, words: Words) -> Middle:
     unrecorded = [seat for seat in console.outstanding if seat in console.not_awaited]
     statements = console.decision.statements if console.decision else ()
     lacking = {entry.seat: entry.person for entry in statements if entry.kind is Said.LACKS_AUTHORITY}
+    # The web page can't follow the votes, nor can a screen that was drawn before a restart.
+    drawn_at = words.clock(console.meeting.now, console.meeting.meeting.zone)
     lead = section(
-        strong(_describe_turnout(console, words)),
+        words.say("console-as-of", turnout=strong(_describe_turnout(console, words)), time=drawn_at),
         _describe_count(console.counted, words) if console.counted else "",
         _name_voters(console, "console-waiting-for", [seat for seat in awaited if seat not in lacking], words),
         *(
