@@ -39,6 +39,8 @@ class Quarter:
 
     def __init__(self, steps: CheckedSteps) -> None:
         self.steps, self.slack = steps, steps.slack
+        self.month: dict[str, Counter[str]] = {}
+        """The messages from 18 January to 18 February, which has one vote and one meeting."""
 
     async def settle(self) -> None:
         await self.steps.settle()
@@ -137,9 +139,12 @@ class Quarter:
         await self.hold_meeting(at(12, 17, 14), ("Winter plan", "Falls pathway", "Patient survey"))
         for title, amount, day in (("Vaccine fridge", "900", 11), ("Foot clinic", "6000", 18)):
             await self.go_to(at(1, day, 9))
+            before_month = {reader: self.count_messages(reader) for reader in (PROMPT, LEAD, SECRETARY)}
             await self.start_vote(title, amount, at(1, day + 4, 17))
             await self.carry_spending(title, at(1, day + 3, 18), at(1, day + 4, 17))
         await self.hold_meeting(at(2, 11, 14), ("Spring plan", "Asthma pathway", "Staff survey"))
+        await self.go_to(at(2, 18, 9))
+        self.month = {reader: self.count_messages(reader) - earlier for reader, earlier in before_month.items()}
         await self.go_to(at(2, 24, 9))
 
     async def hold_meeting(self, start: datetime, items: tuple[str, ...]) -> None:
@@ -174,7 +179,7 @@ async def render_unless_edit(delivery: Delivery, parcel: Any, *given: Any, rende
     return None if parcel.redraw else await render(delivery, parcel, *given)
 
 
-async def play_and_count(folder: Path) -> dict[str, Counter[str]]:
+async def play_and_count(folder: Path) -> tuple[dict[str, Counter[str]], dict[str, Counter[str]]]:
     with (
         patch.object(Demo, "_read_story", read_cluster_alone),
         patch.object(Delivery, "_render", render_unless_edit),
@@ -183,11 +188,14 @@ async def play_and_count(folder: Path) -> dict[str, Counter[str]]:
             quarter = Quarter(steps)
             await quarter.play()
             readers = (PROMPT, LATE, LEAD, SECRETARY, SIGNATORY, CHANNEL)
-            return {EMAIL: quarter.count_emails()} | {reader: quarter.count_messages(reader) for reader in readers}
+            counts = {reader: quarter.count_messages(reader) for reader in readers}
+            return {EMAIL: quarter.count_emails(), **counts}, quarter.month
 
 
 def test_three_months_send_few_messages_and_every_request_arrives(tmp_path):
-    counts = run_repeatably(0, play_and_count(tmp_path))
+    counts, month = run_repeatably(0, play_and_count(tmp_path))
+    for reader, most in ((PROMPT, 5), (LEAD, 11), (SECRETARY, 10)):
+        assert 0 < month[reader].total() <= most, (reader, month[reader])
     for reader, most in ((PROMPT, 12), (LATE, 13), (LEAD, 29), (SECRETARY, 18), (EMAIL, 22)):
         assert counts[reader].total() <= most, (reader, counts[reader])
 
