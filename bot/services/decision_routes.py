@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.calendar.notice import earliest
 from bot.rules.facts.record import Channel
+from bot.services.alternates.members_choice import can_propose_deputy
 from bot.services.common.roles import Phase, Role
 from bot.services.meetings.calling import CallingBrief, CallingQuery, calling
 from bot.services.people.at_meeting import days_off, load_meeting, out_of_phase
@@ -44,6 +45,8 @@ class DecisionRoutes:
     """The names of the people who may call a meeting of `meeting_kind`."""
     earliest: date | None = None
     """The first date for such a meeting, if it were called now."""
+    can_propose_deputy: bool = False
+    """The Chair is away with no deputy, and the reader can ask the members to name one."""
 
 
 def list_openings(tx: Transaction, query: BodiesQuery) -> tuple[OpeningBrief, ...]:
@@ -77,6 +80,7 @@ def read_routes(tx: Transaction, query: BodiesQuery) -> DecisionRoutes | None:
         next_meeting=_find_next_meeting(tx, body, query),
         callers=tuple(sorted(people[person].name if person in people else person for person in callers)),
         earliest=earliest(vote.terms, kind=kind, given=now, holidays=days_off(vote.terms, now)) if kind else None,
+        can_propose_deputy=can_propose_deputy(tx, body),
     )
 
 

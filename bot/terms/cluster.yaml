@@ -86,7 +86,7 @@ readings:
   - name: deputy-carries-on
     number: 30
     clause: "2.1"
-    words: A deputy who covers the Lead for a period can start votes, arrange meetings and agree agendas. If an absent Lead has none, more than half of the members can name one.
+    words: A deputy who covers the Lead for a period can start votes, arrange meetings and agree agendas. If an absent Lead has none, more than half of the members can name one. An agenda does not wait for a Development Manager who is away.
     setting: chairs_deputy
   - name: vacant-seats-leave-the-base
     number: 20

@@ -105,7 +105,7 @@ def can_be_dated(duty: DutyForm, *, adopted: date | None, chair_since: date | No
 
 def ladder_of(terms: Terms, name: str) -> Ladder:
     """Return the reminder schedule for a duty: its own if it has one, or else the body's."""
-    return terms.ladders.get(name, terms.ladder)
+    return terms.ladders.get(name) or terms.ladder.as_default_for(name)
 
 
 def _find_due_date(terms: Terms, duty: DutyForm, held: date, holidays: Container[date]) -> date:

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from enum import StrEnum
 
 CHASE_EVERY_DAYS = 3
+ASKED_APART = frozenset({"agenda-items", "items-asked", "declarations", "accuracy", "ratification"})
+"""Duties that a meeting's own messages ask for. They have only the reminders that the terms list for them by name."""
 _A_MONDAY = 1
 """The ordinal of 1 January of the year 1, which is a Monday."""
 
@@ -33,6 +35,10 @@ class Ladder:
     secretariat_after: int = 3
     within: int = 7
     again: int = 0
+
+    def as_default_for(self, name: str) -> Ladder:
+        """Return what a duty takes from the body's schedule."""
+        return replace(self, before=()) if name in ASKED_APART else self
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -248,6 +248,6 @@ def _propose_number(form: TermsForm, blank: BlankForm, ground: building.Ground) 
 
 def _build_ladders(form: TermsForm) -> dict[str, Ladder]:
     usual = form.ladder.over(Ladder())
-    return {name: ladder.over(usual) for name, ladder in form.ladder.of.items()} | {
-        duty.name: duty.ladder.over(usual) for duty in form.duties
+    return {name: ladder.over(usual.as_default_for(name)) for name, ladder in form.ladder.of.items()} | {
+        duty.name: duty.ladder.over(usual.as_default_for(duty.name)) for duty in form.duties
     }

@@ -43,7 +43,7 @@ from bot.services.common.roles import Phase
 from bot.services.matters.headings import list_parts
 from bot.services.matters.resemblance import Wording
 from bot.services.people.at_meeting import actors_at, first_met, load_meeting, out_of_phase, unfit_at
-from bot.services.people.chairs_deputy import find_excused_officers, list_agreeing_seats, list_covered_offices
+from bot.services.people.chairs_deputy import find_excused_setters, list_agreeing_seats, list_covered_offices
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_messages import post_agenda, tell_at
@@ -210,7 +210,7 @@ def agreed_seats(tx: Transaction, house: MeetingFacts) -> frozenset[str]:
         for seat in (agreement.seat, *house.seats_of(agreement.person))
     }
     vacant = {seat for seat in sets_agenda(house.terms) if house.in_post.get(seat) is None}
-    return frozenset(agreed | vacant | find_excused_officers(tx, house))
+    return frozenset(agreed | vacant | find_excused_setters(tx, house))
 
 
 def agenda_waits_for(tx: Transaction, house: MeetingFacts) -> tuple[str, ...]:

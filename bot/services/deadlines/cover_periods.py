@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from bot.rules.conduct.meetings import sets_agenda
 from bot.services.alternates.applied_mandates import LIMIT, BeginMandates, begin_mandates
 from bot.services.alternates.ending_absences import retire_past_absences
 from bot.services.alternates.mandate_messages import retire_past_cover
@@ -57,7 +58,8 @@ def _pass_on_officers_requests(tx: Transaction, body_id: str) -> None:
     for deputy in deputies:
         reassign_proposals(tx, body_id, deputy)
         reassign_requests(tx, body_id, leaver=deputy)
-    if deputies or any(absence.person in officers for absence in tx.absences(body_id)):
+    awaited = {*officers, *map(holders.get, sets_agenda(terms))}
+    if deputies or any(absence.person in awaited for absence in tx.absences(body_id)):
         ask_those_awaited(tx, body_id, deputies)
 
 

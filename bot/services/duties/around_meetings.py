@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Unpack
 
 from bot.rules.calendar.duties import count_forwards
 from bot.rules.conduct.meetings import stands_down
+from bot.rules.days.hours import working_day
 from bot.services.agenda.agenda import agenda_waits_for
 from bot.services.agenda.agreement import anything_on
 from bot.services.agenda.coming import waiting_from_before
@@ -69,6 +70,7 @@ def before(here: BodyThatDay, meeting: Meeting, dues: tuple[Due, ...]) -> Iterat
         fields: DutyFields = {"clause": here.terms.meetings.agenda.clause, **since}
         if _has_only_yearly_business(here, meeting):  # That can be there a year ahead.
             fields["since"] = None
+        agenda_on = find_papers_day(here, meeting, agenda_on)
         yield here.about(meeting, "agenda", agenda_on, here.in_seats(missing), "meeting-agenda", **fields)
     agreed = agreed_to_stand_down(here.tx, facts) if ahead and facts.stored else frozenset()
     if agreed and (missing := tuple(seat for seat in stands_down(here.terms) if seat not in agreed)):
@@ -76,6 +78,21 @@ def before(here: BodyThatDay, meeting: Meeting, dues: tuple[Due, ...]) -> Iterat
         yield here.about(meeting, "stand-down", held_on, here.in_seats(missing), "meeting-stand-down", **fields)
     if held_on <= here.today:
         yield from _list_start_duty(here, facts, held_on)
+
+
+def find_papers_day(here: BodyThatDay, meeting: Meeting, usual: date) -> date:
+    """Return when the tasks for a meeting's agenda and papers are due.
+
+    If the usual day was over when the meeting was called or moved, that is the next working day, or the meeting's.
+    """
+    sitting = here.sittings.get(meeting.id)
+    if sitting is None or usual >= here.today:
+        return usual
+    moments = [move.at for move in here.tx.movings(meeting.id)] + ([sitting.called_at] if sitting.called_by else [])
+    fixed_on = max(map(here.day, moments), default=usual)
+    if fixed_on <= usual:
+        return usual
+    return min(working_day(fixed_on + DAY, days_off(here.terms, here.now), back=False), here.day(meeting.held_at))
 
 
 def _has_only_yearly_business(here: BodyThatDay, meeting: Meeting) -> bool:

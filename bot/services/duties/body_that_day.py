@@ -193,6 +193,16 @@ def without_repeats(owed: Duty) -> Duty:
     return replace(owed, ladder=replace(owed.ladder, again=0))
 
 
+def has_merged_reminders(tx: Transaction, duty: Duty) -> bool:
+    """Return whether a task's reminders are still those of terms that were stored before 0.8.0.
+
+    They keep their meaning through any other change to the rules, so that no one is reminded more often than before.
+    """
+    earlier = (tx.terms(version.terms) for version in tx.versions(duty.body) if not version.has_exact_reminders)
+    name = duty.key.partition(":")[0]
+    return any(ladder_of(terms, name).before == duty.ladder.before for terms in earlier)
+
+
 def at_meeting(meeting: Meeting) -> DutyFields:
     """Return the fields that tie a duty to a meeting."""
     return {"meeting": meeting.id, "held_at": meeting.held_at}

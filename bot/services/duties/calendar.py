@@ -6,9 +6,11 @@ from typing import TYPE_CHECKING
 
 from bot.rules.calendar.yearly import duty_of
 from bot.rules.terms.interests import Confirms
+from bot.rules.terms.titles import titled
 from bot.services.agenda.yearly_business import is_agreed
 from bot.services.duties.body_that_day import DUTY_DONE, without_repeats
 from bot.services.interests.confirmations import outstanding
+from bot.services.people.parents import goes_up
 from bot.services.people.terms_days import list_deadlines
 
 if TYPE_CHECKING:
@@ -43,9 +45,17 @@ def by_calendar(here: BodyThatDay) -> Iterator[Duty]:
 
 
 def _list_if_outstanding(here: BodyThatDay, due: Due) -> Iterator[Duty]:
-    """Yield the duty for a deadline, unless it has been marked as done or not needed, or a meeting has agreed it."""
-    if due.key not in here.done and not (due.agenda and is_agreed(here.tx, here.body.id, due.key)):
+    """Yield the duty for a deadline, unless it has been marked as done or not needed, or a meeting has agreed it.
+
+    Agreed business that is owed to the parent body has still to be sent.
+    """
+    if due.key in here.done:
+        return
+    if not (due.agenda and is_agreed(here.tx, here.body.id, due.key)):
         yield here.of_terms(due, due.on.isoformat(), here.owing(due), DUTY_DONE)
+    elif goes_up(here.terms, due.to):
+        title = titled(here.terms, due.agenda)
+        yield here.of_terms(due, due.on.isoformat(), here.owing(due), DUTY_DONE, name="send-agreed", title=title)
 
 
 def _list_confirmation_duties(here: BodyThatDay) -> Iterator[Duty]:

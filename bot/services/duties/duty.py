@@ -22,7 +22,7 @@ OF_THE_TERMS = frozenset(
     {
         *(OWN, "alternate", "vacancy", "missed-meetings", "member-absent", "member-taken-up"),
         *("answer-mandate", "answer-mandate-proxy", "agree-deputy"),
-        *("business-meeting", "business-meeting-several"),
+        *("business-meeting", "business-meeting-several", "send-agreed"),
     }
 )
 """The duties whose title comes from the terms, or is a person's name. Any other duty's title was typed by a user."""

@@ -11,10 +11,10 @@ from bot.services.common.batch_reads import read_decisions, read_votes
 from bot.services.duties.committee_summary import CommitteeSummary, summarise_committee
 from bot.services.duties.home_sections import HomeMeeting, HomeRole, list_meetings, list_open_votes, list_roles
 from bot.services.duties.lists import build_lines, list_task_bodies, load_names, merge_owners, select_for_home
-from bot.services.duties.owners import is_chair_or_secretary
+from bot.services.duties.owners import has_list_of
 from bot.services.duties.task_cache import load_home_tasks, prepare_tasks
 from bot.services.people.away import find_uncovered_absence, list_planned_absences
-from bot.services.people.in_body import bodies_of
+from bot.services.people.in_body import bodies_of, those_presiding
 from bot.services.read_models.decision import DecisionBrief
 from bot.services.read_models.decision_for_reader import brief_of
 from bot.services.read_models.register import may_open_in
@@ -91,8 +91,16 @@ def prepare_home(tx: Transaction, query: HomeQuery) -> None:
 
 
 def select_chased(tx: Transaction, roles: Iterable[HomeRole], person: str) -> set[str]:
-    """Return the IDs of the bodies in which the person is shown other people's overdue tasks."""
-    return {role.body.id for role in roles if role.is_officer and is_chair_or_secretary(tx, role.body, person)}
+    """Return the IDs of the bodies in which the person is shown other people's overdue tasks.
+
+    A Chair who is away is sent no lists, but can still look.
+    """
+    return {
+        role.body.id
+        for role in roles
+        if role.is_officer or role.deputises
+        if person in those_presiding(tx, role.body) or has_list_of(tx, role.body, person)
+    }
 
 
 def _is_live_vote(tx: Transaction, line: DutyLine) -> bool:

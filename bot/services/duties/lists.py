@@ -11,6 +11,7 @@ from bot.services.common.visibility import Shown, can_see
 from bot.services.duties.body_that_day import DUTY_DONE
 from bot.services.duties.drafts import on_drafts
 from bot.services.duties.owed import AT_HOME, SOON, all_missed, can_know_of, horizon, is_missed, to_do
+from bot.services.duties.owners import is_chasing_deputy
 from bot.services.duties.reading_ahead import read_ahead, read_places
 from bot.services.duties.settled import PERSONAL
 from bot.services.duties.task_cache import load_all_tasks
@@ -109,10 +110,14 @@ def duties_of(tx: Transaction, query: DutiesQuery) -> DutiesBrief:
         all_lines = build_lines([duty for duty in listed if can_know_of(tx, duty, person)], body, person, now)
         mine += [line for line in all_lines if line.mine]
         lines = tuple(line for line in all_lines if _is_coming_up(line.owed, now))
+        done = _list_recently_done(tx, body, now)
         if _can_see_all(tx, body, person):
-            managed.append(BodyDuties(body=body, lines=lines, done=_list_recently_done(tx, body, now), reader=person))
-        else:
-            completed += [line for line in _list_recently_done(tx, body, now) if line.done.person == person]
+            managed.append(BodyDuties(body=body, lines=lines, done=done, reader=person))
+            continue
+        completed += [line for line in done if line.done.person == person]
+        if is_chasing_deputy(tx, body, person):
+            overdue = tuple(line for line in lines if line.late)
+            managed.append(BodyDuties(body=body, lines=overdue, done=(), reader=person))
     mine += () if channel_body else _list_draft_lines(tx, person)
     later = frozenset((line.body.id, line.owed.key) for line in mine if not _is_near(line.owed, now))
     return DutiesBrief(mine=_deduplicate(mine), bodies=tuple(managed), said=tuple(completed), later=later)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from bot.rules.calendar.duties import from_meeting
+from bot.rules.calendar.duties import from_meeting, ladder_of
 from bot.services.agenda.items import is_limited_to_notice
 from bot.services.common.cover import list_meeting_cover
 from bot.services.duties.around_meetings import (
@@ -16,13 +16,15 @@ from bot.services.duties.around_meetings import (
     before,
     chair_cover,
     during,
+    find_papers_day,
     from_before,
     list_confirmation_duties,
     minutes_to_send,
     release_for_site,
 )
-from bot.services.duties.body_that_day import DUTY_DONE, at_meeting
+from bot.services.duties.body_that_day import DUTY_DONE, at_meeting, has_merged_reminders
 from bot.services.duties.duty import NO_DAY
+from bot.services.duties.owners import MEMBERS
 from bot.services.people.at_meeting import days_off
 from bot.services.people.held_meetings import is_held
 from bot.services.people.moves import find_seat
@@ -106,7 +108,18 @@ def _build_papers_duty(here: BodyThatDay, meeting: Meeting, sitting: Sitting | N
     """Return the task of sending the papers, until they are sent or the meeting starts."""
     if not _is_ahead(here, meeting, sitting) or (sitting is not None and sitting.papers_sent_at is not None):
         return None
-    return _build_duty(here, meeting, due, here.who(due.owner), "meeting-agenda")
+    on = find_papers_day(here, meeting, due.on)
+    at = min(here.end(on), meeting.held_at) if on != due.on else None
+    return _build_duty(here, meeting, replace(due, on=on), here.who(due.owner), "meeting-agenda", at=at)
+
+
+def _build_items_duty(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
+    """Return the invitation to suggest items, if the terms list reminders of it. It is optional, so never overdue."""
+    is_open = _is_ahead(here, meeting, sitting) and (sitting is None or sitting.agenda_agreed_at is None)
+    if not is_open or due.on < here.today or not ladder_of(here.terms, due.name).before:
+        return None
+    duty = _build_duty(here, meeting, due, here.members if due.owner == MEMBERS else here.owing(due), "agenda-item")
+    return None if has_merged_reminders(here.tx, duty) else duty
 
 
 def _build_declare_duty(here: BodyThatDay, meeting: Meeting, sitting: Sitting | None, due: Due) -> Duty | None:
@@ -154,7 +167,7 @@ def _build_chair_duty(here: BodyThatDay, meeting: Meeting, sitting: Sitting | No
 
 
 def _skip_duty(_here: BodyThatDay, _meeting: Meeting, _sitting: Sitting | None, _due: Due) -> Duty | None:
-    """Return no task: it follows from a decision or the minutes, or is only an invitation in the meeting notice."""
+    """Return no task: it follows from a decision or the minutes."""
     return None
 
 
@@ -199,8 +212,8 @@ def _build_duty(
 
 
 _BUILDERS: dict[str, Callable[[BodyThatDay, Meeting, Sitting | None, Due], Duty | None]] = {
-    "agenda-items": _skip_duty,
-    "items-asked": _skip_duty,
+    "agenda-items": _build_items_duty,
+    "items-asked": _build_items_duty,
     CALL_FOR_ITEMS: _build_call_duty,
     "papers": _build_papers_duty,
     "declarations": _build_declare_duty,

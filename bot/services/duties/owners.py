@@ -7,7 +7,9 @@ from typing import TYPE_CHECKING
 
 from bot.rules.schema.basics import Actor, Office
 from bot.rules.schema.duty_slots import PARENT_CHAIR
-from bot.services.people.in_body import members, those_presiding
+from bot.services.people.away import find_away
+from bot.services.people.chairs_deputy import list_covered_offices, list_officers_cover
+from bot.services.people.in_body import members, rank_offices, those_presiding
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.parents import goes_up, parent_here
 
@@ -27,9 +29,28 @@ _OFFICES = {
 }
 
 
-def is_chair_or_secretary(tx: Transaction, body: Body, person: str) -> bool:
+def list_chasers(tx: Transaction, body: Body) -> tuple[str, ...]:
+    """Return who gets the Chair's lists of overdue tasks.
+
+    While the Chair is away, that is the next officer who is not, or else an officer's deputy, or else the secretaries.
+    """
+    terms, holders, away = tx.terms(body.terms), tx.holders(body.id), find_away(tx, body.id)
+    if away.isdisjoint(presiding := those_presiding(tx, body)):
+        return presiding
+    officers = map(holders.get, rank_offices(tx, body.id, terms))
+    deputies = (cover.person for _, cover in list_officers_cover(tx, body.id, terms))
+    first = next((person for person in (*officers, *deputies) if person and person not in away), None)
+    return (first,) if first else tx.officers(body.id, SECRETARIAT) or presiding
+
+
+def has_list_of(tx: Transaction, body: Body, person: str) -> bool:
     """Return whether a person gets the weekly list for a body, and chases its overdue tasks."""
-    return person in (*those_presiding(tx, body), *tx.officers(body.id, SECRETARIAT))
+    return person in tx.officers(body.id, SECRETARIAT) or person in list_chasers(tx, body)
+
+
+def is_chasing_deputy(tx: Transaction, body: Body, person: str) -> bool:
+    """Return whether a deputy has the Chair's lists, and so may see and chase other people's overdue tasks."""
+    return bool(list_covered_offices(tx, body.id, tx.terms(body.terms), person)) and person in list_chasers(tx, body)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -15,6 +15,7 @@ from bot.services.duties.disputed_results import ADD_TO_AGENDA, VOTE_AGAIN
 from bot.services.duties.drafts import on_drafts
 from bot.services.duties.lists import DutyLine, find_reach, load_names
 from bot.services.duties.owed import to_do
+from bot.services.duties.owners import is_chasing_deputy
 from bot.services.duties.reading_ahead import read_ahead
 from bot.services.people.places import roles_in
 from bot.services.petitions.single_requests import describe_request
@@ -103,7 +104,10 @@ def find_request(tx: Transaction, query: TaskQuery) -> Mapping[str, object]:
 def remind_owners(tx: Transaction, command: RemindOwners) -> OwnersReminded:
     """Queue a reminder for everyone who has this overdue task. Each person gets at most one a day for it."""
     body, person, now = tx.lock_body(command.body), command.act.person, tx.now()
-    if body is None or not can_see(Shown.DUTIES, roles_in(tx, body.id, tx.terms(body.terms), person)):
+    if body is None:
+        return OwnersReminded()
+    roles = roles_in(tx, body.id, tx.terms(body.terms), person)
+    if not (can_see(Shown.DUTIES, roles) or is_chasing_deputy(tx, body, person)):
         return OwnersReminded()
     overdue = [duty for duty in to_do(tx, body, now, now) if duty.due <= now]
     groups = {duty.group for duty in overdue if duty.key == command.key}

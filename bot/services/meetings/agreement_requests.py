@@ -17,7 +17,7 @@ from bot.services.agenda.agreement import (
 from bot.services.common.cover import MEETING_LENGTH
 from bot.services.meetings.standing_down import agreed_to_stand_down, ask_to_stand_down
 from bot.services.people.at_meeting import load_meeting
-from bot.services.people.chairs_deputy import find_excused_officers, list_agreeing_seats
+from bot.services.people.chairs_deputy import find_excused_setters, list_agreeing_seats
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_messages import tell_at
 from storage.facts import Agreement, Appointment, Consent, PlaceKind, SittingState
@@ -67,7 +67,7 @@ def _ask_about_agenda(tx: Transaction, meeting: MeetingFacts, already_asked: set
     changed_at = max(map(get_change_time, tx.items(meeting.meeting.id)))
     agreed_at = [row.at for row in tx.all(Agreement, meeting=meeting.meeting.id) if row.about is Consent.AGENDA]
     asked_at = max([changed_at, *agreed_at]) if must_confirm else changed_at
-    excused = set(map(meeting.in_post.get, find_excused_officers(tx, meeting)))
+    excused = set(map(meeting.in_post.get, find_excused_setters(tx, meeting)))
     for person in setters(tx, meeting):
         if person in excused or (missing and set(missing).isdisjoint(list_agreeing_seats(tx, meeting, person))):
             continue

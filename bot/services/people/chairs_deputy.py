@@ -61,19 +61,19 @@ def list_agreeing_seats(tx: Transaction, meeting: MeetingFacts, person: str) -> 
     return (*list_covered_offices(tx, meeting.body.id, meeting.terms, person), *meeting.rights_of(person))
 
 
-def find_excused_officers(tx: Transaction, meeting: MeetingFacts) -> set[str]:
-    """Return the seats of officers who are away from now until the meeting, and have no deputy to agree its agenda.
+def find_excused_setters(tx: Transaction, meeting: MeetingFacts) -> set[str]:
+    """Return the seats whose holders are away from now until the meeting, and have no deputy to agree its agenda.
 
-    There are none unless the committee has adopted `chairs_deputy`, and another officer who must agree it is there.
+    There are none unless the committee has adopted `chairs_deputy`, and an officer or their deputy can still agree it.
     """
     terms, body = meeting.terms, meeting.body.id
-    officers = {seat for seat in sets_agenda(terms) if seat in terms.may_preside and meeting.in_post.get(seat)}
-    absences = tx.absences(body) if terms.chairs_deputy is not None and len(officers) > 1 else ()
+    seats = {seat for seat in sets_agenda(terms) if meeting.in_post.get(seat)}
+    absences = tx.absences(body) if terms.chairs_deputy is not None and len(seats) > 1 else ()
     away = {entry.person for entry in absences if entry.includes(tx.now()) and entry.includes(meeting.meeting.held_at)}
-    excused = {seat for seat in officers if meeting.in_post[seat] in away}
+    excused = {seat for seat in seats if meeting.in_post[seat] in away}
     if excused:
         excused -= {seat for seat, _ in list_officers_cover(tx, body, terms)}
-    return excused if excused < officers else set()
+    return set() if (seats - excused).isdisjoint(terms.may_preside) else excused
 
 
 def find_covered_officer(tx: Transaction, body: str, terms: Terms, person: str, at: datetime) -> str:

@@ -20,7 +20,7 @@ from bot.services.meetings.standing_down import agreed_to_stand_down
 from bot.services.people.at_meeting import days_off, load_meeting
 from bot.services.people.attendance import load_attendance_list
 from bot.services.people.away import find_away
-from bot.services.people.chairs_deputy import find_covered_officer
+from bot.services.people.chairs_deputy import find_covered_officer, list_officers_cover
 from bot.services.people.confidence import decision_told
 from bot.services.people.departures import find_left_out
 from bot.services.people.elected_officers import list_elected
@@ -187,6 +187,8 @@ class MeetingBrief:
     """A correction since the close has changed spending that `budgets` counts."""
     reader_budgets: tuple[BudgetBrief, ...] = ()
     """The same with the confidential spending that the reader may read. Empty if `budgets` leaves nothing out."""
+    officers_deputies: Mapping[str, str] = field(default_factory=dict)
+    """Who can agree the agenda or a cancellation for an absent officer, by the officer's seat."""
     called_for: str = ""
     """The name of the absent officer whose deputy called the meeting."""
     names: Mapping[str, str] = field(default_factory=dict)
@@ -452,6 +454,9 @@ def _load_common(tx: Transaction, house: MeetingFacts, *, has_reader: bool, with
     short_notice = read_short_notice(tx, then)
     named |= {*account.people, *_list_named_in_items(items), *(short_notice.consenting if short_notice else ())}
     budgets, closed_at = _load_budgets(tx, house, has_reader=has_reader), house.sitting.closed_at
+    covered = () if closed_at else list_officers_cover(tx, house.body.id, house.terms)
+    deputies = {seat: cover.person for seat, cover in covered}
+    named |= set(deputies.values())
     return MeetingBrief(
         meeting=house.meeting,
         body=house.body,
@@ -476,6 +481,7 @@ def _load_common(tx: Transaction, house: MeetingFacts, *, has_reader: bool, with
         budgets=budgets,
         are_budgets_restated=bool(budgets) and closed_at is not None and is_restated(tx, house.body.id, closed_at),
         names=_map_names(tx, named),
+        officers_deputies=deputies,
         called_for=_name_covered_officer(tx, house),
         minuted=account,
         named_until=house.named_until,

@@ -16,7 +16,7 @@ from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import clocks_of
 from bot.services.reminders.became import DONE, Ended, what_became
 from bot.services.reminders.own_messages import asked_since
-from bot.services.reminders.reminders import digest_key, has_weekly_list, not_gone, recipients
+from bot.services.reminders.reminders import digest_key, has_weekly_list, list_readers, not_gone
 from storage.facts import Act
 
 if TYPE_CHECKING:
@@ -198,7 +198,7 @@ def _build_lines(
     last = {entry.duty: entry for entry in sorted(entered, key=lambda entry: _ORDER.index(entry.kind))}
     for key, entry in last.items():
         duty = owed.get(key)
-        if duty is not None and entry.person in recipients(tx, body, duty, entry.kind):
+        if duty is not None and entry.person in list_readers(tx, body, duty, entry.kind):
             yours, late = entry.person in duty.owners, duty.due <= now
             series = missed_alike(duty, owed.values(), now) if entry.rung_on > duty.on else ()
             missed = tuple(earlier for earlier in series if earlier.on < entry.day)  # A sent digest does not grow.

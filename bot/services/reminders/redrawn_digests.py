@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.days.dates import DAY
-from bot.services.reminders.reminders import digest_key, owed_now, recipients
+from bot.services.reminders.reminders import digest_key, list_readers, owed_now
 from storage.facts import Act
 from storage.facts.digests import Shown
 
@@ -50,7 +50,7 @@ def told_changes(tx: Transaction, body: Body, owed: Sequence[Duty], now: datetim
     for line in stored:
         duty = by_key.get(line.duty)
         if duty is not None and (line.duty, line.kind) not in audience:
-            audience[line.duty, line.kind] = recipients(tx, body, duty, line.kind)
+            audience[line.duty, line.kind] = list_readers(tx, body, duty, line.kind)
         still = line.person in audience.get((line.duty, line.kind), ())
         if still is (line.shown is Shown.OWED):
             continue

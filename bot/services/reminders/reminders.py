@@ -15,9 +15,10 @@ from bot.rules.days.ladder import RungKind, rungs
 from bot.rules.days.local_times import day_of
 from bot.rules.terms.interests import Confirms
 from bot.services.duties.around_meetings import HELD
+from bot.services.duties.body_that_day import has_merged_reminders
 from bot.services.duties.duty import line_of
 from bot.services.duties.owed import all_missed, can_know_of, horizon, owed_by
-from bot.services.duties.owners import is_chair_or_secretary
+from bot.services.duties.owners import has_list_of, list_chasers
 from bot.services.people.at_meeting import days_off
 from bot.services.people.clocks import clocks_of
 from bot.services.people.in_body import bodies_of, those_presiding
@@ -27,7 +28,6 @@ from bot.services.reminders.schedule import (
     CHASED,
     WEEK,
     find_week_start,
-    has_merged_reminders,
     list_chasing_days,
     list_reminder_days,
 )
@@ -49,10 +49,10 @@ LEAD = timedelta(minutes=30)
 SETTLING = timedelta(minutes=1)
 """How long late reminders are collected before sending, if the morning passed during downtime."""
 VOTES = frozenset({"vote", "consent", "consent-or-block", "vote-proxy"})
-ASKED_ONCE = frozenset({"begin", "no-meeting"})
+NO_MEETING = "no-meeting"
+"""It is raised once, so no later list repeats it."""
+ASKED_ONCE = frozenset({"begin", NO_MEETING})
 """Questions for the Chair alone, which are never escalated to the secretaries."""
-ASKED_APART = frozenset({"declarations", "accuracy"})
-"""Duties that members are asked for elsewhere: in the notice, before the meeting, or with the draft minutes."""
 DONE_AT_MEETING = frozenset({"begin", "minutes-approval"})
 _ASKED_YEARLY = frozenset(duty_of(confirms) for confirms in Confirms)
 AHEAD = 2 * DAY
@@ -152,8 +152,7 @@ def enter_reminders(tx: Transaction, command: EnterReminders) -> int:
 def has_weekly_list(tx: Transaction, bodies: Iterable[Body], person: str, day: date) -> bool:
     """Return whether a person's digest of a day is an officer's list for the week."""
     return any(
-        is_chair_or_secretary(tx, body, person)
-        and day == find_week_start(day, days_off(tx.terms(body.terms), tx.now()))
+        day == find_week_start(day, days_off(tx.terms(body.terms), tx.now())) and has_list_of(tx, body, person)
         for body in bodies
     )
 
@@ -168,8 +167,9 @@ def _list_extras(tx: Transaction, body: Body, duties: Sequence[Duty], call: Call
     """Yield what a digest also lists: tasks due within a week or, in a weekly list, this week's and the overdue."""
     person, day = call.person, call.day
     last = day + (WEEK - (day.weekday() + 1) * DAY if is_weekly else WEEK)
+    has_overdue = is_weekly and person not in _list_excused(tx, body)
     for duty in duties:
-        if duty.on > last or duty.name == HELD or (duty.on < day and not is_weekly):
+        if duty.on > last or duty.name in (HELD, NO_MEETING) or (duty.on < day and not has_overdue):
             continue
         if _awaits_ratifying_meeting(duty, day):
             continue
@@ -196,10 +196,21 @@ def recipients(tx: Transaction, body: Body, owed: Duty, kind: RungKind) -> tuple
         case RungKind.OWNER:
             return owed.owners
         case RungKind.CHAIR:
-            officers = those_presiding(tx, body)
+            officers = list_chasers(tx, body)
         case RungKind.SECRETARIAT:
-            officers = tx.officers(body.id, SECRETARIAT) or those_presiding(tx, body)
+            officers = tx.officers(body.id, SECRETARIAT) or list_chasers(tx, body)
     return tuple(person for person in officers if can_know_of(tx, owed, person))
+
+
+def list_readers(tx: Transaction, body: Body, owed: Duty, kind: RungKind) -> tuple[str, ...]:
+    """Return whose digests keep a task's row. Going away or coming back changes no row about one's own work."""
+    officers = () if kind is RungKind.OWNER else those_presiding(tx, body)
+    return (*owed.owners, *recipients(tx, body, owed, kind), *(who for who in officers if can_know_of(tx, owed, who)))
+
+
+def _list_excused(tx: Transaction, body: Body) -> set[str]:
+    """Return the Chair if someone else has their lists, because then no one chases them for overdue tasks."""
+    return set(those_presiding(tx, body)).difference(list_chasers(tx, body))
 
 
 def digest_key(person: str, day: date) -> str:
@@ -242,14 +253,22 @@ def _list_reminders(
     tx: Transaction, body: Body, duties: Sequence[Duty], since: datetime, now: datetime
 ) -> Iterator[Call]:
     """Yield every scheduled reminder of these duties, for each recipient, around the period `since` to `now`."""
+    excused = _list_excused(tx, body)
+    calls = _list_scheduled(tx, body, duties, since, now)
+    return (call for call in calls if not (call.of_late and call.person in excused))
+
+
+def _list_scheduled(
+    tx: Transaction, body: Body, duties: Sequence[Duty], since: datetime, now: datetime
+) -> Iterator[Call]:
     terms = tx.terms(body.terms)
     off = days_off(terms, now)
     zones = _Zones(tx, terms)
     first, last = since.date() - DAY, now.date() + AHEAD
-    officers = {*those_presiding(tx, body), *tx.officers(body.id, SECRETARIAT)}
+    officers = {*list_chasers(tx, body), *tx.officers(body.id, SECRETARIAT)}
     for duty in duties:
         if duty.name == HELD:
-            yield from _list_chasers(tx, body, duty, zones, (first, last))
+            yield from _list_unrecorded(tx, body, duty, zones, (first, last))
             continue
         is_merged = has_merged_reminders(tx, duty)
         for is_officer in (False, True):
@@ -259,7 +278,9 @@ def _list_reminders(
                         yield Call(owed=duty, kind=rung.kind, rung_on=rung.on, person=person, zone=zone, day=day)
 
 
-def _list_chasers(tx: Transaction, body: Body, duty: Duty, zones: _Zones, period: tuple[date, date]) -> Iterator[Call]:
+def _list_unrecorded(
+    tx: Transaction, body: Body, duty: Duty, zones: _Zones, period: tuple[date, date]
+) -> Iterator[Call]:
     """Yield the reminders to the Chair and the secretaries about a meeting that has no record."""
     terms, upgraded_at = tx.terms(body.terms), tx.upgraded_at(body.id)
     off, upgraded_on = days_off(terms, tx.now()), upgraded_at and day_of(upgraded_at, ZoneInfo(terms.time_zone))
@@ -274,7 +295,7 @@ def _list_chasers(tx: Transaction, body: Body, duty: Duty, zones: _Zones, period
 
 
 def _awaits_ratifying_meeting(duty: Duty, day: date) -> bool:
-    """Until its meeting is over, a ratification has its own notice and prompt, so no digest lists it."""
+    """Until its meeting is over, a ratification has its own notice and prompt, so no digest adds it."""
     return duty.name == "ratification" and day <= duty.on
 
 
@@ -285,13 +306,9 @@ def _is_redundant(tx: Transaction, owed: Duty, rung: Rung) -> bool:
         return decision is not None and bool(tx.terms_on(decision).channels[decision.channel].reminders)
     if owed.name in ASKED_ONCE and rung.kind is RungKind.SECRETARIAT:
         return True
-    if _awaits_ratifying_meeting(owed, rung.on):
-        return True
     if owed.name in DONE_AT_MEETING and rung.on <= owed.on:  # The meeting's own reminder goes out the day before.
         return True
-    if owed.name in _ASKED_YEARLY:
-        return rung.kind is RungKind.CHAIR or rung.on > owed.on + LONG_LATE
-    return owed.name in ASKED_APART and rung.kind is RungKind.OWNER
+    return owed.name in _ASKED_YEARLY and (rung.kind is RungKind.CHAIR or rung.on > owed.on + LONG_LATE)
 
 
 def _queue_reminder(tx: Transaction, call: Call, off: Container[date], now: datetime) -> tuple[Call, datetime] | None:

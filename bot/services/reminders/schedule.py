@@ -9,17 +9,15 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from bot.rules.calendar.duties import ladder_of
 from bot.rules.days.dates import DAY
 from bot.rules.days.hours import working_day
-from bot.rules.days.ladder import Rung, RungKind, list_chasers, rungs, said_again
+from bot.rules.days.ladder import ASKED_APART, Rung, RungKind, list_chasers, rungs, said_again
 
 if TYPE_CHECKING:
     from collections.abc import Container, Iterator
     from datetime import date
 
     from bot.services.duties.duty import Duty
-    from storage.transaction import Transaction
 
 WEEK = timedelta(days=7)
 CHASED = "signature"
@@ -34,16 +32,6 @@ def find_week_start(day: date, days_off: Container[date]) -> date:
 def _list_week_starts(first: date, last: date, days_off: Container[date]) -> list[date]:
     starts = (find_week_start(first + number * WEEK, days_off) for number in range((last - first) // WEEK + 2))
     return [day for day in starts if first <= day <= last]
-
-
-def has_merged_reminders(tx: Transaction, duty: Duty) -> bool:
-    """Return whether a task's reminders are still those of terms that were stored before 0.8.0.
-
-    They keep their meaning through any other change to the rules, so that no one is reminded more often than before.
-    """
-    earlier = (tx.terms(version.terms) for version in tx.versions(duty.body) if not version.has_exact_reminders)
-    name = duty.key.partition(":")[0]
-    return any(ladder_of(terms, name).before == duty.ladder.before for terms in earlier)
 
 
 def list_reminder_days(
@@ -78,6 +66,8 @@ def _list_days_before(duty: Duty, days_off: Container[date], *, is_officer: bool
 
     If `is_merged`, the steps of the last week become one, and an officer gets the others in that week's list.
     """
+    if is_merged and duty.name in ASKED_APART:
+        return set()
     steps = {duty.on - days * DAY for days in duty.ladder.before}
     if not any(duty.ladder.before):
         return {working_day(day, days_off, back=True) for day in steps}

@@ -37,6 +37,7 @@ new-period-working = { $count ->
     [two] { $count } ddiwrnod
    *[other] { $count } diwrnod
  } gwaith
+new-chair-away = Mae { Y(CAP($chair)) } yn absennol
 new-wait = Os gall aros, ewch ag ef i’r cyfarfod { MEDDAL($day) }.
     .button = Ychwanegu eitem
     .accessible = Ychwanegu eitem at yr agenda

@@ -55,6 +55,7 @@ duty-minutes-release = Rhyddhau cofnodion { $date } i’r aelodau
 duty-meeting-gap = Galw’r cyfarfod nesaf
 duty-business-meeting = Galw cyfarfod, i’w gynnal erbyn { $date }, i gytuno ar hyn
 duty-business-meeting-several = Galw cyfarfod, i’w gynnal erbyn { $date }, i gytuno ar hyn a busnes arall
+duty-send-agreed = Anfon yr hyn y cytunodd y cyfarfod arno
 duty-no-meeting = Galw cyfarfod: dim un ers 3 mis
 duty-meeting-request = Ateb cais am gyfarfod
 duty-asked-meeting = Galw’r cyfarfod ar gais yr aelodau

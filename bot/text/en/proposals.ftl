@@ -38,6 +38,7 @@ new-period-working = { $count ->
     [one] 1 working day
    *[other] { $count } working days
  }
+new-chair-away = The { CAP($chair) } is away
 new-wait = If it can wait, take it to the meeting on { $day }.
     .button = Add item
     .accessible = Add item to the agenda

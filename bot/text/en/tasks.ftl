@@ -55,6 +55,7 @@ duty-minutes-release = Release the { $date } minutes to members
 duty-meeting-gap = Call the next meeting
 duty-business-meeting = Call a meeting, to be held by { $date }, to agree this
 duty-business-meeting-several = Call a meeting, to be held by { $date }, to agree this and other business
+duty-send-agreed = Send what the meeting agreed
 duty-no-meeting = Call a meeting: none held for 3 months
 duty-meeting-request = Answer a request for a meeting
 duty-asked-meeting = Call the meeting that members requested

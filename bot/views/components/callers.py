@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from bot.rules.terms.parts import Terms
-from bot.text import Words, body_words, own
+from bot.services.read_models.meeting import MeetingBrief
+from bot.text import Words, body_words, holder_of, own
 
 MAX_NAMES = 4
 
@@ -21,3 +22,10 @@ def add_capacity(name: str, officer: str, terms: Terms, words: Words) -> str:
     if not officer:
         return name
     return words.say("correct-deputy-for", who=name, member=own(officer, 100), **body_words(terms))
+
+
+def name_awaited(brief: MeetingBrief, seat: str, words: Words) -> str:
+    """Name who is to agree an agenda or a cancellation for a seat: its holder, or an absent officer's deputy."""
+    if deputy := brief.names.get(brief.officers_deputies.get(seat, "")):
+        return add_capacity(own(deputy, 100), brief.held.get(seat, ""), brief.terms, words)
+    return holder_of(brief.terms, seat, words)

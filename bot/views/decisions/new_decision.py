@@ -38,6 +38,7 @@ def render_chooser(routes: DecisionRoutes, words: Words, *, is_urgent: bool = Fa
     urgent += _render_urgent_route(routes, words)
     blocks = [
         render_committee(committees, body.id, "new.body", words, in_form=False),
+        *_render_missing_deputy(routes, words),
         *(urgent + vote if is_urgent else vote + urgent),
         *_render_extra_meeting(routes, words),
         *_render_next_meeting(routes, words),
@@ -48,6 +49,14 @@ def render_chooser(routes: DecisionRoutes, words: Words, *, is_urgent: bool = Fa
 
 def _render_route(heading: str, lines: list[str], action: Block | None) -> Block:
     return section(strong(heading), " ".join(line for line in lines if line), accessory=action)
+
+
+def _render_missing_deputy(routes: DecisionRoutes, words: Words) -> list[Block]:
+    if not routes.can_propose_deputy:
+        return []
+    heading = words.say("new-chair-away", **body_words(routes.vote.terms))
+    ask = button("deputy.propose", words.say("button-propose-deputy"), routes.vote.body.id)
+    return [_render_route(heading, [words.say("deputy-can-be-proposed")], ask)]
 
 
 def _render_vote(routes: DecisionRoutes, words: Words) -> list[Block]:

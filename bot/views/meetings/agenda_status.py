@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.text import holder_of
+from bot.views.components.callers import name_awaited
 from bot.views.meetings.agenda_rows import needs_agreement
 
 if TYPE_CHECKING:
@@ -50,7 +50,7 @@ def describe_status(brief: MeetingBrief, words: Words, *, is_waiting: bool) -> s
 def _describe_agreement(brief: MeetingBrief, words: Words) -> str:
     """Say whether the agenda is agreed or, once it has business on it, whose agreement it needs."""
     if brief.agenda_waits and has_business(brief):
-        waits = [holder_of(brief.terms, seat, words) for seat in brief.agenda_waits]
+        waits = [name_awaited(brief, seat, words) for seat in brief.agenda_waits]
         key = "agenda-waits" if brief.sitting.agenda_agreed_at is None else "agenda-change-waits"
         return words.say(key, seats=words.listing(waits))
     unset = brief.agenda_waits or brief.sitting.agenda_agreed_at is None
@@ -64,7 +64,9 @@ def describe_next(brief: MeetingBrief, words: Words, *, is_waiting: bool) -> str
     if brief.is_agenda_past:
         return words.say("agenda-without-notice") if brief.sitting.lacks_notice else ""
     sentences = []
-    if others := [holder_of(brief.terms, seat, words) for seat in brief.agenda_waits if seat not in brief.mine]:
+    reader = brief.reader.person if brief.reader else ""
+    mine = brief.mine.union(seat for seat, deputy in brief.officers_deputies.items() if deputy == reader)
+    if others := [name_awaited(brief, seat, words) for seat in brief.agenda_waits if seat not in mine]:
         key = "agenda-waiting-for" if is_waiting else "agenda-goes-to"
         sentences.append(words.say(key, people=words.listing(others)))
     papers = brief.around.papers

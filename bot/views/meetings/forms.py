@@ -13,11 +13,11 @@ from bot.services.common.fields import ITEM_TITLE_LIMIT
 from bot.services.console.ways import list_ways
 from bot.services.meetings.tabling import AGREED
 from bot.services.record.referrals import PASSED_ON
-from bot.text import Words, holder_of, kind_of_meeting, own
+from bot.text import Words, kind_of_meeting, own
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, context, paragraph, rich
 from bot.views.components.boxes import render_boxes
-from bot.views.components.callers import name_callers
+from bot.views.components.callers import name_awaited, name_callers
 from bot.views.components.clock_fields import bank_holiday, clock_change, how_long
 from bot.views.components.form import Field, question
 from bot.views.decisions.new_decision import describe_notice
@@ -138,7 +138,7 @@ def _render_notice_check(brief: CallingBrief, words: Words) -> list[Block]:
 
 def stand_down(brief: MeetingBrief, words: Words) -> Block:
     """Render the form that asks why a meeting is being cancelled. Everyone will see the reason."""
-    seats = [holder_of(brief.terms, seat, words.naming(brief.held)) for seat in brief.stand_down_waits]
+    seats = [name_awaited(brief, seat, words.naming(brief.held)) for seat in brief.stand_down_waits]
     was_not_held = brief.reader is not None and brief.reader.records_not_held
     intro = words.say("stand-down-not-held" if was_not_held else "stand-down-intro", seats=words.listing(seats))
     fields = [form.typed(question("reason", "stand-down-reason", words, optional=True), lines=True, most=500)]

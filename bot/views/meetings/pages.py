@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.text import Words, holder_of, strong
+from bot.text import Words, strong
 from bot.views.components.blocks import (
     BLOCKS_IN_MODAL,
     Block,
@@ -21,6 +21,7 @@ from bot.views.components.blocks import (
     spaced,
     top_text,
 )
+from bot.views.components.callers import name_awaited
 from bot.views.components.form import modal
 from bot.views.decisions.buttons import each_about
 from bot.views.meetings.agenda import describe_item
@@ -167,7 +168,7 @@ def waiting(brief: MeetingBrief, words: Words) -> list[Block]:
     late = [entry for entry in brief.items if entry.item.state == "proposed"]
     if not late:
         return []
-    seats = [holder_of(brief.terms, seat, words) for seat in brief.agenda_waits]
+    seats = [name_awaited(brief, seat, words) for seat in brief.agenda_waits]
     facts = {"items": words.listing([listed_title(entry, brief, words) for entry in late[:MAX_LATE_ITEMS]])}
     text = words.say("late-waiting", people=words.listing(seats), **facts) if seats else words.say("late-now", **facts)
     blocks = [rich(paragraph(text))]

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from bot.text import Words, holder_of, own
+from bot.text import Words, own
 from bot.views.components.blocks import Block, Message, button
+from bot.views.components.callers import name_awaited
 from bot.views.components.message_data import renders
 from bot.views.meetings.meeting import render_message
 
@@ -53,5 +54,5 @@ def describe_who_cancels(brief: MeetingBrief, words: Words) -> str:
     """Say whom to ask, if the reader arranges the meeting but can't cancel it."""
     if not (brief.around.may_change_venue and brief.stand_down_waits) or offer_cancelling(brief, words):
         return ""
-    seats = [holder_of(brief.terms, seat, words.naming(brief.held)) for seat in brief.stand_down_waits]
+    seats = [name_awaited(brief, seat, words.naming(brief.held)) for seat in brief.stand_down_waits]
     return words.say("meetings-who-cancels", body=own(brief.body.name, 100), seats=words.listing(seats))

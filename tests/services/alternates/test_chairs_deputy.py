@@ -7,7 +7,8 @@ from datetime import timedelta
 import pytest
 
 from bot.jobs import sweep
-from bot.rules.facts.record import Channel
+from bot.rules.facts.findings import Refusal
+from bot.rules.facts.record import Channel, Choice
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
 from bot.services.alternates.members_choice import (
     AnswerProposedDeputy,
@@ -16,22 +17,31 @@ from bot.services.alternates.members_choice import (
     propose_deputy,
 )
 from bot.services.common.permissions import check_role
+from bot.services.decision_routes import read_routes
 from bot.services.decisions import committed
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.proposals import Propose, propose
+from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.owed import to_do
+from bot.services.duties.single_task import RemindOwners, remind_owners
 from bot.services.meetings.agenda_sending import SendAgenda, send_agenda
 from bot.services.meetings.coming_back import EndUncoveredAbsence, end_uncovered_absence
 from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.people.confidence import can_read_decision
 from bot.services.people.in_body import roles_in
 from bot.services.petitions.single_requests import list_answerers, list_open_requests, store_request
+from bot.services.read_models.register import BodiesQuery
 from bot.services.setup.offers import OfferTerms, offer_terms
 from bot.text import words
 from bot.views.bodies.renewal import terms_offer
+from bot.views.decisions.new_decision import render_chooser
 from bot.views.meetings.agenda import agenda_asked
+from bot.views.meetings.agenda_status import describe_next
 from bot.views.meetings.meeting import notice
+from tests.support.services import reminded
 from tests.support.services.alternates.naming import answer, name
 from tests.support.services.bodies.earlier_models import mark_released
+from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.meeting_world import LEAD, add, agree, call, called, look
 from tests.support.services.participation.deputies import (
     keep_powers_with_chair,
@@ -39,11 +49,12 @@ from tests.support.services.participation.deputies import (
     terms_without_chairs_deputy,
     told,
 )
-from tests.support.services.planning import CHAIR, VICE, call_planning_meeting
+from tests.support.services.planning import CHAIR, PCPG, VICE, call_planning_meeting
 from tests.support.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE, SECRETARY, Query, refused, terms_data
 from tests.support.services.write_up_world import audit
 
 MEMBERS = [person for person in PEOPLE.values() if person != LEAD]
+DUE = reminded.day(25, 11)
 
 
 async def fall_ill(world, **facts):
@@ -282,3 +293,100 @@ async def test_the_lead_is_not_told_that_she_agreed_what_her_deputy_did(world):
 @pytest.mark.parametrize("model", ["pcpg", "pmg", "charity", "company", "council", "school"])
 def test_every_other_model_lets_the_secretary_call_a_meeting(model):
     assert "secretariat" in terms_data(model)["meetings"]["kinds"]["ordinary"]["called_by"]
+
+
+async def list_chased(world):
+    """Return who hears in the next week of an action that is overdue from 26 November, and the action's key."""
+    key = await reminded.give(world, MEMBERS[0], due=DUE)
+    await reminded.goes_to(world, reminded.london(12, 1))
+    return {person for person, kind, _ in await reminded.entered(world, key) if kind == "chair"}, key
+
+
+async def test_the_deputy_has_the_overdue_lists_until_the_lead_is_back(world):
+    await fall_ill(world)
+    own = await reminded.give(world, LEAD, due=DUE - timedelta(days=2), ident="A2")
+    chased, key = await list_chased(world)
+    assert chased == {COLLEAGUE}
+    assert LEAD not in {person for person, _, _ in await reminded.entered(world, own)}
+    assert await reminded.told(world, COLLEAGUE, reminded.day(30, 11), key)
+    assert key in [line.owed.key for line in (await world.ask(home_of, HomeQuery, COLLEAGUE)).overdue]
+    assert (await world.do(remind_owners, RemindOwners, COLLEAGUE, body=world.body, key=key)).people == (MEMBERS[0],)
+    await come_back(world)
+    assert (await world.do(remind_owners, RemindOwners, COLLEAGUE, body=world.body, key=key)).people == ()
+    await reminded.goes_to(world, reminded.london(12, 8))
+    assert await reminded.told(world, LEAD, reminded.day(7), own)
+
+
+async def test_the_secretary_has_the_lists_of_a_lead_with_no_deputy(world):
+    await record(world, member=LEAD)
+    assert (await list_chased(world))[0] == {SECRETARY}
+
+
+async def test_a_vice_chair_has_the_lists_before_the_chairs_alternate(world):
+    await call_planning_meeting(world)
+    await answer(world, await name(world, by=CHAIR, scope="named"))
+    await record(world, member=CHAIR)
+    key = await reminded.give(world, PCPG["senior-nurse"], due=DUE)
+    await reminded.goes_to(world, reminded.london(12, 1))
+    assert {person for person, kind, _ in await reminded.entered(world, key) if kind == "chair"} == {VICE}
+
+
+async def test_a_list_that_the_lead_already_has_keeps_its_rows_when_she_falls_ill(world):
+    _, key = await list_chased(world)
+    await fall_ill(world)
+    assert await reminded.told(world, LEAD, reminded.day(30, 11), key)
+
+
+async def test_only_her_alternate_can_cancel_a_planning_meeting_for_an_absent_chair(world):
+    """Clause 5 has the Chair and Vice-Chair decide jointly, and gives neither the power alone."""
+    meeting = await call_planning_meeting(world)
+    await record(world, member=CHAIR)
+    assert (await world.do(stand_down, StandDown, VICE, meeting=meeting)).missing == ("director-of-public-health",)
+    await answer(world, await name(world, by=CHAIR, scope="open"))
+    await sweep(world.store)
+    assert COLLEAGUE in await told(world, "stand-down-asked")
+    assert (await world.do(stand_down, StandDown, COLLEAGUE, meeting=meeting)).missing == ()
+
+
+async def test_an_agenda_does_not_wait_for_an_absent_development_manager(world):
+    meeting = await called(world)
+    await world.do(send_agenda, SendAgenda, SECRETARY, meeting=meeting)
+    world.now += timedelta(hours=1)
+    assert (await agree(world, meeting, LEAD)).missing == ("development-manager",)
+    await record(world, member=PEOPLE["development-manager"])
+    await sweep(world.store)
+    assert (await told(world, "agenda-asked")).count(LEAD) == 2
+    assert (await agree(world, meeting, LEAD)).missing == ()
+
+
+async def test_the_development_manager_never_agrees_an_agenda_alone(world):
+    meeting = await called(world)
+    await record(world, member=LEAD)
+    assert (await agree(world, meeting, "development-manager")).missing == ("lead",)
+
+
+async def test_new_decision_offers_the_secretary_to_ask_the_members(world):
+    async def is_offered(person):
+        routes = await world.ask(read_routes, BodiesQuery, person, body=world.body)
+        return "Ask the members" in str(render_chooser(routes, words()))
+
+    assert not await is_offered(SECRETARY)
+    await record(world, member=LEAD)
+    assert (await is_offered(SECRETARY), await is_offered(MEMBERS[0])) == (True, False)
+
+
+async def test_the_agenda_says_that_it_waits_for_the_deputy(world):
+    meeting = await called(world)
+    await fall_ill(world)
+    await agree(world, meeting, "development-manager")
+    waiting = f"Waiting for Person {COLLEAGUE} (deputy for Person {LEAD})."
+    for reader, is_said in ((SECRETARY, True), (COLLEAGUE, False)):
+        assert (waiting in describe_next(await look(world, meeting, reader), words(), is_waiting=True)) is is_said
+
+
+async def test_the_members_choice_neither_reads_nor_votes_where_the_lead_must_withdraw(world):
+    vote = await world.opened(confidential="Tender")
+    await rule(world, await declare(world, vote, "lead"), who=SECRETARY)
+    await name_by_members(world)
+    assert not await world.look(lambda tx: can_read_decision(tx, tx.decision(vote), COLLEAGUE))
+    assert isinstance(await world.vote(vote, COLLEAGUE, Choice.FOR), Refusal)

@@ -22,6 +22,7 @@ from bot.services.reminders.digests import DigestQuery, digest
 from bot.text import words
 from bot.views.duties import digest as digest_view
 from bot.views.duties.committees import render_page
+from bot.views.duties.naming import duty_name
 from bot.views.meetings.items import item_title
 from storage.facts import ItemKind, ItemState
 from tests.services.duties.helpers.settling_duties import say
@@ -73,8 +74,9 @@ async def read_page(world, person=SECRETARY, language="en"):
     return " ".join(" ".join(read(blocks)).replace("*", "").split()), moves
 
 
-async def is_owed(world, key=PLAN_KEY):
-    return key in await owed(world, midday(6, 1))
+async def is_owed(world, name="spending-plan"):
+    task = (await owed(world, midday(6, 1))).get(PLAN_KEY)
+    return task is not None and task.name == name
 
 
 async def take(world, meeting, outcome, choice=None):
@@ -166,13 +168,26 @@ async def test_it_returns_to_an_earlier_meeting_if_its_own_is_cancelled(world):
     assert await list_titles(world, february, april) == [[PLAN], []]
 
 
-async def test_agreement_ends_the_task(world):
+async def test_agreement_leaves_only_the_task_of_sending_it(world):
     march, april = await book(world, 3, 11), await book(world, 4, 15)
     assert await is_owed(world)
     await take(world, march, "done", Choice.FOR)
     assert (await is_owed(world), await list_titles(world, april)) == (False, [[]])
+    task = (await owed(world, midday(6, 1)))[PLAN_KEY]
+    assert (task.owners, task.asks) == ((LEAD,), "note")
+    assert duty_name(task, words()) == f"Send what the meeting agreed: {PLAN}"
+    await say(world, LEAD, PLAN_KEY)
     await goes_to(world, midday(4, 13))
-    assert await entered(world, PLAN_KEY) == []
+    assert (await is_owed(world, "send-agreed"), await entered(world, PLAN_KEY)) == (False, [])
+
+
+async def test_agreement_ends_a_task_that_is_owed_to_no_parent(world):
+    terms = terms_data()
+    del next(duty for duty in terms["duties"] if duty["name"] == "spending-plan")["to"]
+    new = NewVersion(terms=terms, fill=FILL, holds_from="2026-11-24", agreed="Agreed", entered_by=LEAD)
+    await world.do(lambda tx, _: add_version(tx, tx.body(world.body), new) and None, Query, SECRETARY)
+    await take(world, await book(world, 3, 11), "done", Choice.FOR)
+    assert PLAN_KEY not in await owed(world, midday(6, 1))
 
 
 @pytest.mark.parametrize(("outcome", "choice"), [("deferred", None), ("done", None), ("done", Choice.AGAINST)])

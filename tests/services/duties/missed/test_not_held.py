@@ -134,11 +134,7 @@ async def test_where_the_terms_set_no_rhythm_three_months_without_a_meeting_are_
 async def test_that_is_said_once_and_not_while_another_is_planned(world):
     await goes_to(world, london(12, 1, year=2027))
     key = f"no-meeting:{MEETING.date().isoformat()}"
-    (who, kind, first_day), *later = await entered(world, key)
-    assert (who, kind) == (LEAD, "chair")
-    # After that it is only an overdue row in weekly lists that are sent anyway.
-    assert {(who, kind) for who, kind, _ in later} == {(LEAD, "owner")}
-    assert set(await list_digests_only_about(world, key)) <= {(LEAD, first_day)}
+    assert [(who, kind) for who, kind, _ in await entered(world, key)] == [(LEAD, "chair")]
     await world.meets(world.now + timedelta(days=30))
     assert named(await owed(world), "no-meeting") == []
 

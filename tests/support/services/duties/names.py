@@ -71,6 +71,7 @@ SETTLED_BY: Mapping[str, tuple[str, ...]] = {
     **dict.fromkeys(("asked-meeting", "own-meeting"), ("call-asked",)),
     "sub-group-end": ("sub-group",),
     **dict.fromkeys(("meeting-gap", "no-meeting", "ratifying-meeting"), ("call-meeting",)),
+    "send-agreed": ("duty-done",),
     **dict.fromkeys(("business-meeting", "business-meeting-several"), ("call-meeting",)),
     **dict.fromkeys(("activate", "activate-new"), ("activate",)),
     "agree-deputy": ("agree-deputy",),
