@@ -8,6 +8,8 @@ import unicodedata
 from collections.abc import Callable, Iterable
 from functools import cached_property
 
+from storage.proof.text_columns import SEARCHED
+
 MIN_FRAGMENT = 12
 """Part of the erased text is only erased if it is this long. Anything shorter may belong to another sentence."""
 MAX_CUT = 500
@@ -35,21 +37,10 @@ _TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"(\s*:)?')
 _CODE = re.compile(r"[a-z0-9:_.+-]*|[A-Z0-9:.+-]*[0-9][A-Z0-9:.+-]*")
 _SLACK_ID = re.compile("[UWX](?=.*[0-9]|.{8})[A-Z0-9]+")
 _TEXT_KEYS = frozenset(
-    {
-        "$title",
-        "earlier_text",
-        "agreed",
-        "consulted",
-        "email",
-        "member",
-        "name",
-        "nature",
-        "note",
-        "organisation",
-        "papers",
-        "person",
-    }
-    | {"plan_line", "project", "purpose", "reason", "text", "text_there", "title", "title_there", "words", "cy", "en"}
+    {"$title", "earlier_text", "agreed", "email", "member", "name", "nature", "note", "organisation", "person"}
+    | {"project", "purpose", "text_there", "title_there", "words", "cy", "en"}
+    # A stored form has a decision's text under the names of its columns.
+    | {*SEARCHED["decisions"]} - {"confidential", "title_history", "translated", "withdrawn_reason"}
 )
 """JSON fields whose value is typed text even if it looks like a code, such as one word in lower case."""
 _FIXED_KEYS = frozenset({"body", "body_name", "clause", "forms", "zone"})

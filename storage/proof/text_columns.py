@@ -46,15 +46,32 @@ NOT_SEARCHED = {
     ),
 }
 """The columns of long text that no erasure changes, by the reason."""
+
+
+def _list_columns(*, without: Mapping[str, tuple[str, ...]]) -> dict[str, tuple[str, ...]]:
+    excused = {name for names in (*NOT_SEARCHED.values(), *without.values()) for name in names}
+    columns = {
+        name: tuple(
+            column.name
+            for column in table.c
+            if (isinstance(column.type, Text | Document | Kept) or f"{name}.{column.name}" in SHORT_TEXT)
+            and f"{name}.{column.name}" not in excused
+        )
+        for name, table in sorted(METADATA.tables.items())
+    }
+    return {table: names for table, names in columns.items() if names}
+
+
+SEARCHED = _list_columns(without={})
+"""The columns that hold typed text or text derived from it, by table."""
 NOT_PERSONAL = {
     "It is the committee's business, no matter who entered it.": (
         *("actionpoints.words", "budgetmoves.reason", "budgets.name", "budgets.source"),
         *("agendaitems.title", "agendaitems.words", "agendaitems.papers", "agendaitems.note"),
         *("agendaitems.confidential", "agendaitems.translated", "agendaitems.former_titles"),
         *("agendaitems.proposed_title", "agendaitems.motion_text", "agendaitems.motion_cost"),
-        *("decisions.title", "decisions.text", "decisions.reason", "decisions.plan_line", "decisions.title_history"),
-        *("decisions.confidential", "decisions.consulted", "decisions.papers", "decisions.translated"),
-        *("decisions.withdrawn_reason", "dutiesdone.title", "dutiesdone.note"),
+        *(f"decisions.{name}" for name in SEARCHED["decisions"]),
+        *("dutiesdone.title", "dutiesdone.note"),
         *("earlierdecisions.ref", "earlierdecisions.title", "earlierdecisions.result", "fundings.project"),
         *("guidances.title", "guidances.words", "letterheads.name", "marks.title", "marks.whom", "marks.note"),
         *("matterquestions.form", "meetingentries.note", "movings.reason", "notedrafts.shown", "notedrafts.typed"),
@@ -91,24 +108,6 @@ SUBJECT_COLUMNS = ("person", "declared_by")
 """The columns that say whom a row is about."""
 _PERSONAL_FIELDS = ("nature", "reason")
 """The fields of a JSON column that hold text about the row's person."""
-
-
-def _list_columns(*, without: Mapping[str, tuple[str, ...]]) -> dict[str, tuple[str, ...]]:
-    excused = {name for names in (*NOT_SEARCHED.values(), *without.values()) for name in names}
-    columns = {
-        name: tuple(
-            column.name
-            for column in table.c
-            if (isinstance(column.type, Text | Document | Kept) or f"{name}.{column.name}" in SHORT_TEXT)
-            and f"{name}.{column.name}" not in excused
-        )
-        for name, table in sorted(METADATA.tables.items())
-    }
-    return {table: names for table, names in columns.items() if names}
-
-
-SEARCHED = _list_columns(without={})
-"""The columns that hold typed text or text derived from it, by table."""
 PERSONAL = {table: names for table, names in _list_columns(without=NOT_PERSONAL).items() if table not in COPIES}
 """The columns that are erased with the person whom their row is about, by table."""
 

@@ -24,7 +24,7 @@ from bot.handlers.decisions.choosing import open_chooser
 from bot.handlers.decisions.vote_papers import Files, list_dropped, read_paper_options, submit_with_files
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
-from bot.services.common.fields import FieldErrors
+from bot.services.common.fields import FieldErrors, pick_details
 from bot.services.decision_corrections import CorrectDecision, MistakeCorrected, correct_decision
 from bot.services.decision_routes import list_openings
 from bot.services.decisions.chairs_action import ActionHeld
@@ -119,11 +119,9 @@ def _parse_form(tap: Interaction) -> OpenDecision:
         hours=read_hours(tap.entered(HOURS)),
         which=tap.entered("which"),
         reason=tap.entered("reason"),
-        plan_line=tap.entered("plan_line"),
         budget=tap.entered("budget"),
         project=tap.entered("project"),
-        consulted=tap.entered("consulted"),
-        papers=tap.entered("papers"),
+        **pick_details(tap.all_entered),
         dropped=list_dropped(tap),
         confidential=tap.entered("confidential"),
         is_reason_preset=bool(preset),

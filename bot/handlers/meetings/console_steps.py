@@ -17,7 +17,7 @@ from bot.handlers.core.typed_people import describe_typed_address, read_typed_pe
 from bot.rules.facts.findings import Refusal, Result
 from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.services.bodies.new_people import check_new_person
-from bot.services.common.fields import FieldErrors, clean_text
+from bot.services.common.fields import FieldErrors, clean_text, pick_details
 from bot.services.common.refusals import refuse_stale
 from bot.services.conflicts.on_decisions import ConflictRuled, RuleOnConflict, rule_on_conflict
 from bot.services.conflicts.on_items import ItemConflictRuled, RuleOnItem, rule_on_item
@@ -519,13 +519,11 @@ def _plan_put(
         text=values.get("text", entry.item.motion_text or ""),
         amount=amount,
         decision_class=decision_class,
-        papers=values.get("papers", entry.item.papers),
+        **pick_details({"papers": entry.item.papers, **values}),
         project=values.get("project", ""),
         looked_at=values.get("looked_at", ""),
         supported_by=(values.get("proposed_by", ""), *filter(None, values.get("seconded_by", "").split(","))),
-        plan_line=values.get("plan_line", ""),
         budget=values.get("budget", ""),
-        consulted=values.get("consulted", ""),
         money=values.get(MONEY, ""),
         replaces=replaces,
         rescinds=rescinds,

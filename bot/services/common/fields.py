@@ -5,8 +5,9 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from datetime import UTC, date, datetime
+from typing import Any
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from bot.rules.days.local_times import Meant, meant
@@ -41,6 +42,34 @@ class FieldErrors:
     """A form's validation errors, keyed by the command's field name. Nothing was recorded."""
 
     errors: Mapping[str, Finding] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DecisionDetails:
+    """The optional text of a vote or a motion. Each field has the same name on the forms and in `Decision`.
+
+    A field that is declared here is read from the forms, validated, stored, hashed and filled in again.
+    """
+
+    plan_line: str = ""
+    """The line of the plan, or the instruction, that covers the decision."""
+    consulted: str = ""
+    """The people who were consulted, if the principles in the terms require consultation."""
+    papers: str = ""
+    """The papers for members to read before voting, with one link or name on each line."""
+
+
+DETAIL_FIELDS = tuple(spec.name for spec in fields(DecisionDetails))
+
+
+def pick_details(values: Mapping[str, str]) -> dict[str, Any]:
+    """Return the details among a form's values."""
+    return {name: values.get(name, "") for name in DETAIL_FIELDS}
+
+
+def copy_details(source: object) -> dict[str, Any]:
+    """Return the details that are set in a draft or a stored decision."""
+    return {name: value for name in DETAIL_FIELDS if (value := getattr(source, name))}
 
 
 def wrong_fields(found: Mapping[str, Finding | None]) -> FieldErrors | None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
+from bot.services.common.fields import copy_details
 from bot.services.console.ways import HANDS
 from bot.services.corrections.business import list_own_votes
 from bot.services.corrections.slips import is_slip
@@ -97,11 +98,9 @@ def _rebuild_form(tx: Transaction, meeting: MeetingFacts, motion: Decision, tabl
         title=motion.own_title,
         text=motion.text,
         decision_class=motion.decision_class,
-        plan_line=motion.plan_line,
         budget=budget if motion.amount_pence else "",
         project=funding.project if funding else "",
-        consulted=motion.consulted or "",
-        papers=motion.papers or "",
+        **copy_details(motion),
         looked_at=tabled.looked_at or "",
         supported_by=supporters or ("",),
         replaces=rescinded.id if rescinded else motion.again_of or "",

@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
+from bot.services.common.fields import DETAIL_FIELDS, copy_details
 from bot.services.common.messages import send_confidential_copies
 from bot.services.decisions.closing import Closed, CloseDecision, NotDue, close_decision
 from bot.services.decisions.opening import enter
@@ -27,8 +28,8 @@ if TYPE_CHECKING:
 EXTENDED = "extended"
 """The reminder slot used after an extension, to ask again everyone who has not voted."""
 
-_DRAFT_FIELDS = {field.name for field in fields(Draft)} & {field.name for field in fields(Decision)}
-"""The fields that a second vote copies from the first."""
+_DRAFT_FIELDS = {field.name for field in fields(Draft)} & {field.name for field in fields(Decision)} - {*DETAIL_FIELDS}
+"""The fields that a second vote copies from the first, besides its details."""
 
 
 def close_due(tx: Transaction, command: CloseDecision) -> Closed | NotDue:
@@ -84,7 +85,7 @@ def _open_second_vote(tx: Transaction, earlier: Decision, days: int) -> None:
     deadline = _compute_new_deadline(tx, earlier, days)
     entered = f"{deadline.astimezone(ZoneInfo(earlier.zone)):%Y-%m-%dT%H:%M}"
     copied = {name: getattr(earlier, name) for name in _DRAFT_FIELDS}
-    draft = replace(Draft(**copied, entered=entered), closes_at=deadline)
+    draft = replace(Draft(**copied, **copy_details(earlier), entered=entered), closes_at=deadline)
     if (funding := tx.funding(earlier)) is not None:
         draft = replace(draft, budget=find_budget(tx, earlier), project=funding.project)
     decision = enter(tx, body, draft, tx.now(), attempt=earlier.attempt + 1, after=earlier.id)

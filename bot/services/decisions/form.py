@@ -17,6 +17,7 @@ from bot.rules.terms.bands import at_cost
 from bot.rules.terms.titles import Title
 from bot.services.common.cover import list_current_cover
 from bot.services.common.fields import (
+    DETAIL_FIELDS,
     REASON_LIMIT,
     TEXT_LIMIT,
     TITLE_LIMIT,
@@ -26,6 +27,7 @@ from bot.services.common.fields import (
     clean_text,
     parse_amount,
     parse_deadline,
+    pick_details,
     restate_deadline,
 )
 from bot.services.decisions.amounts import (
@@ -77,13 +79,16 @@ FIELD_OF = {
 
 TOO_SHORT = frozenset({"open-too-short", "open-few-hours", "closes-in-discussion"})
 """The refusals that an earlier deadline on the same day could not fix."""
-BESIDES = {
+_NOTE_CHECK = ("note", REASON_LIMIT)
+_OWN_CHECKS = {
+    "plan_line": ("plan-line", TITLE_LIMIT),
     "reason": ("reason", REASON_LIMIT),
-    "project": ("note", REASON_LIMIT),
-    "consulted": ("note", REASON_LIMIT),
+    "project": _NOTE_CHECK,
+    "consulted": _NOTE_CHECK,
     "confidential": ("reason", REASON_LIMIT),
     "papers": ("note", PAPERS_LIMIT),
 }
+BESIDES = {name: _OWN_CHECKS.get(name, _NOTE_CHECK) for name in (*_OWN_CHECKS, *DETAIL_FIELDS)}
 """The optional text fields, each with the prefix of its error codes and its maximum length."""
 
 
@@ -91,11 +96,10 @@ def read_draft(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -
     """Validate the form for a new decision, and return the draft or all of its field errors. `now` is its date."""
     terms = tx.terms(body.terms)
     errors: dict[str, Finding] = {}
-    title, text, plan_line = clean_text(form.title), clean_text(form.text, lines=True), clean_text(form.plan_line)
+    title, text = clean_text(form.title), clean_text(form.text, lines=True)
     _add_error(errors, "title", check_words(title, name="title", limit=TITLE_LIMIT))
     _add_error(errors, "text", check_words(text, name="text", limit=TEXT_LIMIT))
     title, text = in_both(form, title, text, errors, terms.currency)
-    _add_error(errors, "plan_line", check_words(plan_line, name="plan-line", limit=TITLE_LIMIT, required=False))
     extras = _read_optional_fields(form, errors)
     amount, doubt = _read_amount(tx, body, form, errors)
     form = _apply_cost(tx, terms, form, amount)
@@ -110,6 +114,7 @@ def read_draft(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -
     if errors or isinstance(budget, Finding):
         return FieldErrors(errors=errors)
     return Draft(
+        **pick_details({**extras, "plan_line": ""} if form.rescinds else extras),
         title=title,
         text=text,
         decision_class=form.decision_class,
@@ -120,12 +125,9 @@ def read_draft(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -
         zone=terms.time_zone,  # The deadline was typed in `zone`, but every date is shown in the committee's.
         opened_by=form.opened_by,
         reason=extras["reason"],
-        plan_line="" if form.rescinds else plan_line,
         budget=budget,
         project=extras["project"],
         confidential=extras["confidential"] or None,
-        consulted=extras["consulted"] or None,
-        papers=extras["papers"] or None,
         cost_confirmed_by=form.opened_by if doubt else None,
         named_pence=doubt.pence if doubt else None,
         lacks_cost=lacks_cost(form) or None,
@@ -181,6 +183,7 @@ def _apply_cost(tx: Transaction, terms: Terms, form: OpenDecision, amount: int |
 def _read_optional_fields(form: OpenDecision, errors: dict[str, Finding]) -> dict[str, str]:
     """Return the cleaned optional text fields by name, and add any problems to `errors`."""
     texts = {name: clean_text(getattr(form, name), lines=True) for name in BESIDES}
+    texts["plan_line"] = clean_text(form.plan_line)
     texts["papers"] = clean_text(links_typed(form.papers or ""), lines=True)
     for name, (prefix, limit) in BESIDES.items():
         _add_error(errors, name, check_words(texts[name], name=prefix, limit=limit, required=False))

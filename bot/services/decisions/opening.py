@@ -10,7 +10,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
 from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.applied_mandates import carry_over
-from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, copy_details
 from bot.services.common.messages import announce, refresh_card, send_confidential_copies
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse, refuse_in, refuse_unknown
@@ -327,10 +327,8 @@ def _freeze_decision(tx: Transaction, body: Body, draft: Draft, now: datetime) -
         electorate_sha=electorate_digest(electorate),
         amount_pence=draft.amount_pence,
         reason=draft.reason,
-        plan_line=draft.plan_line,
         confidential=draft.confidential,
-        consulted=draft.consulted,
-        papers=draft.papers,
+        **copy_details(draft),
         closes_at=None if draft.channel is Channel.MEETING else draft.closes_at or now,
         closes_as_entered=draft.entered,
         zone=draft.zone,

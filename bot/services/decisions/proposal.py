@@ -6,6 +6,7 @@ from dataclasses import dataclass, field, fields
 from typing import TYPE_CHECKING, Any
 
 from bot.rules.facts.record import Channel
+from bot.services.common.fields import DecisionDetails
 from storage.facts import Act
 
 if TYPE_CHECKING:
@@ -20,7 +21,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Draft:
+class Draft(DecisionDetails):
     """A validated form, with cleaned text and the amount in pence. `closes_at` is None if it has no deadline."""
 
     title: str
@@ -32,12 +33,9 @@ class Draft:
     entered: str
     zone: str
     reason: str
-    plan_line: str
     budget: str = ""
     project: str = ""
     confidential: str | None = None
-    consulted: str | None = None
-    papers: str | None = None
     opened_by: str = ""
     """The person in whose name the decision is opened. If empty, it is the actor."""
     holders: Mapping[str, str | None] | None = None
@@ -54,7 +52,7 @@ class Draft:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class OpenDecision:
+class OpenDecision(DecisionDetails):
     """The submitted form for a new decision.
 
     `amount` is as typed. `date` and `time` are in `zone`, which defaults to the opener's. `which` is `first`
@@ -63,8 +61,7 @@ class OpenDecision:
     `money` is `none` or `some`, if the form asked whether money is committed. `under` is the text of the agenda item.
     `agreed` means that everyone at a meeting agrees without a vote.
 
-    `plan_line` is the line of the plan, or the instruction, that covers the decision. `budget` is the budget that pays
-    for it. `project` describes how a project is evaluated and its money governed.
+    `budget` is the budget that pays for it. `project` describes how a project is evaluated and its money governed.
 
     `proposal` is the ID of the member's proposal that is being taken up. `after` is the ID of an ended decision to
     reopen. If that one failed to reach consensus, this one starts with a vote.
@@ -82,7 +79,6 @@ class OpenDecision:
     which: str = ""
     zone: str = ""
     reason: str = ""
-    plan_line: str = ""
     budget: str = ""
     project: str = ""
     confidential: str = ""
@@ -96,10 +92,6 @@ class OpenDecision:
     agreed: bool = False
     after: str = ""
     proposal: str = ""
-    consulted: str = ""
-    """The people who were consulted, if the principles in the terms require consultation."""
-    papers: str = ""
-    """The papers for members to read before voting, with one link or name on each line."""
     files: tuple[CheckedFile, ...] = ()
     """The files on the form. Once they are stored, their IDs are in `uploads` instead."""
     uploads: tuple[str, ...] = ()

@@ -23,7 +23,7 @@ from bot.services.agenda.summons import check_business_notified, check_motion_no
 from bot.services.alternates.applied_mandates import carry_over
 from bot.services.alternates.at_meetings import let_those_there_act
 from bot.services.alternates.seat_returns import return_seats
-from bot.services.common.fields import TEXT_LIMIT, TITLE_LIMIT, FieldErrors, clean_text
+from bot.services.common.fields import TEXT_LIMIT, TITLE_LIMIT, DecisionDetails, FieldErrors, clean_text
 from bot.services.common.late_entries import was_entered_late
 from bot.services.common.messages import refresh_card
 from bot.services.common.permissions import not_met
@@ -98,7 +98,7 @@ AGREED, VOTE = "agreed", "vote"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class PutDecision:
+class PutDecision(DecisionDetails):
     """The motion form, as submitted. `consensus` is `agreed` (no one objected) or `vote` (no consensus).
 
     `declared` says how declarations of interest were invited, if that item has not been dealt with. `looked_at` is the
@@ -111,11 +111,8 @@ class PutDecision:
     text: str
     decision_class: str
     amount: str = ""
-    plan_line: str = ""
     budget: str = ""
     project: str = ""
-    consulted: str = ""
-    papers: str = ""
     money: str = ""
     consensus: str = ""
     declared: str = ""

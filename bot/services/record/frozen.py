@@ -7,6 +7,7 @@ import json
 from typing import TYPE_CHECKING
 
 from bot.rules.terms.titles import elsewhere_of
+from bot.services.common.fields import copy_details
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -26,8 +27,8 @@ def text_digest(decision: Decision) -> str:
         "reason": decision.reason,
         "plan_line": decision.plan_line,
     }
-    if decision.papers:
-        content["papers"] = decision.papers
+    # Only the details that are set count, so a new one leaves earlier digests as they are. `consulted` never counted.
+    content |= {name: text for name, text in copy_details(decision).items() if name != "consulted"}
     if decision.rescinds:
         content["rescinds"] = True
     if decision.lacks_cost:

@@ -11,6 +11,7 @@ from bot.rules.conduct.periods import open_for, put_off, voting_begins
 from bot.rules.facts.record import Channel
 from bot.rules.terms.titles import elsewhere_of
 from bot.services.common.decided_alone import get_body
+from bot.services.common.fields import copy_details
 from bot.services.common.messages import notify
 from bot.services.common.refusals import refuse_unknown
 from bot.services.decisions.amounts import NONE, SOME
@@ -99,12 +100,10 @@ def _copy_form(tx: Transaction, act: Act, decision: Decision) -> OpenDecision:
         time=f"{closes:%H:%M}",
         zone=decision.zone,
         reason=decision.reason,
-        plan_line=decision.plan_line,
         budget=(funding.budget if funding else None) or NO_BUDGET,
         project=funding.project if funding else "",
         confidential=decision.confidential or "",
-        consulted=decision.consulted or "",
-        papers=decision.papers or "",
+        **copy_details(decision),
         after=decision.id,
         can_ask=False,
         rescinds=bool(decision.rescinds),

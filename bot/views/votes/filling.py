@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.motion_titles import get_stored_title
+from bot.services.common.fields import copy_details, pick_details
 from bot.services.decisions.decision_types import find_listed_type, is_type_settled
 from bot.views.components import pages
 from bot.views.components.blocks import Block, actions
@@ -25,17 +26,11 @@ if TYPE_CHECKING:
 
 def to_open_again(about: DecisionBrief) -> dict[str, str]:
     """Return the form values for reopening a decision. A confidential one stays so unless the field is cleared."""
-    kind = (
-        "" if is_type_settled(about.terms, Channel.REMOTE) else find_listed_type(about.terms, about.decision.judged_as)
-    )
-    entered = {
-        "title": get_stored_title(about.decision.title),
-        "text": about.decision.text,
-        "class": kind,
-        "plan_line": about.decision.plan_line,
-    }
-    entered |= {"papers": about.decision.papers or "", **preset_reason(about)}
-    entered |= translation.entered(about)
+    decision = about.decision
+    kind = "" if is_type_settled(about.terms, Channel.REMOTE) else find_listed_type(about.terms, decision.judged_as)
+    entered = {"title": get_stored_title(decision.title), "text": decision.text, "class": kind}
+    entered |= pick_details(copy_details(decision)) | preset_reason(about) | translation.entered(about)
+    del entered["consulted"]  # That was about the earlier attempt.
     if about.amount_pence:
         entered["amount"] = f"{about.amount_pence // 100}.{about.amount_pence % 100:02}"
     if about.funding is not None and about.funding.budget:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections import defaultdict
 from dataclasses import replace
 from types import SimpleNamespace
@@ -11,21 +12,27 @@ import pytest
 from bot.handlers.decisions import opening as opening_handlers
 from bot.services.agenda import coming
 from bot.services.agenda.unfinished import Move
+from bot.services.common.fields import DETAIL_FIELDS, FieldErrors
 from bot.services.console.entered_motions import list_entered
+from bot.services.decisions.opening import check_opening
 from bot.services.decisions.proposal import Draft, OpenDecision
 from bot.services.meetings.tabling import PutDecision
 from bot.services.people.meeting_facts import ItemQuery
 from bot.services.record.frozen import text_digest
+from bot.services.restore import restarting
 from bot.views.votes import filling
 from storage.facts import AgendaItem, Decision
+from storage.proof.matching import list_json_text
+from storage.proof.text_columns import SEARCHED
 from tests.services.running.helpers.missed_quorums import all_of, due, where_missed
 from tests.support.services.bodies.budgets import enters
 from tests.support.services.meeting_world import LEAD, gathered, put
 from tests.support.services.world import DEADLINE, PEOPLE
 from tests.support.type_graph import field_names
+from tests.support.views import handed_in
 
-TEXT_FIELDS = ("title", "text", "reason", "plan_line", "confidential", "consulted", "papers")
-"""Free text that has the same name on the form, in `Draft`, in `Decision` and in `DecisionBrief`."""
+TEXT_FIELDS = ("title", "text", "reason", "confidential", *DETAIL_FIELDS)
+"""Free text that has the same name on the form, in `Draft` and in `Decision`."""
 SAMPLE = {name: f"Sample {name}" for name in (*TEXT_FIELDS, "project")}
 
 OTHER_FIELDS = {
@@ -69,7 +76,7 @@ async def decision(world):
 @pytest.mark.parametrize("cls", OTHER_FIELDS, ids=lambda cls: cls.__name__)
 def test_every_field_is_known_to_these_tests(cls):
     differences = field_names(cls) ^ {*TEXT_FIELDS, *OTHER_FIELDS[cls].split()}
-    assert not differences, f"Add {differences} to TEXT_FIELDS if people type it, or else to OTHER_FIELDS"
+    assert not differences, f"Add {differences} to DecisionDetails if people type it, or else to OTHER_FIELDS"
 
 
 def test_the_handler_reads_every_field_from_the_submitted_form():
@@ -86,6 +93,29 @@ async def test_every_field_is_stored_and_reaches_the_card(world, decision):
 async def test_every_field_is_part_of_the_frozen_text(decision):
     unhashed = {name for name in TEXT_FIELDS if text_digest(replace(decision, **{name: "x"})) == text_digest(decision)}
     assert unhashed == {"confidential", "consulted"}
+
+
+def test_details_are_hashed_as_in_earlier_releases():
+    stored = handed_in.decision(plan_line="4.2", consulted="The GP", papers="Rota")
+    assert text_digest(stored) == "77c611e49247fda1f1bb0be078f70609236fc784f6a6580c1ade901b9704b34e"
+
+
+@pytest.mark.parametrize("name", DETAIL_FIELDS)
+async def test_every_detail_has_a_limit(world, name):
+    form = {"body": world.body, "title": "Clinic", "text": "Run it.", "decision_class": "ordinary", "can_ask": True}
+    refusal = await world.ask(check_opening, OpenDecision, LEAD, **form, **{name: "word " * 1000})
+    assert isinstance(refusal, FieldErrors)
+    assert refusal.errors[name].code.endswith("too-long")
+
+
+@pytest.mark.parametrize("name", DETAIL_FIELDS)
+def test_every_detail_can_be_erased_from_a_decision_and_from_a_stored_form(name):
+    assert name in SEARCHED["decisions"]
+    assert list_json_text(json.dumps({name: "anne", "state": "open"})) == ["anne"]
+
+
+async def test_a_vote_that_is_started_again_after_a_restore_has_every_field(world, decision):
+    assert missing_from(await world.look(lambda tx: restarting._copy_form(tx, tx.act, decision))) == []
 
 
 async def test_a_second_vote_after_a_missed_quorum_has_every_field(world):
