@@ -110,7 +110,7 @@ def test_a_new_field_is_hidden_without_being_listed_anywhere(cls):
 @pytest.mark.parametrize("confidential", [WHY, ""], ids=["confidential", "open"])
 async def test_a_new_column_reaches_members_but_not_outsiders(world, confidential):
     decision_id = await world.opened(confidential=confidential)
-    extended = make_dataclass("Decision", [("supplier", "str")], bases=(Decision,), frozen=True, kw_only=True)
+    extended = create_model("Decision", __base__=Decision, supplier="str")
 
     def read(tx):
         stored, body = tx.decision(decision_id), tx.body(world.body)
