@@ -32,6 +32,8 @@ class Absence(Fact):
     """The IDs of the meetings for which it sent apologies, separated by commas."""
     ended_at: datetime | None = column(Instant(), default=None)
     """When the member came back or left, if that cut it short."""
+    first_day: str | None = None
+    """The ISO date that was entered, if any. It can be before `begins_at`, because cover never starts in the past."""
 
     @property
     def meeting_ids(self) -> tuple[str, ...]:

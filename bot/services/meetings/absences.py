@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import date, datetime
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
@@ -32,7 +32,7 @@ from bot.services.alternates.settling_cover import settle_cover
 from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
 from bot.services.alternates.vote_stand_ins import NameVoteStandIn, VoteStandInNamed, name_vote_stand_in
 from bot.services.common.cover import ENDED_ON_REQUEST, lasts, list_current_cover, list_meeting_cover, list_register
-from bot.services.common.fields import FieldErrors
+from bot.services.common.fields import FieldErrors, read_day
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import notify, notify_about_body
 from bot.services.common.refusals import refuse_unknown
@@ -174,7 +174,7 @@ def _report_time_away(tx: Transaction, body: Body, command: ReportAbsence) -> Ab
         return span
     meetings = _lock_meetings(tx, body, span)
     tx.lock_mandates(body.id)
-    absence = build_absence(tx, body, command.act.person, span, meetings)
+    absence = build_absence(tx, body, command.act.person, span, meetings, first=command.first)
     subject = absence.id if absence else _find_meeting_ahead(tx, span, meetings)
     deputy = find_deputy_cover(tx, request, span) if command.cover == DEPUTY else None
     named = _find_named_deputy(tx, body, command) if subject and (deputy is None or deputy.called_for) else None
@@ -303,7 +303,9 @@ def _confirm_period(tx: Transaction, body: Body, absence: Absence, outcome: Abse
     return True
 
 
-def build_absence(tx: Transaction, body: Body, member: str, span: Span, meetings: list[MeetingFacts]) -> Absence | None:
+def build_absence(
+    tx: Transaction, body: Body, member: str, span: Span, meetings: list[MeetingFacts], *, first: str
+) -> Absence | None:
     """Describe a member's absence for a period, before its apologies are sent. Return None for any other span."""
     if span.begins_at is None or member not in tx.holders(body.id).values():
         return None
@@ -318,6 +320,7 @@ def build_absence(tx: Transaction, body: Body, member: str, span: Span, meetings
         ends_at=span.ends_at,
         recorded_by=tx.act.person,
         meetings=",".join(excused),
+        first_day=day.isoformat() if isinstance(day := read_day(first), date) else None,
     )
 
 

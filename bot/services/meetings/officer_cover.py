@@ -100,7 +100,7 @@ def record_absence(tx: Transaction, command: RecordAbsence) -> AbsenceRecorded |
     if isinstance(reason, FieldErrors):
         return reason
     meetings = [meeting for meeting in ahead if span.ends_at and meet(tx, span, Span(meeting=meeting.meeting.id))]
-    if (absence := build_absence(tx, body, command.member, span, meetings)) is None:
+    if (absence := build_absence(tx, body, command.member, span, meetings, first=command.first)) is None:
         raise ValueError("an officer's form always gives a member and a period")
 
     store_absence(tx, replace(absence, reason=reason))

@@ -55,6 +55,7 @@ from bot.services.people.at_meeting import (
     unsettled,
 )
 from bot.services.people.attendance import load_attendance_list
+from bot.services.people.away import find_away_since_start
 from bot.services.people.confidence import item_told
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.meeting_hours import before_its_time
@@ -402,13 +403,20 @@ def _has_lost_quorum(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -
 
 
 def _record_absentees(tx: Transaction, meeting: MeetingFacts, now: datetime) -> None:
-    """Record the members who were expected and did not come, because the membership may change later."""
-    listed = load_attendance_list(tx, meeting.meeting.id, meeting.holders).listed
-    recorded = {*listed, *listed.values(), *meeting.unlisted_seats}
+    """Record the members who were expected and did not come, because the membership may change later.
+
+    An absence that has been entered since the start counts as their apologies.
+    """
+    attendance = load_attendance_list(tx, meeting.meeting.id, meeting.holders)
+    away = find_away_since_start(tx, meeting.meeting, meeting.sitting.began_at or now)
+    rows = (row for row in attendance.entries if row.state is not PresenceState.EXPECTED or row.person not in away)
+    recorded = {*meeting.unlisted_seats, *(key for row in rows for key in (row.seat, row.person))}
     for seat in meeting.terms.seats:
         person = meeting.holders.get(seat.id)
         if person is not None and recorded.isdisjoint((seat.id, person)):
-            note(tx, meeting, seat.id, person, PresenceState.EXPECTED, now)
+            note(
+                tx, meeting, seat.id, person, PresenceState.APOLOGIES if person in away else PresenceState.EXPECTED, now
+            )
 
 
 def _defer_unfinished(tx: Transaction, meeting: MeetingFacts, now: datetime) -> None:

@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+from zoneinfo import ZoneInfo
+
+from bot.rules.days.local_times import day_of
 from bot.rules.terms.parts import Terms
 from bot.services.common.cover import is_in_force, list_cover_at
 from bot.services.people.cover_choices import is_attending
@@ -28,6 +32,14 @@ def find_away(tx: Transaction, body: str, meeting: Meeting | None = None) -> set
     return {
         member for member in members if not is_attending([c for c in choices if c.member == member], meeting.id, ids)
     }
+
+
+def find_away_since_start(tx: Transaction, meeting: Meeting, began_at: datetime) -> set[str]:
+    """Return the people whose absence covers a meeting's day, but was entered too late to send apologies."""
+    zone, start = ZoneInfo(meeting.zone), min(began_at, meeting.held_at)
+    day = day_of(meeting.held_at, zone).isoformat()
+    late = (away for away in tx.absences(meeting.body) if away.begins_at >= start and not away.is_over(meeting.held_at))
+    return {away.person for away in late if (away.first_day or day_of(away.begins_at, zone).isoformat()) <= day}
 
 
 def can_vice_chair_act(tx: Transaction, body: str, terms: Terms) -> bool:

@@ -151,3 +151,31 @@ async def test_a_recorded_absence_is_minuted_as_apologies_without_its_reason(wor
     await finish_meeting(world, meeting)
     text = await read_minutes(world, meeting)
     assert ("Apologies:" in text, "Absent:" in text, "hospital" in text) == (not has_come, False, False)
+
+
+@pytest.mark.parametrize(
+    ("days_later", "first", "has_come", "listed"),
+    [
+        (0, "", False, "Apologies:"),
+        (0, "2026-12-04", False, "Absent:"),
+        (2, "3 December 2026", False, "Apologies:"),
+        (2, "", False, "Absent:"),
+        (2, "2026-12-01", True, ""),
+    ],
+)
+@pytest.mark.parametrize("is_started", [False, True])
+async def test_a_late_absence_is_apologies_if_it_covers_the_day(
+    world, *, days_later, first, has_come, listed, is_started
+):
+    await past.set_up(world)
+    meeting, seats = await called(world), [seat for seat in SEATS if seat != "gp" or has_come]
+    world.now = HELD + timedelta(days=days_later, minutes=20)
+    if is_started:
+        await past.start(world, meeting, seats)
+    absence = {"body": world.body, "member": PEOPLE["gp"], "reason": "In hospital", "first": first}
+    accepted(await world.do(record_absence, RecordAbsence, SECRETARY, **absence))
+    if not is_started:
+        await past.start(world, meeting, seats)
+    await finish_meeting(world, meeting)
+    text = await read_minutes(world, meeting)
+    assert "".join(label for label in ("Apologies:", "Absent:") if label in text) == listed

@@ -1,0 +1,15 @@
+"""Keep the first day that was entered for an absence, which can be earlier than its start."""
+
+from __future__ import annotations
+
+import sqlalchemy as sa
+from alembic import op
+
+revision = "0164"
+down_revision = "0163"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    op.add_column("absences", sa.Column("first_day", sa.String(), nullable=True))
