@@ -13,7 +13,7 @@ from bot.services.people.addresses import find_unconfirmed
 from bot.services.people.meeting_facts import MeetingFacts
 from bot.services.people.on_decision import actors
 from bot.services.people.seats import held_on
-from storage.facts import Mandate, MandateKind, OfferState
+from storage.facts import Decision, Mandate, MandateKind, OfferState
 from storage.transaction import Transaction
 
 
@@ -86,6 +86,15 @@ def find_covered_officer(tx: Transaction, body: str, terms: Terms, person: str, 
     }
     holders = held_on(tx, body, terms, at) if members else {}
     return next((holder for seat in terms.may_preside if (holder := holders.get(seat)) in members), None) or ""
+
+
+def find_officer_started_for(tx: Transaction, decision: Decision) -> str:
+    """Return the absent officer as whose deputy someone started a vote between meetings, or ""."""
+    if decision.channel is not Channel.REMOTE:
+        return ""
+    if any(elector.person == decision.opened_by for elector in tx.electorate(decision.id)):
+        return ""
+    return find_covered_officer(tx, decision.body, tx.terms_on(decision), decision.opened_by, decision.opened_at)
 
 
 def list_periods_ever(tx: Transaction, body: str, terms: Terms) -> list[Mandate]:

@@ -21,7 +21,7 @@ from bot.services.decisions.money import money_brief
 from bot.services.decisions.paper_changes import check_may_change_papers
 from bot.services.decisions.signature import signatories
 from bot.services.matters.ruling_sources import find_recorder, is_mistaken_entry
-from bot.services.people.chairs_deputy import find_covered_officer
+from bot.services.people.chairs_deputy import find_officer_started_for
 from bot.services.people.confidence import to_everybody
 from bot.services.people.meeting_dates import date_decision, date_ratification
 from bot.services.people.presiding import Presider, presider, presiding_over
@@ -438,11 +438,7 @@ def _describe_signing(tx: Transaction, facts: DecisionFacts, terms: Terms, outco
 
 
 def _name_covered_officer(tx: Transaction, decision: Decision) -> str:
-    if decision.channel is not Channel.REMOTE:
-        return ""
-    if any(elector.person == decision.opened_by for elector in tx.electorate(decision.id)):
-        return ""
-    officer = find_covered_officer(tx, decision.body, tx.terms_on(decision), decision.opened_by, decision.opened_at)
+    officer = find_officer_started_for(tx, decision)
     return user.name if officer and (user := tx.person(officer)) else ""
 
 

@@ -12,17 +12,18 @@ from bot.services.meetings.quorum import quorum_at
 from bot.services.minutes.action_numbers import find_confidential, number_actions, numbered
 from bot.services.minutes.arising import list_reported
 from bot.services.people.came import find_newcomers
+from bot.services.people.chairs_deputy import find_officer_started_for
 from bot.services.people.item_times import list_item_times
 from bot.services.people.proxy_instructions import Lodging, list_lodgings, load_instructions
 from bot.services.people.secretaries import find_secretaries, list_implied_secretaries
 from bot.services.people.stays import ARRIVED, Attendance, Stay, load_attendance
-from bot.services.people.unconfirmed_alternates import not_sent
+from bot.services.people.unconfirmed_alternates import doubted, not_sent
 from bot.services.read_models.chairs import find_chairs
 from bot.services.record.draft_updates import DraftUpdate, list_draft_updates
 from bot.services.record.outcomes import list_motions
 from bot.services.record.presence_denials import find_latest_denials
 from bot.services.record.roll import list_mandates, take_roll
-from storage.facts import ItemConflict, ItemState, MandateKind, PresenceState
+from storage.facts import ItemConflict, ItemKind, ItemState, MandateKind, PresenceState
 from storage.facts.around_meetings import Denies
 from storage.facts.record_corrections import CorrectionState, InterestChange
 
@@ -86,11 +87,15 @@ class Minuted:
     """By matter, member and ruling, the item under which it was entered as what happened, and not given as a ruling."""
     interests_to_confirm: frozenset[tuple[str, str]] = frozenset()
     """Each item and member whose interest in it is the subject of a waiting correction."""
+    started_for: Mapping[str, str] = field(default_factory=dict)
+    """The absent officer whose deputy started a vote, by the ID of the item that brought it to the meeting."""
+    needs_unconfirmed_deputy: bool = False
+    """The meeting would not be quorate without the deputies whom their members have yet to confirm."""
 
     @property
     def people(self) -> set[str]:
         stays, apologies = (self.attendance.stays, self.attendance.apologies) if self.attendance else ((), ())
-        officers = (self.taken_by, *(lodging.by for lodging in self.lodgings))
+        officers = (self.taken_by, *self.started_for.values(), *(lodging.by for lodging in self.lodgings))
         return {*(stay.person for stay in stays), *apologies, *officers, *self.proxies.values()} - {""}
 
 
@@ -103,7 +108,9 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
     known = tx.actions(house.body.id)
     attended = record_attendance(tx, house)
     stays = attended.attendance.stays if attended.attendance else ()
-    late, _ = _find_arrivals(tx, house, without=not_sent(tx.sendings(house.meeting.id)))
+    sendings = tx.sendings(house.meeting.id)
+    unconfirmed = {row.person for row in doubted(sendings) if row.sent is None and not row.stand_in}
+    late, _ = _find_arrivals(tx, house, without=not_sent(sendings))
     moved = {*late, *(attended.attendance.find_broken_seats() if attended.attendance else ())}
     moved -= _find_seats_at_every_item(tx, house, stays) if house.sitting.taken_order else set()
     chair, item_chairs = find_chairs(tx, house, stays)
@@ -114,6 +121,8 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         what_happened=_map_what_happened(tx, house.meeting),
         interests_to_confirm=_find_interests_to_confirm(tx, house.meeting),
         item_chairs=item_chairs,
+        started_for=_map_started_for(tx, house.meeting),
+        needs_unconfirmed_deputy=bool(unconfirmed) and _depends_on(tx, house, unconfirmed),
         was_always_quorate=_is_quorate_without(tx, house, moved),
         action_numbers=number_actions(tx, house.body.id, house.terms.time_zone),
         confidential_actions=find_confidential(tx, known),
@@ -127,6 +136,12 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         next_venue=sitting.place if following and (sitting := tx.sitting(following.id)) else "",
         replaces_draft=house.sitting.reopened_at is not None and _was_sent_before_reopening(tx, house.meeting),
     )
+
+
+def _map_started_for(tx: Transaction, meeting: Meeting) -> dict[str, str]:
+    items = (item for item in tx.items(meeting.id) if item.kind in (ItemKind.RATIFICATION, ItemKind.NOTING))
+    votes = ((item.id, tx.decision(item.decision)) for item in items)
+    return {item: officer for item, vote in votes if vote and (officer := find_officer_started_for(tx, vote))}
 
 
 def _find_interests_to_confirm(tx: Transaction, meeting: Meeting) -> frozenset[tuple[str, str]]:

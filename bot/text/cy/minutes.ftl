@@ -8,6 +8,14 @@ minute-status-corrected = Drafft { $number } ({ $day }). Cywiriadau i ddrafft 1:
 minute-status-updated = Drafft { $number } ({ $day })
 minute-status-outdated = Drafft diwygiedig, sy’n disodli drafft { $day }
 minute-awaited = Mae cofnod { $items } yn aros am gadarnhad gan ail berson. Nes iddo gael ei gadarnhau, ni chaiff neb weithredu na gwario ar ei sail.
+minute-awaited-deputy = Mae canlyniad { $items } yn dibynnu ar gyfrif { $names }, ac nid yw’r { $count ->
+        [one] aelod hwnnw
+       *[other] aelodau hynny
+    } wedi cadarnhau’r trefniant eto.
+    .quorum = Mae’r cworwm yn dibynnu ar gyfrif { $names }, ac nid yw’r { $count ->
+        [one] aelod hwnnw
+       *[other] aelodau hynny
+    } wedi cadarnhau’r trefniant eto.
 minute-awaited-refused = Ni chadarnhawyd cofnod { $items }, felly nid oes iddo effaith.
 minute-marking = CYFRINACHOL · RHAN II · AELODAU YN UNIG
 minute-marking-front = RHAN I · MAE’R COPI HWN HEFYD YN CYNNWYS RHAN II GYFRINACHOL
@@ -254,6 +262,7 @@ minute-other-overridden = Ni chafodd yr ateb hwnnw effaith, gan fod gwrthodiad y
 minute-other-undecided = Nid yr ateb hwnnw a benderfynodd y mater.
 minute-answered-elsewhere = Trafodwyd hyn mewn cyfarfod arall.
 minute-chairs-action = Penderfyniad brys y cadeirydd ({ $who }), { $day }.
+minute-started-by-deputy = Dechreuodd { $who } y bleidlais rhwng cyfarfodydd, fel { $alternate } ar ran { $member }.
 minute-could-not-wait = Pam na allai aros: { $reason }.
 minute-signed = Llofnod ({ CAP($chair) }):
 

@@ -11,6 +11,14 @@ minute-status-corrected = Draft { $number } of { $day }, with { $count ->
 minute-status-updated = Draft { $number } of { $day }
 minute-status-outdated = Revised draft, which replaces the draft of { $day }
 minute-awaited = The record of { $items } awaits confirmation by a second person. Until it is confirmed, no one may act or spend on it.
+minute-awaited-deputy = The result of { $items } depends on { $names }, whom { $count ->
+        [one] that member has
+       *[other] those members have
+    } yet to confirm.
+    .quorum = The quorum depends on { $names }, whom { $count ->
+        [one] that member has
+       *[other] those members have
+    } yet to confirm.
 minute-awaited-refused = The record of { $items } was not confirmed, so it has no effect.
 minute-marking = CONFIDENTIAL · PART II · MEMBERS ONLY
 minute-marking-front = PART I · THIS COPY ALSO CONTAINS CONFIDENTIAL PART II
@@ -262,6 +270,7 @@ minute-other-overridden = That answer had no effect, because the meeting’s ref
 minute-other-undecided = That answer did not settle it.
 minute-answered-elsewhere = This was dealt with at another meeting.
 minute-chairs-action = { CAP($who) } decided this by chair’s action on { $day }.
+minute-started-by-deputy = The vote between meetings was started by { $who }, as { $alternate } for { $member }.
 minute-could-not-wait = Why it could not wait: { $reason }.
 minute-signed = Signed ({ CAP($chair) }):
 

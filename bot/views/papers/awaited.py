@@ -7,11 +7,12 @@ from typing import TYPE_CHECKING
 
 from bot.papers import Heading, Para
 from bot.services.read_models.as_recorded import list_awaited_under
+from bot.text import body_words
 from bot.views.decisions.unchecked_rules import quote_rule
 from bot.views.meetings.items import cite_items
 from bot.views.meetings.who_is_there import doubts
 from bot.views.papers.head import by_name
-from bot.views.papers.minute_names import name_person
+from bot.views.papers.minute_names import name_member, name_person
 from bot.views.papers.runs import runs
 
 if TYPE_CHECKING:
@@ -67,6 +68,37 @@ def _describe_items(
     return [
         words.say("minute-awaited", items=cite_items((item.item.id for item in listed), brief, words)),
         *(words.say("minute-rule-unconfirmed", rule=rule) for rule in rules),
+        *_describe_deputies([item for item in listed if _rests_on_deputy(item)], brief, awaited, words),
+    ]
+
+
+def _rests_on_deputy(item: ItemBrief) -> bool:
+    outcomes = (item.outcome, *(put.outcome for put in item.put))
+    is_held = item.unconfirmed_entry is not None and bool(item.unconfirmed_entry.awaited_deputies)
+    return is_held or any(outcome is not None and outcome.awaits_deputy for outcome in outcomes)
+
+
+def _describe_deputies(
+    items: list[ItemBrief], brief: MeetingBrief, awaited: Collection[str], words: Words
+) -> list[str]:
+    """Name the unconfirmed deputies with the items that depend on them. Otherwise they are only in the attendance."""
+    if not items or not (names := _name_deputies(brief, awaited, words)):
+        return []
+    cited = cite_items((item.item.id for item in items), brief, words)
+    return [words.say("minute-awaited-deputy", items=cited, names=words.listing(names), count=len(names))]
+
+
+def _name_deputies(brief: MeetingBrief, awaited: Collection[str], words: Words) -> list[str]:
+    return [
+        words.say(
+            "minute-person",
+            name=name_person(row.person, brief, words),
+            details=words.say(
+                "minute-as-deputy", member=name_member(row.seat, brief, words), **body_words(brief.terms)
+            ),
+        )
+        for row in brief.around.unconfirmed
+        if row.id in awaited and not row.stand_in
     ]
 
 
@@ -77,9 +109,11 @@ def _quote_unchecked_rules(item: ItemBrief, brief: MeetingBrief, words: Words) -
 
 
 def _describe_people(brief: MeetingBrief, awaited: Collection[str], words: Words) -> list[str]:
-    requests = tuple(row for row in brief.around.unconfirmed if row.id in awaited)
+    requests = tuple(row for row in brief.around.unconfirmed if row.id in awaited and row.stand_in)
+    names = _name_deputies(brief, awaited, words) if brief.minuted.needs_unconfirmed_deputy else []
     appointments = (entry for entry in brief.appointments if entry.id in awaited and entry.is_correct is None)
     return [
+        *([words.say("minute-awaited-deputy.quorum", names=words.listing(names), count=len(names))] if names else []),
         *doubts(replace(brief, around=replace(brief.around, sendings=requests)), words),
         *(
             words.say("minute-appointment-unconfirmed", who=name_person(row.about, brief, words))

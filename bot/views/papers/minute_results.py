@@ -87,7 +87,10 @@ def list_results(item: ItemBrief, brief: MeetingBrief, words: Words, *, in_full:
         sentences = [_add_amount(item.about, words), *_describe_rule_answers(item, item.terms, brief, words)]
         parts += _make_paragraph(sentences, words)
     elif item.about is not None:
-        lead_up = [describe_no_vote(item.reached, item.about.plan_line, words)]
+        lead_up = [
+            _describe_starter(item, item.about, brief, words),
+            describe_no_vote(item.reached, item.about.plan_line, words),
+        ]
         if item.reached.set_aside:  # Give no names, because the seats may have changed hands since that vote.
             lead_up.append(words.say("minute-set-aside-earlier", count=len(item.reached.set_aside)))
         parts += _make_paragraph([*_explain_urgency(item.about, brief, words), *lead_up], words)
@@ -103,6 +106,14 @@ def list_results(item: ItemBrief, brief: MeetingBrief, words: Words, *, in_full:
         *_describe_ending(item, brief, words),
         *_describe_lack_of_authority(item, brief, words),
     ]
+
+
+def _describe_starter(item: ItemBrief, vote: Decision, brief: MeetingBrief, words: Words) -> str:
+    """Say who started a vote between meetings, if it was an absent officer's deputy."""
+    if (officer := brief.minuted.started_for.get(item.item.id)) is None:
+        return ""
+    who, member = name_person(vote.opened_by, brief, words), name_person(officer, brief, words)
+    return words.say("minute-started-by-deputy", who=who, member=member, **body_words(brief.terms))
 
 
 def _explain_deferral(item: ItemBrief, words: Words) -> list[Part]:

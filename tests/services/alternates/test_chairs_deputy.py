@@ -49,9 +49,20 @@ from tests.support.services.participation.deputies import (
     terms_without_chairs_deputy,
     told,
 )
+from tests.support.services.past_meeting_world import read_minutes, write_up
 from tests.support.services.planning import CHAIR, PCPG, VICE, call_planning_meeting
-from tests.support.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE, SECRETARY, Query, refused, terms_data
-from tests.support.services.write_up_world import audit
+from tests.support.services.world import (
+    COLLEAGUE,
+    DEADLINE,
+    OTHER,
+    PEOPLE,
+    SEATS,
+    SECRETARY,
+    Query,
+    refused,
+    terms_data,
+)
+from tests.support.services.write_up_world import audit, finish_meeting
 
 MEMBERS = [person for person in PEOPLE.values() if person != LEAD]
 DUE = reminded.day(25, 11)
@@ -106,6 +117,19 @@ async def test_the_powers_last_only_for_the_period(world):
         await world.do(withdraw_decision, WithdrawDecision, COLLEAGUE, decision=vote, reason="No"), "not-the-opener"
     )
     assert (await world.brief(vote)).opened_for == f"Person {LEAD}"
+
+
+@pytest.mark.parametrize("by", [COLLEAGUE, LEAD])
+async def test_the_minutes_say_if_her_deputy_started_a_vote(world, by):
+    await fall_ill(world)
+    vote = await world.opened(by=by)
+    await world.votes(vote, SEATS[1:])
+    await world.close(vote)
+    meeting = await write_up(world, kind="ordinary", matters="")
+    await finish_meeting(world, meeting)
+    minutes = await read_minutes(world, meeting)
+    assert "For ratification" in minutes
+    assert (f"was started by Person {by}, as deputy for Person {LEAD}." in minutes) is (by == COLLEAGUE)
 
 
 @pytest.mark.parametrize(("by", "scope"), [("lead", "standing"), ("lead", "named"), ("dental", "open")])

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
@@ -42,7 +44,18 @@ async def test_a_motion_is_to_be_confirmed(world):
     await close(world, meeting)
     minutes = await read_minutes(world, meeting)
     assert minutes.index("awaits confirmation by a second person") < minutes.index("RESOLVED, unanimously")
-    assert "(deputy for " in minutes.partition("Not yet confirmed by the member: ")[2].splitlines()[0]
+    item = re.search(r"The record of (item.\d+) awaits", minutes)[1]
+    deputy = f"Person {COLLEAGUE} (deputy for Person {PEOPLE[AWAY]})"
+    assert f"The result of {item} depends on {deputy}, whom that member has yet to confirm." in minutes
+
+
+@pytest.mark.parametrize(("members", "is_needed"), [(5, True), (6, False)])
+async def test_a_deputy_on_whom_no_result_depends_is_noted_only_if_the_quorum_does(world, members, is_needed):
+    _, meeting = await meet(world, members)
+    await close(world, meeting)
+    minutes = await read_minutes(world, meeting)
+    assert "(deputy for " in minutes.partition("Present:")[2]
+    assert ("The quorum depends on" in minutes, "to confirm" in minutes) == (is_needed, is_needed)
 
 
 async def test_a_ratification_is_in_both_financial_logs(world):

@@ -47,13 +47,14 @@ async def reply(world, answer):
 async def test_the_sent_draft_and_its_approval_follow_the_answer(world, answer, votes):
     held = await hold_with_deputy(world)
     await send(world, held)
-    assert "Not yet confirmed" in await text(world, held)
+    first = await text(world, held)
+    assert ("(8 for, 1 against)" in first, "yet" in first) == (True, False)
     await reply(world, answer)
     draft = await text(world, held)
     await approve(world, held)
     for minutes in (draft, await text(world, held)):
         assert f"({votes} for, 1 against)" in minutes
-        assert "Not yet confirmed" not in minutes
+        assert "yet" not in minutes
 
 
 async def test_an_answer_after_approval_leaves_the_approved_figures(world):

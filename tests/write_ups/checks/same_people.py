@@ -10,7 +10,6 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from bot.papers.kept import said_in
 from bot.rules.forecast.ratified import count_votes
 from bot.services.people.came import Came
 from bot.services.people.meeting_facts import MeetingQuery
@@ -24,7 +23,7 @@ from bot.text import words
 from bot.views.papers.stored_minutes import current_minutes
 from tests.model.counting import ABSTAIN, AGAINST, CLUSTER, FOR
 from tests.write_ups.comparing import Differences
-from tests.write_ups.meetings.record import read_sections
+from tests.write_ups.meetings.record import HEAD, read_sections
 from tests.write_ups.people.entering import TITLES, Recorder
 from tests.write_ups.people.expected import (
     ORGANISATIONS,
@@ -98,12 +97,15 @@ def _compare_minutes(recorder: Recorder) -> Comparisons:
     tx = recorder.database.read(SECRETARY)
     brief = meeting_brief(tx, MeetingQuery(act=tx.act, meeting=recorder.meeting, reader=SECRETARY))
     paper = current_minutes(brief, words("en"))
-    sections, has_note = read_sections(paper), "Not yet confirmed by the member" in said_in(paper)
+    sections = read_sections(paper)
+    note = re.search(r"The result of (.*?) depends on .*? yet to confirm", " ".join(sections[HEAD]))
+    awaited = re.findall(r"\d+", note[1]) if note else []
     yield from _compare_lists(recorder.room, sections["Attendance"])
     yield from _compare_details(recorder.room, dict(read_list(sections["Attendance"], "Present")))
     for business, title in TITLES.items():
-        text = "\n".join(next(lines for heading, lines in sections.items() if title in heading))
-        yield from _compare_minute(recorder.room, business, text, has_note=has_note)
+        heading = next(heading for heading in sections if title in heading)
+        has_note = heading.partition(".")[0] in awaited
+        yield from _compare_minute(recorder.room, business, "\n".join(sections[heading]), has_note=has_note)
 
 
 def _compare_lists(room: Room, lines: list[str]) -> Comparisons:
@@ -146,11 +148,11 @@ def _compare_details(room: Room, details: dict[str, str]) -> Comparisons:
 def _compare_minute(room: Room, business: str, text: str, *, has_note: bool) -> Comparisons:
     votes = list_possible_votes(room)
     is_resolved = re.search("^RESOLVED", text, re.MULTILINE) is not None
-    # While a member has not confirmed their deputy, the minutes say what the meeting did, and a note says so.
+    # While a member has not confirmed their deputy, the minutes say what the meeting did, and a note cites the item.
     is_awaited = len(votes) > 1 and votes[0].is_carried and not is_final(room, business)
     yield f"minutes: {business} is resolved", is_final(room, business) or is_awaited, is_resolved
-    if is_awaited:
-        yield f"minutes: {business} awaits confirmation", True, has_note
+    if is_resolved:
+        yield f"minutes: {business} awaits confirmation", is_awaited, has_note
     yield f"minutes: {business} was reached", True, "Not reached" not in text
     figures = read_figures(text)
     vote = next((vote for vote in votes if vote.figures == figures), votes[0])
