@@ -32,6 +32,7 @@ _AWAITS_ROUTINE_STEP = re.compile(r"(?s)Carried, not yet final.*(until this is s
 RESULT_EMAILS = ("result-notice", "urgent-decided", "result-corrected")
 _AWAITS_SIGNATURE = re.compile(r"to sign by|can still sign|can sign or veto")
 _DISPUTED_AND_PUT_AGAIN = re.compile(r"(?s)\W*Result disputed.*This decision has been replaced by")
+_LACKS_COST = re.compile(r"(?s)\W*Carried, but no spending is authorised.*[Cc]ost (was )?not stated")
 _COUNTED = {
     "a signature": (r"to sign by|can still sign", r"(\d+) (?:decisions? unsigned|signatures? (?:overdue|declined))"),
     "ratification": (
@@ -145,6 +146,8 @@ def _compare(card: Statement, card_text: str, other: Statement) -> Iterator[str]
         yield f"{other.reading.standing} instead of {standing}"
     if "£" in card_text and may_spend is not None and other.reading.may_spend is (not may_spend):
         yield "forbids spending" if may_spend else "allows spending"
+    if other.is_minute and _LACKS_COST.match(card_text) and other.reading.standing is not Standing.FINAL:
+        yield "does not say that it was carried"
     if other.asks_to_sign and not _AWAITS_SIGNATURE.search(card_text):
         yield "asks for a signature"
     if other.row is not None and other.row["status_code"] == "awaiting" and not other.row["waiting_for"]:

@@ -54,6 +54,8 @@ class Statement(NamedTuple):
     """Whether its wording is frozen, so that it need not use the card's word for a state."""
     asks_to_sign: bool = False
     row: dict[str, Any] | None = None
+    is_minute: bool = False
+    """Whether it is the minute of a decision with no stated cost, whose card says that it authorises nothing."""
 
 
 def quote(surface: str, text: str, *, is_export: bool = False) -> Statement:
@@ -211,9 +213,12 @@ class Surfaces:
             paper = self._download(kind, brief.meeting.id)
             if paper and is_awaited:  # Its result is as it was recorded, and a note gives its status.
                 assert item.is_withheld or "no one may act or spend on it" in said_in(paper), (name, decision.ref)
-            elif paper and not decision.lacks_cost:  # Minutes give only what the meeting agreed about that.
-                yield from read_summary(f"the summary in {name}", _list_bullets(paper), decision, number)
-                yield from _read_minute(name, paper, decision)
+            elif paper:
+                statements = (
+                    *read_summary(f"the summary in {name}", _list_bullets(paper), decision, number),
+                    *_read_minute(name, paper, decision),
+                )
+                yield from map(_read_as_agreed, statements) if decision.lacks_cost else statements
 
     def _download(self, kind: Document, about: str = "") -> Any:
         if (kind, about) not in self._papers:
@@ -285,6 +290,11 @@ def _read_agenda(lines: Iterable[str], decision: Decision, *, is_answered: bool)
                 yield Statement("the agenda", line, Reading(Standing.WAITING))
             elif not state.startswith("now"):
                 yield quote("the agenda", state[:1].upper() + state[1:])
+
+
+def _read_as_agreed(statement: Statement) -> Statement:
+    """A purchase with no sum is minuted as the meeting decided it, which says nothing about what may be spent."""
+    return statement._replace(reading=Reading(statement.reading.standing), is_minute=True)
 
 
 def _read_minute(name: str, paper: Paper, decision: Decision) -> Iterator[Statement]:

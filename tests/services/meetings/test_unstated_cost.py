@@ -8,18 +8,21 @@ import pytest
 
 from bot.jobs import sweep
 from bot.papers.kept import said_in
+from bot.rules.facts.findings import Result
 from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.decisions.amounts import is_not_stated
 from bot.services.decisions.signature import Sign, sign
 from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.record.spending import find_spending_status, list_commitments
 from bot.services.record.status_facts import read_status
+from bot.slack_simulator import SlackSimulator
 from bot.text import words
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.status import describe_status
-from bot.views.papers import books
+from bot.views.papers import books, minute_results
 from bot.views.papers.codes import classify_permission
 from bot.views.papers.minutes import minutes
+from tests.simulation.agreement import AgreementCheck
 from tests.support.services import meeting_world as m
 from tests.support.services.corrections.correcting import confirm, hold_meeting, list_told, save
 from tests.support.services.cost_world import with_bands
@@ -83,6 +86,16 @@ async def test_it_is_minuted_as_agreed_and_no_one_is_asked_to_sign(world, tmp_pa
         del next(entry for entry in log if entry["type"] == "slack:decision:opened")["data"]["lacks_cost"]
 
     assert "not counted under the rule for the cost" in await audit(world, tmp_path, drop_mark)
+
+
+async def test_the_check_of_agreement_compares_its_minutes_with_the_card(world, monkeypatch):
+    meeting, _ = await agree_scales(world)
+    await finish_meeting(world, meeting)
+    check = AgreementCheck(world.store, SlackSimulator())
+    assert await check.list_problems() == []
+    monkeypatch.setattr(minute_results, "_LABELS", {Result.CARRIED: "not-carried"})
+    problems = [problem.partition(" (")[0] for problem in await check.list_problems()]
+    assert "disagrees with the card: the draft minutes, does not say that it was carried" in problems
 
 
 async def test_the_financial_log_lists_it_as_not_to_be_paid(world):
