@@ -176,7 +176,7 @@ def build_check(
     line_keys = _make_keys(map(str, lines))
     items = tx.items(meeting.meeting.id)
     is_first_paste = not any(item.label or (item.standing and item.title and not item.decision) for item in items)
-    replaces_defaults = is_first_paste and is_whole_agenda(lines)
+    replaces_defaults = is_first_paste and (is_whole_agenda(lines) or _lists_minutes(lines, items))
     matches = match_lines(tx, meeting, lines, is_shown=True)
     revision = Revision(matches, mark_parts(lines, matches, section))
     revision.match_reworded()
@@ -208,6 +208,12 @@ def build_check(
     asked = tuple(row for row in rows if row.key not in excess)
     by_key = dict(zip(line_keys, lines, strict=True))
     return AgendaCheck(meeting=meeting, lines=by_key, rows=asked, stored=stored, version=version, section=section)
+
+
+def _lists_minutes(lines: Sequence[AgendaLine], items: Sequence[AgendaItem]) -> bool:
+    """Return whether one of several lines may be the minutes that are to be approved, in words of its own."""
+    is_due = any(item.kind is ItemKind.MINUTES for item in items)
+    return is_due and len(lines) > 1 and any(mentions_minutes(line.title) for line in lines)
 
 
 def _find_restart(lines: Sequence[AgendaLine], chosen: Collection[str]) -> int | None:

@@ -67,6 +67,5 @@ def _confirm_item(item: ItemBrief, awaited: Collection[str]) -> ItemBrief:
 
 
 def _confirm_motion(put: PutBrief) -> PutBrief:
-    """It keeps `recorded_outcome`, so that nothing calls it final."""
     outcome = put.recorded_outcome
     return put if outcome is None else replace(put, outcome=outcome, later_outcome=None)

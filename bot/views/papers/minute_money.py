@@ -75,8 +75,7 @@ def _list_decisions(
 ) -> Iterator[tuple[Decision, str, FundingBrief | None]]:
     for put in item.put:
         status = replace(put, dispute=find_dispute(put.dispute, put.disputed_at, brief)).status
-        is_early = status.is_final and put.recorded_outcome is not None
-        result = words.say("result-carried") if is_early else _label(status, words)
+        result = words.say("result-carried") if status.is_final else _label(status, words)
         yield put.decision, add_amounts(result, put.spending, words), put.funding
     item = replace(item, dispute=find_dispute(item.dispute, item.disputed_at, brief))
     if item.about is not None and item.answer is not None and item.item.kind is not ItemKind.NOTING:

@@ -177,10 +177,11 @@ def _make_line(label: str, text: str, words: Words) -> Para:
 
 
 def _quote_decision(label: str, lead: str, decision: Decision, words: Words) -> Para:
-    """Return a result line with the decision's text exactly as it was put."""
+    """Return a result line with the decision's text exactly as it was put. After a `lead`, it is in quotation marks."""
     text = typed(decision.text if decision.text.strip() else decision.title, words)
-    before = _make_line(label, f"{lead} " if lead else "", words).runs
-    return Para(runs=(*before, *text, Run(words=f" ({decision.ref})")), look="decision")
+    opening, closing = (f"{lead} “", "”") if lead else ("", "")
+    before = _make_line(label, opening, words).runs
+    return Para(runs=(*before, *text, Run(words=f"{closing} ({decision.ref})")), look="decision")
 
 
 def _describe_uncovered(put: PutBrief, brief: MeetingBrief, words: Words) -> str:
@@ -435,7 +436,7 @@ def _is_the_cause(finding: Finding, outcome: Outcome) -> bool:
 
 
 def _describe_amount(decision: Decision, words: Words) -> str:
-    return words.say("minutes-amount", amount=words.money(decision.amount_pence)) if decision.amount_pence else ""
+    return words.say("minute-cost", amount=words.money(decision.amount_pence)) if decision.amount_pence else ""
 
 
 def _add_amount(decision: Decision, words: Words) -> str:
@@ -562,7 +563,7 @@ def _describe_ratification(
         # A refusal can be recorded without a count, and then no one is listed as against.
         has_abstention = vote.abstained or (abstained and terms.consensus is None)  # A proxy's prevents no consensus.
         voted = bool(vote.voted or vote.against or (answer.ratified and (against or has_abstention)))
-        attendance = describe_turnout(vote, terms, words)
+        attendance = "" if _had_everyone(vote, brief) else describe_turnout(vote, terms, words)
         if against and answer.ratified and not vote.is_counted:
             voted = False
             figures = words.say("uncounted-figures", present=count_present(terms, vote), against=against)
@@ -595,6 +596,12 @@ def _describe_ratification(
         *_make_paragraph([*details, "" if is_later else challenge], words),
         *_make_paragraph([words.say("minutes-since", said=challenge)] if is_later and challenge else [], words),
     ]
+
+
+def _had_everyone(vote: MeetingVote, brief: MeetingBrief) -> bool:
+    """Return whether those who could vote on a ratification were just those who are listed as present."""
+    listed = brief.terms.seat_ids.intersection(stay.seat for stay in brief.attendance.stays)
+    return not vote.barred and listed == set(vote.present)
 
 
 def _describe_missing_cost(item: ItemBrief, decision: Decision, words: Words) -> str:

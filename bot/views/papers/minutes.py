@@ -17,7 +17,7 @@ from bot.services.common.visibility import Readers
 from bot.services.read_models.as_recorded import as_recorded, list_awaited
 from bot.text import body_words, linked, own
 from bot.views.decisions.funding import list_balances
-from bot.views.meetings.items import add_number, cite_item, cite_items, is_named_by_heading, item_title, numbered_title
+from bot.views.meetings.items import add_number, cite_items, is_named_by_heading, item_title, numbered_title
 from bot.views.meetings.papers import describe_changes, papers_lines
 from bot.views.papers.awaited import add_awaited
 from bot.views.papers.corrected import corrections, list_corrected_drafts, list_redrafts
@@ -249,20 +249,20 @@ def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
 
 
 def _stand_in_for(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
-    """Return Part I's line for a confidential item."""
+    """Return Part I's heading and line for a confidential item."""
     if is_named_by_heading(item, brief):
         return []
-    if brief.labels[item.item.id].letter:
-        line = _refer_to_part_two(item, words, cite_item(item.item.id, brief, words))
+    if letter := brief.labels[item.item.id].letter:
+        title = words.say("item-lettered.alone", letter=letter)
     else:
-        line = add_number(_refer_to_part_two(item, words), item, brief)
-    return [_make_heading(line, words)]
+        title = add_number(words.say("minute-confidential-item"), item, brief)
+    return [_make_heading(title, words), *_make_paragraphs([_refer_to_part_two(item, words)], words)]
 
 
-def _refer_to_part_two(item: ItemBrief, words: Words, name: str = "") -> str:
+def _refer_to_part_two(item: ItemBrief, words: Words) -> str:
     was_reached = item.item.state is not ItemState.ACCEPTED or bool(item.put)
     key = "minute-taken-in-part-two" if was_reached else "minute-listed-for-part-two"
-    return words.say(f"{key}.named" if name else key, item=name, reason=_format_reason(item.confidential or ""))
+    return words.say(key, reason=_format_reason(item.confidential or ""))
 
 
 def _put_other_business_first(items: list[tuple[int, ItemBrief]]) -> list[tuple[int, ItemBrief]]:

@@ -166,6 +166,16 @@ async def test_an_approval_of_minutes_always_shows_their_date(world, line, is_pr
     assert await titles(world, meeting) == [*FINAL[:2], f"3. {line} (meeting on 1 October 2026)"]
 
 
+@pytest.mark.parametrize(("line", "is_whole"), [("Approval of prior minutes", True), ("Hall (10 minutes)", False)])
+async def test_an_unnumbered_agenda_with_the_minutes_replaces_the_formalities(world, line, is_whole):
+    meeting = await called(world, matters="")
+    check = await show(world, meeting, line, "Roof", minutes_date="2026-10-01")
+    unanswered = [row for row, preset in check.presets.items() if not preset]
+    await check.answer({row: line if row.startswith("Minutes") else KEPT for row in unanswered})
+    left = {item.standing for item in await world.look(lambda tx: tx.items(meeting)) if item.state == "accepted"}
+    assert ("welcome" in left, "other-business" in left) == (not is_whole, not is_whole)
+
+
 async def test_minutes_that_no_line_mentions_are_kept_without_a_question(world):
     meeting = await called(world, matters="")
     check = await show(world, meeting, *FINAL[:2], "3. Roof (10 minutes)", minutes_date="2026-10-01")

@@ -94,8 +94,10 @@ async def test_part_one_of_the_minutes_does_not_repeat_a_headings_line(world):
     await start_meeting(world, meeting, 9)
     await finish(world, meeting, "4", "3", "3.1", "4.1")
     for reader in (SECRETARY, PEOPLE["gp"]):
-        text = read_lines(minutes(await look(world, meeting, reader), EN))
-        references = {line.split()[1]: "was taken" in line for line in text if "One item" in line}
+        text = list(read_lines(minutes(await look(world, meeting, reader), EN)))
+        references = {
+            text[at - 1].split()[1]: "was taken" in line for at, line in enumerate(text) if "Part II. Reason" in line
+        }
         assert references == {"3.": True, "3.2": False, "4.1": True}
 
 

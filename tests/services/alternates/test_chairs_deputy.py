@@ -40,6 +40,7 @@ from bot.views.meetings.agenda_status import describe_next
 from bot.views.meetings.meeting import notice
 from tests.support.services import reminded
 from tests.support.services.alternates.naming import answer, name
+from tests.support.services.alternates.naming import meeting as next_meeting
 from tests.support.services.bodies.earlier_models import mark_released
 from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.meeting_world import LEAD, add, agree, call, called, look
@@ -49,11 +50,12 @@ from tests.support.services.participation.deputies import (
     terms_without_chairs_deputy,
     told,
 )
-from tests.support.services.past_meeting_world import read_minutes, write_up
+from tests.support.services.past_meeting_world import read_minutes, start
 from tests.support.services.planning import CHAIR, PCPG, VICE, call_planning_meeting
 from tests.support.services.world import (
     COLLEAGUE,
     DEADLINE,
+    MEETING,
     OTHER,
     PEOPLE,
     SEATS,
@@ -124,8 +126,11 @@ async def test_the_minutes_say_if_her_deputy_started_a_vote(world, by):
     await fall_ill(world)
     vote = await world.opened(by=by)
     await world.votes(vote, SEATS[1:])
+    await world.vote(vote, COLLEAGUE)
     await world.close(vote)
-    meeting = await write_up(world, kind="ordinary", matters="")
+    assert (await world.brief(vote)).outcome.result == "carried"
+    meeting, world.now = await next_meeting(world), MEETING
+    await start(world, meeting)
     await finish_meeting(world, meeting)
     minutes = await read_minutes(world, meeting)
     assert "For ratification" in minutes

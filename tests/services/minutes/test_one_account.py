@@ -164,11 +164,12 @@ async def check_results(documents, *texts):
     channel = read(over(await look(documents.world, played.meeting), {}, EN).blocks)
     for motion in played.motions:
         ref = await documents.ref(motion)
+        wording = f": {motion.text}" if motion.result in ("carried", "lost") else f", namely “{motion.text}”"
         ((line, details),) = {
             (line, text[index + 1] if motion.by_proxy else "")
             for text in texts
             for index, line in enumerate(text)
-            if line.endswith(f": {motion.text} ({ref})")
+            if line.endswith(f"{wording} ({ref})")
         }
         assert all(line in text for text in texts)
         assert line.startswith(MINUTED[motion.result])

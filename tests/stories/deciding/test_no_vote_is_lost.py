@@ -99,7 +99,7 @@ class Cluster:
         assert f"RESOLVED (9 for, 0 against): {MOTION}" in minutes
         assert f"@{self.members[ON_LEAVE]} voted by proxy" in minutes
         assert f"@{self.deputy} (deputy for @{self.members[ON_LEAVE]})" in minutes
-        assert "£6,000 \N{EN DASH} Carried and final" in minutes
+        assert "£6,000 \N{EN DASH} Carried\n" in minutes
         assert "Cluster fund: £14,000 left." in minutes
         await self.type(self.secretary, "budgets")
         await self.workspace.shown_privately(self.secretary, "Cluster fund: £14,000 left of £20,000", self.channel)

@@ -117,7 +117,7 @@ async def test_a_cost_that_was_not_stated_and_the_venue_are_added_afterwards(wor
     assert "· Cost not stated\nIf corrected:" in preview
     assert "It was:" not in preview
     minutes = await confirm(workspace, secretary)
-    assert "Amount: £900." in minutes
+    assert "Total cost: £900." in minutes
     assert "not stated" not in minutes
 
 

@@ -71,9 +71,11 @@ def ratified(own="Wound clinic"):
 def test_what_was_ratified_stands_in_the_minutes_with_its_words_and_sum_and_in_the_financial_log():
     said = read(minutes.minutes_blocks(ratified(), SAY))
     (answer,) = (line for line in said if line.startswith("RESOLVED"))
-    assert answer.endswith(": to ratify the decision of 3\u00a0December\u00a02026: Wound clinic (cluster-2026-3)")
+    assert answer.endswith(
+        ": to ratify the decision of 3\u00a0December\u00a02026, namely “Wound clinic” (cluster-2026-3)"
+    )
     assert said[said.index(answer) + 1].startswith(
-        "Amount: £12,500. 9 of 11 members were present, not counting 1 who could not vote because of an interest."
+        "Total cost: £12,500. 9 of 11 members were present, not counting 1 who could not vote because of an interest."
     )
     assert "Not voting on this item because of an interest: @U0DENTAL." in said
     (logged,) = (line for line in said[said.index("Financial log") :] if "£12,500" in line)
@@ -107,7 +109,7 @@ def test_what_was_disputed_after_the_approval_stands_apart_in_approved_minutes()
     (later,) = (
         line for line in disputed(approved_on(approved), approved + timedelta(days=1)) if "have since disputed" in line
     )
-    assert before.startswith("Amount: ")
+    assert before.startswith("Total cost: ")
     assert later.startswith("Since then: ")
     assert later.removeprefix("Since then: ") in before
 
@@ -147,7 +149,7 @@ def test_the_minutes_say_where_it_was_held_when_it_ended_and_the_sum_of_what_was
     one = ItemBrief(item=at.item("I7", ItemKind.NOTING, "Fridge"), put=(), about=about)
     held = dataclasses.replace(at.closed(), items=(one,))
     said = read(minutes.minutes_blocks(held, SAY))
-    assert {"Venue: Town hall", "Amount: £2,400."} <= set(said)
+    assert {"Venue: Town hall", "Total cost: £2,400."} <= set(said)
     over = dataclasses.replace(held.sitting, closed_at=at.HELD + timedelta(minutes=95))
     ended = "Date: Thursday 3 December 2026, 2pm to 3:35pm"
     assert ended in read(minutes.minutes_blocks(dataclasses.replace(held, sitting=over), SAY))
@@ -197,7 +199,7 @@ def test_the_amount_is_given_unless_the_motion_has_that_very_sum(text, is_repeat
     (item,) = (brief := ratified()).items
     item = dataclasses.replace(item, about=dataclasses.replace(item.about, text=text))
     said = " ".join(read(minutes.minutes_blocks(dataclasses.replace(brief, items=(item,)), SAY)))
-    assert ("Amount: £12,500." in said) is is_repeated
+    assert ("Total cost: £12,500." in said) is is_repeated
 
 
 @pytest.mark.parametrize("is_public", [True, False])

@@ -82,7 +82,7 @@ EVENTS = (
         "Officers are elected in closed session, and announced first",
         says("Election of officers", f"RESOLVED, by consensus: {ELECTION}"),
         says("Welcome", ANNOUNCEMENT),
-        in_order("Declarations", "taken in Part II", "Minutes"),
+        in_order("Declarations", "Confidential item", "Minutes"),
         lambda record: ELECTION not in record.part_one,
     ),
     Event("Three send apologies", lists("Apologies", *AWAY)),

@@ -174,7 +174,7 @@ EVENTS = (
     Event(
         "The public are excluded by resolution",
         says("Exclusion", "AGREED: That the press and public be excluded."),
-        in_order("Exclusion of the public", "taken in Part II"),
+        in_order("Exclusion of the public", "Confidential item"),
     ),
     Event(
         "One item is private",
