@@ -38,9 +38,9 @@ _CODE = re.compile(r"[a-z0-9:_.+-]*|[A-Z0-9:.+-]*[0-9][A-Z0-9:.+-]*")
 _SLACK_ID = re.compile("[UWX](?=.*[0-9]|.{8})[A-Z0-9]+")
 _TEXT_KEYS = frozenset(
     {"$title", "earlier_text", "agreed", "email", "member", "name", "nature", "note", "organisation", "person"}
-    | {"project", "purpose", "text_there", "title_there", "words", "cy", "en"}
+    | {"project", "purpose", "secrecy", "text_there", "title_there", "words", "cy", "en"}
     # A stored form has a decision's text under the names of its columns.
-    | {*SEARCHED["decisions"]} - {"confidential", "title_history", "translated", "withdrawn_reason"}
+    | {*SEARCHED["decisions"]} - {"title_history", "translated", "withdrawn_reason"}
 )
 """JSON fields whose value is typed text even if it looks like a code, such as one word in lower case."""
 _FIXED_KEYS = frozenset({"body", "body_name", "clause", "forms", "zone"})

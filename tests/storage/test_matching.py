@@ -59,3 +59,9 @@ def test_keys_and_codes_in_json_are_not_text():
     document = json.dumps({"pharmacy": 1, "seat": "pharmacy", "title": "pharmacy", "said": "The pharmacy"})
     changed = map_json_text(document, lambda text: Phrase("Pharmacy").replace(text, "X"))
     assert json.loads(changed) == {"pharmacy": 1, "seat": "pharmacy", "title": "X", "said": "The X"}
+
+
+@pytest.mark.parametrize("key", ["confidential", "secrecy"])
+def test_a_reason_for_confidentiality_is_text_even_if_it_is_one_word_in_lower_case(key):
+    changed = map_json_text(json.dumps({key: "grievance"}), lambda text: Phrase("Grievance").replace(text, "X"))
+    assert json.loads(changed) == {key: "X"}
