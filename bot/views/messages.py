@@ -11,7 +11,7 @@ import bot.views
 from bot.services.read_models.stored_words import CurrentData
 from bot.views.components.blocks import Message
 from bot.views.components.both import both
-from bot.views.components.message_data import EXPIRED_VIEW_BY_KIND, VIEW_BY_KIND, Render
+from bot.views.components.message_data import EXPIRED_VIEW_BY_KIND, VIEW_BY_KIND, MissingViewError, Render
 from bot.views.components.repeated_requests import is_repeated, render_repeated
 from bot.views.decisions.translation import read_in
 from bot.views.meetings.confidences import redact_for_notification
@@ -90,7 +90,7 @@ def _wrap(kind: str, view: Render) -> Render:
 def _collect(*sources: Source) -> Mapping[str, Render]:
     names = [name for name, kind in KINDS.items() if kind.source in sources]
     if missing := [name for name in names if name not in VIEW_BY_KIND]:
-        raise LookupError(f"no view has @renders for {', '.join(missing)}")
+        raise MissingViewError(*missing)
     return {name: _wrap(name, VIEW_BY_KIND[name]) for name in names}
 
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bot.services.read_models.stored_words import has_stored_words
-from bot.views.components.message_data import VIEW_BY_KIND, renders
+from bot.views.components.message_data import VIEW_BY_KIND, SecondViewError, renders
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
 from storage.facts import OutboxMessage
 from storage.message_kinds import KINDS, TABLE, get_weight, has_trait, list_kinds
@@ -74,7 +74,7 @@ def test_every_kind_is_declared_once_and_has_a_view():
 
 def test_a_second_view_of_a_kind_is_refused():
     first = VIEW_BY_KIND["receipt"]
-    with pytest.raises(ValueError, match="receipt already has a view"):
+    with pytest.raises(SecondViewError, match="receipt"):
         renders("receipt")(lambda *_: None)
     assert VIEW_BY_KIND["receipt"] is first
 

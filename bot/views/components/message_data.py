@@ -19,6 +19,14 @@ VIEW_BY_KIND: dict[str, Render] = {}
 EXPIRED_VIEW_BY_KIND: dict[str, Render] = {}
 
 
+class SecondViewError(ValueError):
+    """Two functions are registered as the view of this kind of message."""
+
+
+class MissingViewError(LookupError):
+    """No function has `@renders` for these kinds of message."""
+
+
 def text_of(data: Data, name: str) -> str:
     """Return the string stored under `name` in a message's data, or "" if there is none."""
     value = data.get(name)
@@ -38,6 +46,6 @@ def renders_expired(*kinds: str) -> Callable[[_View], _View]:
 def _register(views: dict[str, Render], kinds: tuple[str, ...], view: _View) -> _View:
     for kind in kinds:
         if kind in views:
-            raise ValueError(f"{kind} already has a view")
+            raise SecondViewError(kind)
         views[kind] = view
     return view
