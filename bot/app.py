@@ -28,7 +28,7 @@ from bot.jobs import JobContext, sweep
 from bot.portal.routes import PortalRoutes
 from bot.proxies import open_session
 from bot.scheduler import Scheduler, list_jobs
-from bot.services.decisions.status_changes import announce_changes
+from bot.services.consequences import open_store
 from bot.settings import Settings
 from bot.slack_connection import Connection, connect
 from bot.text import words
@@ -40,7 +40,7 @@ from bot.web.server import Health, listen, log_incidents
 from bot.web.slack_http import MAX_BYTES, SlackRoutes
 from bot.web.slack_socket import SocketConnection
 from storage.database.failures import NotStoredError, SchemaError
-from storage.store import Store, open_store
+from storage.store import Store
 
 log = structlog.get_logger(__name__)
 
@@ -105,7 +105,7 @@ class Quorate:
 
     async def _start(self) -> None:
         """Start the parts in order. They stop in reverse order."""
-        self.store = open_store(self.settings.database_url, clock=lambda: self.clock.offset, follow=announce_changes)
+        self.store = open_store(self.settings.database_url, clock=lambda: self.clock.offset)
         await start_store(self.store, self.settings.database_url)
         self.clock.by = self.store.time
         self._on_stop(CLOSE_SECONDS, self.store.stop)

@@ -37,7 +37,7 @@ from storage.queries.repeated_requests import retire_earlier_requests, retire_re
 from storage.queries.restoring import read_holds
 from storage.queries.upgrades import PENDING_UPGRADES
 from storage.recent_activity import RecentActivity
-from storage.transaction import DecisionFollower, Transaction
+from storage.transaction import Consequences, Transaction
 
 
 class Command(Protocol):
@@ -51,21 +51,15 @@ R = TypeVar("R")
 C = TypeVar("C", bound=Command)
 
 
-def open_store(
-    url: str, clock: Callable[[], timedelta] | None = None, *, follow: DecisionFollower | None = None
-) -> Store:
-    """Create a store for `sqlite:///path` or `postgresql://...`.
-
-    `clock` returns an offset to add to the database's time. The demo uses it to move time forward.
-    A store whose services can change a result needs `follow`, which runs at the end of each transaction.
-    """
+def create_engine(url: str) -> Engine:
+    """Create the engine for `sqlite:///path` or `postgresql://...`."""
     scheme = url.partition(":")[0].partition("+")[0]
     if scheme == "sqlite":
-        return Store(SqliteEngine(url), clock, follow)
+        return SqliteEngine(url)
     if scheme in ("postgresql", "postgres"):
         from storage.database.postgres import PostgresEngine  # noqa: PLC0415  importing psycopg takes 0.1 s
 
-        return Store(PostgresEngine(url), clock, follow)
+        return PostgresEngine(url)
     raise ValueError(f"a database is sqlite:///path or postgresql://..., not {scheme}:...")
 
 
@@ -76,12 +70,10 @@ class Store:
     since.
     """
 
-    def __init__(
-        self, engine: Engine, offset: Callable[[], timedelta] | None = None, follow: DecisionFollower | None = None
-    ) -> None:
+    def __init__(self, engine: Engine, offset: Callable[[], timedelta] | None, consequences: Consequences) -> None:
         self._engine = engine
         self._offset = offset or timedelta
-        self._follow = follow
+        self._consequences = consequences
         self._messages_queued = asyncio.Event()
         self._running = False
         self._last_clock_reading = datetime.now(UTC), time.monotonic()
@@ -414,13 +406,10 @@ class Store:
             if previous.recorded or command.act.via != "form":
                 return first_answer
             inbox.delete_result(link, command.act)  # a refused form was resubmitted, and may be acceptable now
-        tx = self._transaction(link, command.act, writing=True)
-        answer = service(tx, command)
-        tx.finish(answer)
-        return answer
+        return self._transaction(link, command.act, writing=True).perform(service, command)
 
     def _transaction(self, link: DbConnection, act: Act, *, writing: bool) -> Transaction:
-        return Transaction(link, act, self._clock, writing=writing, follow=self._follow)
+        return Transaction(link, act, self._clock, writing=writing, consequences=self._consequences)
 
     def _clock(self, link: DbConnection) -> datetime:
         return self._engine.clock(link) + self._offset()

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Any
+from typing import Any, TypeVar
 
 from storage.facts import OutboxMessage
 from storage.message_keys import make_retired_key
@@ -37,8 +37,18 @@ from storage.queries.unsent import UnsentQueries
 from storage.queries.upgrades import UpgradeQueries
 from storage.queries.uploads import UploadQueries
 
-DecisionFollower = Callable[["Transaction", list[str]], None]
-"""Queues whatever follows from a transaction, given the IDs of the closed decisions that it may have affected."""
+C = TypeVar("C")
+R = TypeVar("R")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Consequences:
+    """The services that run at the end of a transaction. Storage may not import them, so each store is given them."""
+
+    settle: Callable[[Transaction, str, set[str]], None]
+    """Stores and queues what follows, given a body that logged an event, and the IDs of the decisions that changed."""
+    announce: Callable[[Transaction, list[str]], None]
+    """Queues any news about the closed decisions whose messages are redrawn. It may log nothing."""
 
 
 class Transaction(
@@ -70,18 +80,20 @@ class Transaction(
 
     The queries come from mixins, one per aggregate, in `storage/queries/` and `storage/proof/`.
 
-    To avoid deadlocks, rows are locked in this order. First come the decision, seat and ballot, as the service
-    asks for them. Then `finish` writes the inbox row, and the outbox messages sorted by key. Last, just before the
+    To avoid deadlocks, rows are locked in this order. First come the rows that the service asks for, and then its
+    consequences. Then `finish` writes the inbox row, and the outbox messages sorted by key. Last, just before the
     commit, come the rows that many transactions contend for, also sorted: audit log heads, the messages that are marked
     for redrawing, and shared messages.
 
     The methods that lock, amend, release, replace or discard an earlier message are exceptions: they act at once,
     because the service reads the result. If that deadlocks, the store retries. Keep them off the path of a ballot.
+    So is a result that changes an agenda, which locks meetings after its decision.
     """
 
-    def __init__(self, *given: Any, follow: DecisionFollower | None = None, **named: Any) -> None:
+    def __init__(self, *given: Any, consequences: Consequences | None = None, **named: Any) -> None:
         super().__init__(*given, **named)
-        self._follow = follow
+        self._consequences = consequences
+        self._settled_events = 0
         self._messages: list[tuple[dict[str, Any], bool]] = []
         self._replacements: dict[str, tuple[str, str]] = {}
         self._changes = redraws.Changes()
@@ -216,7 +228,7 @@ class Transaction(
         if not self._writing:
             raise TypeError("a reading act rehearses no change")
         with self._link.roll_back_after():
-            trial = Transaction(self._link, self.act, self._clock)
+            trial = Transaction(self._link, self.act, self._clock, consequences=self._consequences)
             trial.is_rehearsal = True
             yield trial
 
@@ -296,12 +308,42 @@ class Transaction(
         stored = inbox.find_result(self._link, replace(self.act, request=request))
         return None if stored is None else stored.value
 
+    def perform(self, service: Callable[[Transaction, C], R], command: C) -> R:
+        """Run a service and its consequences, and write everything out. Only the store calls this."""
+        answer = service(self, command)
+        self.settle_consequences()
+        self.finish(answer)
+        return answer
+
+    def settle_consequences(self) -> None:
+        """Store and queue what follows from the events that were logged since the last call.
+
+        Nothing follows from a refusal, or from one member's own response, such as a ballot.
+        """
+        events = [entry for entry in self._entries[self._settled_events :] if not entry.type.endswith(REFUSED)]
+        if self._consequences is None or self._is_own_response(len(events)):
+            return
+        for event in events:
+            self._changes.add(event.data)
+        decisions = set(self._changes.decisions)
+        for body in sorted({event.body for event in events if event.body}):
+            self._consequences.settle(self, body, decisions)
+        self._settled_events = len(self._entries)
+
+    def ends_with_event(self, kinds: Collection[str], decision: str) -> bool:
+        """Return whether every event so far is about this decision, and the last has one of these types."""
+        events = self._entries
+        return bool(events) and events[-1].type in kinds and all(event.decision == decision for event in events)
+
+    def _is_own_response(self, events: int) -> bool:
+        return bool(self._limited_to) and events == 1 and not self._changes.keys
+
     def finish(self, answer: Any) -> None:
-        """Write the result to the inbox, then the outbox messages and audit events. Only the store calls this."""
+        """Write the result to the inbox, then the outbox messages and audit events."""
         inbox.store_result(self._link, self.act, answer)
         closed = self._mark_messages()
-        if self._follow is not None:
-            self._follow(self, closed)
+        if self._consequences is not None:
+            self._consequences.announce(self, closed)
         unshared: list[tuple[Mapping[str, Any], tuple[str, str] | None]] = []
         for message, share in sorted(self._messages, key=lambda entry: str(entry[0]["key"])):
             place = self._replacements.get(str(message["key"]))
@@ -330,7 +372,7 @@ class Transaction(
             changes.add_row(table, row)
         changes.people.update(filter(None, (self.act.person, *self._limited_to)))
         redraws.mark_quoting(self._link, self.team, changes)
-        if self._limited_to and len(events) == 1 and not changes.keys:
+        if self._is_own_response(len(events)):
             redraws.mark_own(self._link, self.team, changes, self._last_receipt)
             return []
         for body in sorted(changes.bodies):

@@ -11,8 +11,9 @@ from typing import TYPE_CHECKING, TextIO
 from sqlalchemy import make_url
 
 from bot.cli.options import CommandError
+from bot.services.consequences import open_store
 from bot.text import words
-from storage.store import Store, open_store
+from storage.store import Store
 
 if TYPE_CHECKING:
     from storage.facts import Body

@@ -26,9 +26,9 @@ from bot.rules.facts.record import Channel, Choice
 from bot.rules.parsing.usual_days import read_usual
 from bot.services.bodies.adoption import Adopted, Welcome, welcome
 from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.services.consequences import open_store
 from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
-from bot.services.decisions.status_changes import announce_changes
 from bot.services.people.addresses import NamesQuery, read_names
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.settings import Settings, build_settings
@@ -44,7 +44,7 @@ from bot.web.demo_faults import create_fault_routes
 from bot.web.demo_mailbox import PATH as MAILBOX_PATH
 from bot.web.demo_mailbox import Mailbox
 from storage.facts import Act
-from storage.store import Store, open_store
+from storage.store import Store
 
 HERE = Path(__file__).parent
 
@@ -184,7 +184,7 @@ class Demo:
     async def _add_history(self, story: dict[str, Any]) -> bool:
         """Set up the committees and their past before the bot starts. Return False if the database is in use."""
         clock = Clock(self.clock.offset)
-        store = open_store(self.database, clock=lambda: clock.offset, follow=announce_changes)
+        store = open_store(self.database, clock=lambda: clock.offset)
         await start_store(store, self.database)
         try:
             if await store.bodies():

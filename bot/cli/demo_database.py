@@ -50,11 +50,12 @@ def prepare_empty_database() -> Iterator[EmptyDatabase]:
 
 def _create(file: str) -> None:
     gc.disable()  # The process ends before its garbage matters.
-    from storage.store import open_store  # noqa: PLC0415  the first process must not wait for this import
+    from storage.migrations import migrate  # noqa: PLC0415  the first process must not wait for these imports
+    from storage.store import create_engine  # noqa: PLC0415
 
-    store = open_store(f"sqlite:///{file}")
-    store.migrate()
-    store.dispose()  # Closing the last connection moves the write-ahead log into the file.
+    database = create_engine(f"sqlite:///{file}").database
+    migrate(database)
+    database.dispose()  # Closing the last connection moves the write-ahead log into the file.
 
 
 if __name__ == "__main__":

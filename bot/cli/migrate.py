@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import make_url
 
+from bot.services.consequences import open_store
 from bot.upgrades.runner import upgrade_data
-from storage.store import open_store
 
 if TYPE_CHECKING:
     from storage.store import Store

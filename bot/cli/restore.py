@@ -32,14 +32,13 @@ from bot.cli.restore_files import (
 from bot.cli.restore_report import describe_outcome
 from bot.clock import Clock
 from bot.delivery.trouble import in_plain_words, is_disk_full
-from bot.services.decisions.status_changes import announce_changes
+from bot.services.consequences import open_store
 from bot.services.restore.comparison import has_gaps, is_older_copy, plan_from_earlier, plan_restore
 from bot.upgrades.runner import upgrade_data
 from storage.database.dumping import is_dump, load
 from storage.database.failures import DumpError, InUseError
 from storage.database.replacing import stage_replacement
 from storage.snapshot import Snapshot, open_snapshot, read_sqlite
-from storage.store import open_store
 
 if TYPE_CHECKING:
     from bot.services.restore.comparison import Step
@@ -256,7 +255,7 @@ def _finish_postgres(database: str, replaced: Sequence[str]) -> list[str]:
 
 async def _apply(database: str, steps: list[Step]) -> list[object]:
     """Upgrade the data of an older backup, and then run the restore steps in one transaction."""
-    store = open_store(database, follow=announce_changes)  # A restore can stop spending.
+    store = open_store(database)
     try:
         await store.start()
         await upgrade_data(store)

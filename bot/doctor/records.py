@@ -13,11 +13,11 @@ from bot.doctor.results import check_results
 from bot.doctor.rulings import check_rulings
 from bot.doctor.spending import check_spending
 from bot.doctor.terms import check_shipped_terms
+from bot.services.consequences import open_store
 from bot.services.web.parts import OwnQuery, list_addresses
 from storage.facts import Act, Body
 from storage.facts.addresses import Address
 from storage.facts.installed import Installed
-from storage.store import open_store
 
 
 @dataclass(frozen=True, slots=True)

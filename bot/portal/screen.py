@@ -146,6 +146,7 @@ class WebContext(HandlerContext):
 
         def run_and_watch(tx: Transaction, command: C) -> R:
             result = service(tx, command)
+            tx.settle_consequences()  # The page also shows the requests that follow from the act.
             is_new.clear()  # The transaction may be run again.
             is_new.update({key: tx.parcel(key) is None for key in tx.posted_to(command.act.person)})
             return result

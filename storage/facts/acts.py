@@ -71,6 +71,8 @@ class Act:
     """The ID of the signed-in browser, if the request came from the web page and not from Slack."""
     paused: frozenset[str] = frozenset()
     """The bodies that are on hold after a restore and don't admit this person. A read lists none of them."""
+    is_restoring: bool = False
+    """Whether this is a step of a restore, which works on a record that may be incomplete."""
 
 
 class Redraw(IntEnum):

@@ -28,6 +28,7 @@ from bot.services.agenda.agenda import AgreeAgenda, agree_agenda
 from bot.services.bodies.adoption import AdoptBody, adopt_body
 from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.common.fields import FieldErrors
+from bot.services.consequences import open_store
 from bot.services.console.commands import FinishItem, finish_item, put_for_show_of_hands, record_hands
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.decisions.opening import open_decision
@@ -42,7 +43,7 @@ from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from storage.database.connection import DbConnection
 from storage.facts import Act, ItemKind, Person, PersonKind
-from storage.store import Store, open_store
+from storage.store import Store
 from tests.bench import TEAM
 from tests.bench.redraws import Slack
 from tests.support.databases import sqlite_url

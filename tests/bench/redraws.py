@@ -13,10 +13,11 @@ from typing import Any
 from bot.clock import Clock
 from bot.delivery import rate_limit
 from bot.delivery.outbox import Delivery
+from bot.services.consequences import open_store
 from bot.services.decisions.titles import EditTitle, TitleEdited, edit_title
 from bot.services.people.seated import SeatedQuery
 from storage.facts import Act
-from storage.store import Store, open_store
+from storage.store import Store
 from storage.transaction import Transaction
 from tests.bench import TEAM
 from tests.bench.crowd import MEMBERS, crowd, seat

@@ -14,8 +14,8 @@ from time import perf_counter
 import psycopg
 
 from storage.facts import Elector
-from storage.store import Store, open_store
-from tests.support.databases import postgres_url, sqlite_url
+from storage.store import Store
+from tests.support.databases import open_bare_store, postgres_url, sqlite_url
 from tests.support.storage.acting import DECISION, SEATS, Cast, Do, act, cast, found_body, open_decision
 
 ACTS = 1600
@@ -48,7 +48,7 @@ async def _measure(folder: Path) -> list[tuple[str, float]]:
 
 
 async def _prepare_store(url: str) -> Store:
-    store = open_store(url)
+    store = open_bare_store(url)
     await store.start()
     await store.run(found_body, Do(act=act()))
     await store.run(open_decision, Do(act=act()))

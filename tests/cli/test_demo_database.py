@@ -10,7 +10,7 @@ import pytest
 
 from bot.app import start_store
 from bot.cli.demo_database import prepare_empty_database
-from storage.store import open_store
+from bot.services.consequences import open_store
 from tests.support.storage.looking import has_current_schema
 
 

@@ -9,7 +9,7 @@ import zipfile
 import pytest
 
 from bot.cli.command import main
-from storage.store import open_store
+from bot.services.consequences import open_store
 from tests.storage.released.kept import EACH, opened, upgraded
 from tests.support.databases import sqlite_url
 

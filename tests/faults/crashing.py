@@ -9,11 +9,11 @@ import aiohttp
 from aiohttp import web
 
 from bot.rules.facts.record import Choice
+from bot.services.consequences import open_store
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.slack_simulator import SlackSimulator
 from storage import tables as t
 from storage.facts import Act
-from storage.store import open_store
 from tests.bench import SECRET
 from tests.support.cluster import open_cluster
 from tests.support.faults.bot_process import BotProcess

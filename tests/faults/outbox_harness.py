@@ -15,10 +15,11 @@ from bot.app import CALL_SECONDS
 from bot.clock import Clock
 from bot.delivery.outbox import Delivery
 from bot.delivery.slack_client import CountingClient
+from bot.services.consequences import open_store
 from bot.slack_simulator import SlackSimulator
 from storage import tables as t
 from storage.facts import Act
-from storage.store import Store, open_store
+from storage.store import Store
 from tests.bench import SECRET
 from tests.support.clock import get_offset
 from tests.support.cluster import open_cluster

@@ -10,10 +10,10 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from urllib.parse import unquote_plus
 
+from bot.services.consequences import open_store
 from bot.services.read_models.explanation import VerifyQuery, verify
 from storage import tables as t
 from storage.facts import Act
-from storage.store import open_store
 from tests.bench import PEOPLE, SECRET, TEAM
 from tests.bench.load import Line, click
 from tests.support.cluster import open_cluster

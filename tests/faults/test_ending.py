@@ -13,9 +13,9 @@ import psycopg
 import pytest
 from aiohttp import web
 
+from bot.services.consequences import open_store
 from bot.shutdown import GAVE_UP
 from storage import tables as t
-from storage.store import open_store
 from tests.bench import PEOPLE, SECRET, TEAM
 from tests.bench.load import Line, click
 from tests.bench.servers import stand_in

@@ -1,4 +1,4 @@
-"""On PostgreSQL, transactions that need the audit log's head and the same messages never deadlock.
+"""On PostgreSQL, transactions that need the audit log's head and the same messages or agenda never deadlock.
 
 The store retries a deadlock's loser, so these tests count the deadlocks as well as checking what was stored.
 """
@@ -14,12 +14,14 @@ import pytest
 from bot.services.votes.ballots import BallotCast
 from storage.database.postgres import PostgresEngine
 from storage.database.server_connection import THREADS
-from tests.support.services.participation.deputies import MEMBER
+from tests.services.agenda.helpers.next_agenda import get_first_meeting, list_items
+from tests.support.services.meeting_world import add
+from tests.support.services.participation.deputies import MEMBER, register
 from tests.support.services.participation.deputies import record as record_absence
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.settled import settled
 from tests.support.services.votes.redrawing import delivered
-from tests.support.services.world import PEOPLE
+from tests.support.services.world import DEADLINE, PEOPLE, SEATS
 from tests.support.tiers import in_long_tier
 from tests.support.waiting import patient, until
 
@@ -96,3 +98,36 @@ async def test_a_receipt_that_replaces_its_request_and_an_absence(world, deadloc
     results = await run_lined_up(world, rows, *(reversed(calls) if is_receipt_first else calls))
     assert deadlocks == []
     assert (request.sent_channel, request.sent_ts) in results
+
+
+@pytest.mark.parametrize("position", [0, 2])
+async def test_results_that_join_an_agenda_while_it_is_edited(world, deadlocks, position):
+    """Each close holds its decision while its consequences wait for the meeting."""
+    await register(world)
+    meeting, decisions = await get_first_meeting(world), []
+    for title in ("A wound clinic", "New signs for the car park"):
+        decisions.append(await world.opened(title=title, text=f"{title}."))
+        await world.votes(decisions[-1], SEATS[:10])
+    world.now = DEADLINE
+    calls = [world.close(decision) for decision in decisions]
+    calls.insert(position, add(world, meeting))
+    for result in await run_lined_up(world, "meetings", *calls):
+        accepted(result)
+    assert deadlocks == []
+    assert sorted(item.decision for item in await list_items(world, meeting)) == sorted(decisions)
+    assert len(await world.parcels("signature-request")) == 2
+
+
+@pytest.mark.parametrize("is_close_first", [False, True])
+async def test_a_result_that_joins_an_agenda_and_an_absence_are_both_stored(world, is_close_first):
+    """An absence locks the meeting and then the open votes, which is the opposite order. The store retries."""
+    await register(world)
+    meeting, decision = await get_first_meeting(world), await world.opened()
+    await world.votes(decision, SEATS[:10])
+    world.now = DEADLINE
+    calls = [record_absence(world), world.close(decision)]
+    for result in await run_lined_up(world, "meetings", *(reversed(calls) if is_close_first else calls)):
+        accepted(result)
+    assert [item.decision for item in await list_items(world, meeting)] == [decision]
+    assert len(await world.parcels("signature-request")) == 1
+    assert len(await world.look(lambda tx: tx.absences(world.body))) == 1

@@ -10,11 +10,11 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.jobs import sweep
+from bot.services.consequences import open_store
 from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.slack_simulator import SlackSimulator
 from storage import tables as t
 from storage.facts import Act, DecisionState
-from storage.store import open_store
 from tests.bench import SECRET
 from tests.proofs import tries
 from tests.support.cluster import open_cluster

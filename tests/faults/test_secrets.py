@@ -14,7 +14,7 @@ import aiohttp
 import pytest
 from aiohttp import web
 
-from storage.store import open_store
+from bot.services.consequences import open_store
 from tests.bench import TEAM
 from tests.support.cluster import open_cluster
 from tests.support.commands import START_SECONDS, environment_of, until_status

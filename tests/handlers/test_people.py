@@ -15,8 +15,8 @@ from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.slack_people import fetch_all_people, fetch_person_if_unknown, read_person
 from bot.services.bodies.known_people import PersonQuery, is_known
 from bot.services.bodies.languages import ChooseLanguage, Language, choose_language
+from bot.services.consequences import open_store
 from storage.facts import Act, PersonKind
-from storage.store import open_store
 from tests.support.databases import sqlite_url
 from tests.support.waiting import TIMEOUT_SECONDS
 

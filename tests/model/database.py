@@ -11,11 +11,10 @@ from datetime import datetime, timedelta
 from itertools import count
 from pathlib import Path
 
-from bot.services.decisions.status_changes import announce_changes
+from bot.services.consequences import CONSEQUENCES, open_store
 from storage.database.batch_reads import BatchReadConnection
 from storage.database.group_commit import GroupCommitConnection, QueryCache
 from storage.facts import Act
-from storage.store import open_store
 from storage.transaction import Transaction
 from tests.support.databases import copy_of, empty_template
 from tests.support.deliveries import AT_DEADLINE, assume_delivered
@@ -63,9 +62,8 @@ class Database:
         connection = GroupCommitConnection(self._connection, self._dialect, self._known, self._cache)
         if service in AT_DEADLINE:
             assume_delivered(connection)
-        tx = Transaction(connection, command.act, lambda _: self.now, writing=True, follow=announce_changes)
-        response = service(tx, command)
-        tx.finish(response)
+        tx = Transaction(connection, command.act, lambda _: self.now, writing=True, consequences=CONSEQUENCES)
+        response = tx.perform(service, command)
         connection.finish()
         return response
 

@@ -11,9 +11,9 @@ import psycopg
 import pytest
 
 from bot.cli.copy import copy_database
+from bot.services.consequences import open_store
 from storage import copying
 from storage.copying import DatabaseCopy
-from storage.store import open_store
 from storage.tables import METADATA
 from tests.operating.states import filled_database, read_rows, run_command
 from tests.storage.released.kept import RELEASES, opened, upgraded

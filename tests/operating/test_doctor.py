@@ -13,10 +13,10 @@ from bot import manifests
 from bot.app import Quorate
 from bot.doctor import database, workspace
 from bot.doctor.site import look_at_site
+from bot.services.consequences import open_store
 from bot.settings import Settings
 from storage.database.care import network_drive
 from storage.database.last_backup import record_backup
-from storage.store import open_store
 from tests.operating.helpers.doctor import said, slack
 from tests.support.clock import read_now
 from tests.support.cluster import open_cluster

@@ -15,9 +15,9 @@ from structlog.testing import capture_logs
 from bot.cli.command import main
 from bot.doctor.run import doctor
 from bot.oauth.vault import Tokens, Vault
+from bot.services.consequences import open_store
 from bot.settings import Settings
 from storage.facts.installed import Installed
-from storage.store import open_store
 from tests.bench import SECRET
 from tests.operating.helpers.doctor import said, slack
 from tests.operating.helpers.doctor_live import add_test_channel, list_contents, run, short_waits

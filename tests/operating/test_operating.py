@@ -14,6 +14,7 @@ from sqlalchemy import select
 from bot.cli.command import main
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
+from bot.services.consequences import open_store
 from bot.services.record.restored import AcceptLoss, LossAccepted
 from bot.services.restore.acceptance import accept_loss
 from bot.services.votes.ballots import CastBallot, cast_ballot
@@ -21,7 +22,6 @@ from bot.settings import Settings, SettingsError, build_settings, read_settings
 from storage import tables as t
 from storage.database.failures import FrozenError
 from storage.facts import Act
-from storage.store import open_store
 from tests.support.cluster import open_cluster
 from tests.support.commands import ROOT
 from tests.support.databases import postgres_url, sqlite_url

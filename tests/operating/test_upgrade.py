@@ -13,10 +13,10 @@ import psycopg
 import pytest
 
 from bot.cli.demo import MANIFEST, SIGNING_SECRET
+from bot.services.consequences import open_store
 from bot.slack_simulator import SlackSimulator
 from bot.slack_simulator.workspace import passes
 from storage import tables
-from storage.store import open_store
 from tests.operating.installing import add_leftovers, copy_source, find_packages, hash_files
 from tests.operating.machine import Machine, find_service_user, read_blocks, read_commands
 from tests.simulation.agreement import AgreementCheck

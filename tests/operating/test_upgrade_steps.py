@@ -10,11 +10,12 @@ import pytest
 from structlog.testing import capture_logs
 
 from bot.cli.command import main
+from bot.services.consequences import open_store
 from bot.upgrades import runner
 from bot.upgrades.pending import complete
 from bot.upgrades.runner import STEPS, Step, upgrade_data
 from storage.database.failures import NotStoredError
-from storage.store import open_store
+from storage.facts import Act
 from tests.storage.released.kept import opened, upgraded
 from tests.support.databases import postgres_url, sqlite_url
 from tests.support.services.world import TEAM, Query, World
@@ -134,6 +135,26 @@ async def test_a_command_sends_nothing_and_the_server_finishes_the_upgrade(relea
     assert {subject for (subject,) in execute(url, "SELECT subject FROM pendingupgrades")} == waiting
     assert "open" not in {state for _, state in old}
     assert await asyncio.to_thread(main, ["verify", "--database", url]) == 0
+
+
+@pytest.mark.e2e
+@pytest.mark.parametrize("release", ["0062", "0147"])
+async def test_an_upgrade_and_the_next_act_ask_nothing_about_old_decisions(release, tmp_path):
+    url = upgraded(release, "sqlite", tmp_path)
+    execute(url, "DELETE FROM outbox")  # No earlier request can hide a new one.
+    store = open_store(url)
+    await store.start()
+    try:
+        await upgrade_data(store, is_server=True)
+        notices = set(execute(url, "SELECT kind, key FROM outbox WHERE decision IS NOT NULL"))
+        for body in await store.bodies():
+            act = Act(team=body.team, person="")
+            await store.run(lambda tx, _, body=body: tx.log(body.id, "test:something:done", {}), Query(act=act))
+    finally:
+        await store.stop()
+    assert execute(url, "SELECT 1 FROM decisions WHERE unsettled AND closed_at IS NOT NULL")
+    assert {kind for kind, _ in notices} <= {"committed-request"}  # The step for balances asks this.
+    assert set(execute(url, "SELECT kind, key FROM outbox WHERE decision IS NOT NULL")) == notices
 
 
 @pytest.mark.e2e

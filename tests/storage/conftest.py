@@ -3,9 +3,8 @@ from __future__ import annotations
 import pytest
 import pytest_asyncio
 
-from storage.store import open_store
 from tests.support.beside_neighbour import beside_neighbour
-from tests.support.databases import postgres_url, sqlite_url
+from tests.support.databases import open_bare_store, postgres_url, sqlite_url
 from tests.support.storage.acting import Do, act, found_body, open_decision
 from tests.support.waiting import patient
 
@@ -19,7 +18,7 @@ def url(request, tmp_path):
 
 @pytest_asyncio.fixture
 async def store(url, patient):
-    opened = open_store(url)
+    opened = open_bare_store(url)
     await opened.start()
     yield opened
     await opened.stop()

@@ -13,8 +13,7 @@ from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from storage.database.failures import NotStoredError, SchemaError
 from storage.database.postgres import PostgresEngine
-from storage.store import open_store
-from tests.support.databases import postgres_url, sqlite_url
+from tests.support.databases import open_bare_store, postgres_url, sqlite_url
 from tests.support.storage.acting import BODY, DECISION, BallotIn, Cast, Do, act, ballot, cast, close
 from tests.support.storage.looking import list_open_decisions
 from tests.support.storage.raw import count, execute
@@ -38,7 +37,7 @@ async def test_the_same_request_many_times_at_once_has_one_effect(voting, url):
 
 
 async def test_the_same_request_on_two_programs_has_one_effect(voting, url):
-    other = open_store(url)
+    other = open_bare_store(url)
     await other.start()
     votes = [s.run(cast, Cast(act=act("U1", "r1"), seat="m1")) for s in (voting, other) for _ in range(10)]
     assert len(set(await asyncio.gather(*votes))) == 1
@@ -140,7 +139,7 @@ async def test_a_stopped_store_finishes_what_it_has_and_takes_no_more(voting, ur
 @pytest.mark.postgres
 async def test_a_store_does_not_start_on_tables_that_are_not_its_own(tmp_path):
     for url in (sqlite_url(tmp_path, migrated=False), postgres_url(migrated=False)):
-        store = open_store(url)
+        store = open_bare_store(url)
         with pytest.raises(SchemaError):
             await store.start()
         store.dispose()
@@ -149,7 +148,7 @@ async def test_a_store_does_not_start_on_tables_that_are_not_its_own(tmp_path):
 @pytest.mark.parametrize("bad", ["mysql://host/name", "sqlite://", "sqlite:///:memory:", "nonsense"])
 async def test_a_database_that_could_not_keep_anything_is_refused(bad):
     with pytest.raises(ValueError, match="sqlite:///path"):
-        open_store(bad)
+        open_bare_store(bad)
 
 
 async def test_a_commit_waits_for_the_disk(voting, url):
@@ -166,7 +165,7 @@ async def test_a_commit_waits_for_the_disk(voting, url):
 
 async def test_the_rehearsal_moves_the_time_on(url):
     moved = [timedelta()]
-    store = open_store(url, lambda: moved[0])
+    store = open_bare_store(url, lambda: moved[0])
     await store.start()
     before = await store.now()
     moved[0] = timedelta(days=2)

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from storage.canonical import canonical, encode, plain
 from storage.queries.audit import genesis, leaf_hash, verify_chain
 from storage.queries.log import ROWS_WRITTEN
-from storage.store import open_store
+from tests.support.databases import open_bare_store
 from tests.support.storage.acting import BODY, DECISION, TEAM, Cast, Do, act, cast, found_body
 from tests.support.storage.raw import execute
 from tests.support.storage.tree_hash import root
@@ -135,7 +135,7 @@ async def test_two_events_of_an_act_follow_each_other(voting):
 
 async def test_the_time_in_a_log_never_falls(url):
     moved = [timedelta(days=3)]
-    store = open_store(url, lambda: moved[0])
+    store = open_bare_store(url, lambda: moved[0])
     await store.start()
     await store.run(found_body, Do(act=act()))
     for days in (3, 0):

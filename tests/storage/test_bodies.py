@@ -4,9 +4,8 @@ import pytest
 
 from storage.facts import AppointmentState, PlaceKind
 from storage.migrations import migrate
-from storage.store import open_store
 from tests.storage.helpers.migrations import load_first, revisions
-from tests.support.databases import copy_of, postgres_url, run_folder, sqlite_url
+from tests.support.databases import copy_of, open_bare_store, postgres_url, run_folder, sqlite_url
 from tests.support.storage.acting import BODY, Do, act
 from tests.support.storage.raw import REFUSED, execute
 
@@ -19,7 +18,7 @@ async def grown(request, tmp_path):
     if request.param not in _grown:
         _grown[request.param] = _grow(request.param)
     url = copy_of(_grown[request.param], tmp_path)
-    store = open_store(url)
+    store = open_bare_store(url)
     await store.start()
     yield store, url
     await store.stop()
@@ -27,7 +26,7 @@ async def grown(request, tmp_path):
 
 def _grow(kind):
     url = sqlite_url(run_folder(), migrated=False) if kind == "sqlite" else postgres_url(migrated=False)
-    store = open_store(url)
+    store = open_bare_store(url)
     migrate(store._engine.database, revisions()[0])
     load_first(store._engine.database)
     store.migrate()

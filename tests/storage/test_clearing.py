@@ -9,8 +9,8 @@ from bot.jobs import clean_up
 from bot.rules.facts.record import Choice
 from storage.cleanup import ANSWERS_KEPT, BATCH_SIZE, MESSAGES_KEPT, Cleanup
 from storage.queries.inbox import today
-from storage.store import open_store
 from tests.storage.posting import claim, post, posting
+from tests.support.databases import open_bare_store
 from tests.support.storage.acting import BallotIn, Do, act
 from tests.support.storage.raw import execute
 
@@ -69,7 +69,7 @@ async def test_a_pass_goes_through_all_a_little_at_a_time_and_then_rests(posting
     execute(url, "UPDATE outbox SET sent_ts = '7.0', data = '{\"a\": 1}'")
     await posting.clearing.clear(later)
     assert execute(url, "SELECT count(*) FROM outbox WHERE sent_ts = ''")[0][0] == 0, "today's pass is over"
-    other = open_store(url)
+    other = open_bare_store(url)
     await other.start()
     await other.clearing.clear(later)
     await other.stop()

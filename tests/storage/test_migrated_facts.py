@@ -11,11 +11,11 @@ from sqlalchemy import create_engine, text
 
 from bot.app import start_store
 from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.services.consequences import open_store
 from bot.services.reminders.notices import ChooseNotices, choose_notices
 from storage.facts import Act, Notices, Person
 from storage.migrations import migrate
 from storage.migrations.versions import r0119_chosen_notices as chosen_notices
-from storage.store import open_store
 from tests.storage.helpers.migrations import empty, load_first, revisions
 from tests.support.databases import sqlite_url
 from tests.support.storage.raw import REFUSED, execute

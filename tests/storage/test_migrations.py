@@ -8,9 +8,9 @@ from alembic.migration import MigrationContext
 
 from storage.migrations import migrate, schema_is_current
 from storage.queries.audit import verify_chain
-from storage.store import open_store
 from storage.tables import METADATA
 from tests.storage.helpers.migrations import LATER, empty, later, load_first, revisions
+from tests.support.databases import open_bare_store
 from tests.support.storage.acting import BODY, DECISION, Cast, Do, act, cast, found_body, open_decision
 from tests.support.storage.looking import has_current_schema
 from tests.support.storage.raw import REFUSED, execute
@@ -24,7 +24,7 @@ FAILS = LATER + "    raise RuntimeError('half way')\n"
 
 async def fill(url):
     """Acts as they were done when the data were written."""
-    store = open_store(url)
+    store = open_bare_store(url)
     await store.start()
     await store.run(found_body, Do(act=act()))
     await store.run(open_decision, Do(act=act()))
@@ -39,7 +39,7 @@ def said(url):
 
 
 def test_the_revisions_make_the_tables_that_the_program_declares(empty):
-    store = open_store(empty)
+    store = open_bare_store(empty)
     assert not has_current_schema(store)
     store.migrate()
     assert has_current_schema(store)
@@ -51,7 +51,7 @@ def test_the_revisions_make_the_tables_that_the_program_declares(empty):
 
 @pytest.mark.parametrize("stops", [*in_long_tier([revisions()]), []], ids=["one at a time", "all at once"])
 async def test_the_first_revisions_data_go_through_every_other_to_the_newest(empty, stops):
-    store = open_store(empty)
+    store = open_bare_store(empty)
     database = store._engine.database
     migrate(database, revisions()[0])
     load_first(database)
@@ -71,7 +71,7 @@ async def test_the_first_revisions_data_go_through_every_other_to_the_newest(emp
 
 
 async def test_a_later_revision_runs_on_a_database_that_is_in_use(empty, tmp_path):
-    store = open_store(empty)
+    store = open_bare_store(empty)
     store.migrate()
     await fill(empty)
     before = said(empty)
@@ -85,7 +85,7 @@ async def test_a_later_revision_runs_on_a_database_that_is_in_use(empty, tmp_pat
 
 
 async def test_a_revision_that_fails_leaves_everything_as_it_was(empty, tmp_path):
-    store = open_store(empty)
+    store = open_bare_store(empty)
     store.migrate()
     await fill(empty)
     before = said(empty)
@@ -99,7 +99,7 @@ async def test_a_revision_that_fails_leaves_everything_as_it_was(empty, tmp_path
 
 
 async def test_programs_that_migrate_at_once_do_it_once(empty):
-    stores = [open_store(empty) for _ in range(5)]
+    stores = [open_bare_store(empty) for _ in range(5)]
     await asyncio.gather(*[asyncio.to_thread(store.migrate) for store in stores])
     assert all(has_current_schema(store) for store in stores)
     assert len(execute(empty, "SELECT uuid FROM instance")) == 1
@@ -108,7 +108,7 @@ async def test_programs_that_migrate_at_once_do_it_once(empty):
 
 
 def test_migrating_again_changes_nothing(empty):
-    store = open_store(empty)
+    store = open_bare_store(empty)
     store.migrate()
     name = execute(empty, "SELECT uuid FROM instance")
     store.migrate()

@@ -10,9 +10,8 @@ import pytest
 from storage.database.connection import compile_sql
 from storage.facts.acts import UNKNOWN, WITHHELD
 from storage.queries import claiming, redraws
-from storage.store import open_store
 from tests.storage.posting import claim, drain, post, posting
-from tests.support.databases import sqlite_url
+from tests.support.databases import open_bare_store, sqlite_url
 from tests.support.storage.acting import BODY, Do, act
 from tests.support.storage.raw import execute
 from tests.support.waiting import TIMEOUT_SECONDS
@@ -40,7 +39,7 @@ async def test_a_parcel_carries_what_was_posted(posting):
 
 
 async def test_two_programs_never_claim_the_same(posting, url):
-    other = open_store(url)
+    other = open_bare_store(url)
     await other.start()
     for number in range(60):
         await post(posting, f"k{number}", to=f"U{number % 40}")
@@ -74,7 +73,7 @@ async def test_since_when_it_may_have_gone_out_is_known_until_it_is_settled(post
     at = await posting.now()
     (first,) = await posting.claim(1, at, 30)
     assert await posting.postpone(first, at + timedelta(seconds=50), "uncertain")
-    other = open_store(url)
+    other = open_bare_store(url)
     await other.start()
     (second,) = await other.claim(1, at + timedelta(seconds=60), 30)
     assert (first.tried_at, second.tried_at) == (None, at)
@@ -253,7 +252,7 @@ async def test_a_persons_messages_about_a_subject_are_found_by_its_index(posting
 )
 def test_sqlite_finds_the_messages_to_redraw_by_their_indexes(tmp_path, statement, steps):
     url = sqlite_url(tmp_path)
-    text = compile_sql(statement, open_store(url)._engine.database.dialect).sql.replace("?", "1")
+    text = compile_sql(statement, open_bare_store(url)._engine.database.dialect).sql.replace("?", "1")
     plan = str(execute(url, f"EXPLAIN QUERY PLAN {text}"))
     assert all(step in plan for step in steps), plan
     assert not re.search(r"SCAN (?!json_each)|\(team=\?\)", plan), plan
@@ -331,5 +330,5 @@ async def test_a_crowds_receipts_are_left_alone_unless_the_change_is_about_their
 @pytest.mark.parametrize("statement", [claiming._SELECT_BY_ID, claiming._SELECT_ABOUT], ids=["by ID", "by subject"])
 def test_sqlite_finds_a_persons_own_messages_by_their_index(tmp_path, statement):
     url = sqlite_url(tmp_path)
-    text = compile_sql(statement, open_store(url)._engine.database.dialect).sql.replace("?", "'x'")
+    text = compile_sql(statement, open_bare_store(url)._engine.database.dialect).sql.replace("?", "'x'")
     assert "ix_outbox_recipient" in str(execute(url, f"EXPLAIN QUERY PLAN {text}"))

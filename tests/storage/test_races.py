@@ -11,7 +11,7 @@ import pytest_asyncio
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from storage.facts import Elector
-from storage.store import open_store
+from tests.support.databases import open_bare_store
 from tests.support.storage.acting import BODY, DECISION, SEATS, BallotIn, Cast, Do, act, cast, close
 from tests.support.storage.raw import execute
 
@@ -23,7 +23,7 @@ VOTERS = 20
 @pytest_asyncio.fixture
 async def replicas(voting, url):
     """Three programs on one database."""
-    others = [open_store(url) for _ in range(2)]
+    others = [open_bare_store(url) for _ in range(2)]
     for other in others:
         await other.start()
     yield [voting, *others]

@@ -8,8 +8,8 @@ import pytest
 from sqlalchemy import inspect, text
 
 from bot.cli.command import main
+from bot.services.consequences import open_store
 from storage.migrations import migrate
-from storage.store import open_store
 from tests.storage.helpers.migrations import later
 from tests.storage.released.kept import EACH, RELEASES, opened
 from tests.storage.released.story import Told, play

@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from storage.store import open_store
+from bot.services.consequences import open_store
 from tests.storage.helpers.released_go_on import resume
 from tests.storage.released.kept import opened
 from tests.support.storage.looking import list_open_decisions

@@ -3,7 +3,7 @@
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from storage.store import open_store
+from bot.services.consequences import open_store
 from tests.storage.helpers.released_go_on import resume
 from tests.storage.released.heath import REVERSED
 from tests.storage.released.kept import opened

@@ -7,8 +7,7 @@ import pytest
 from bot.rules.facts.record import Capacity, Choice
 from storage.facts import CastBallotFact, ReceivedBy, RecordedVote, Said, Statement, Step, StepKind
 from storage.facts.stating import StoredCount
-from storage.store import open_store
-from tests.support.databases import postgres_url, sqlite_url
+from tests.support.databases import open_bare_store, postgres_url, sqlite_url
 from tests.support.examples import each
 from tests.support.storage.acting import AT, DECISION, TEAM, Do, act, found_body, open_decision
 from tests.support.storage.raw import REFUSED, execute
@@ -50,7 +49,7 @@ def write(tx, _):
 @pytest.fixture(params=["sqlite", "postgresql"])
 async def kept(request, tmp_path):
     url = sqlite_url(tmp_path) if request.param == "sqlite" else postgres_url()
-    store = open_store(url)
+    store = open_bare_store(url)
     await store.start()
     for service in (found_body, open_decision, write):
         await store.run(service, Do(act=act()))

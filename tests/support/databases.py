@@ -15,7 +15,8 @@ import psycopg
 import pytest
 
 from storage.database import sqlite_file
-from storage.store import open_store
+from storage.store import Store, create_engine
+from storage.transaction import Consequences
 from tests.support.postgres import PostgresServer
 from tests.support.tiers import forbid_postgres_in_quick_tier
 
@@ -62,6 +63,11 @@ def copy_of(url: str, tmp_path: Path) -> str:
     return copy
 
 
+def open_bare_store(url: str, clock=None) -> Store:
+    """Return a store in which nothing has consequences. It is for tests of storage alone, whose terms are not real."""
+    return Store(create_engine(url), clock, Consequences(settle=lambda *_: None, announce=lambda *_: None))
+
+
 def kind_of(url: str) -> str:
     return "sqlite" if url.startswith("sqlite") else "postgresql"
 
@@ -96,7 +102,7 @@ def _remove(folder: Path) -> None:
 @cache
 def _sqlite_template() -> Path:
     path = run_folder() / "template.db"
-    store = open_store(f"sqlite:///{path}")
+    store = open_bare_store(f"sqlite:///{path}")
     store.migrate()
     store.dispose()
     return path
@@ -114,7 +120,7 @@ def _server() -> PostgresServer:
 
 @cache
 def _postgres_template() -> str:
-    store = open_store(_create("migrated", "template0"))
+    store = open_bare_store(_create("migrated", "template0"))
     store.migrate()
     store.dispose()
     return "migrated"

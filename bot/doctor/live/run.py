@@ -26,8 +26,8 @@ from bot.doctor.remark import CannotCheckError, Grade, Remark, has_trouble, note
 from bot.doctor.slack_calls import CALL_ERRORS, describe_error
 from bot.doctor.workspace import TIMEOUT_SECONDS, explain_failed_login
 from bot.proxies import open_session
+from bot.services.consequences import open_store
 from bot.settings import Settings, read_settings
-from storage.store import open_store
 
 COULD_NOT = 2
 

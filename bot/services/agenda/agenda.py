@@ -162,7 +162,6 @@ def add_item(tx: Transaction, command: AddItem) -> ItemAdded | Refusal | FieldEr
     if is_raised:
         meeting = take_raised_item(tx, meeting, item)
         store_headings(tx, item.meeting)
-    update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)
     if needs_agreement := item.late and not is_raised:
         ask_setters(tx, meeting, item.id)
     return ItemAdded(item=item.id, meeting=meeting.meeting.id, title=command.title, late=needs_agreement)
@@ -272,7 +271,7 @@ def _finalise_agenda(tx: Transaction, meeting: MeetingFacts, now: datetime) -> N
         if item.proposed_title and item.state is ItemState.ACCEPTED:
             set_title(tx, item, item.proposed_title)
     change(tx, meeting, agenda_agreed_at=now)  # Results that are still to be confirmed now join the agenda.
-    update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)
+    update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)  # They are notified below.
     for item in tx.items(meeting.meeting.id):
         if item.notified_at is None and item.state is ItemState.ACCEPTED and item.id not in raised:
             tx.update_item(item.id, notified_at=now)

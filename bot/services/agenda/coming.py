@@ -1,6 +1,6 @@
 """Put on each agenda what comes automatically, such as minutes, ratifications, and unfinished and yearly business.
 
-Where business goes next is derived from its current state. Call `update_agendas` after anything that can change it.
+Where business goes next is derived from its current state. `update_agendas` runs before each commit.
 """
 
 from __future__ import annotations
@@ -64,7 +64,7 @@ def prepared(tx: Transaction, house: MeetingFacts, now: datetime) -> MeetingFact
     """Complete a meeting's agenda and return the meeting. One that is limited to its notice gets only declarations."""
     house = _enter_standing_items(tx, house, now)
     if takes_other_business(house):
-        update_agendas(tx, house.body.id, revived=house.meeting.id)
+        update_agendas(tx, house.body.id, revived=house.meeting.id)  # The caller goes on to use the agenda.
         take_from_below(tx, house, now)
     return house
 

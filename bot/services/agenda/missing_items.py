@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING
 
 from bot.rules.parsing.agendas import SUB_ITEM, AgendaLine, read_agenda
 from bot.services.agenda.agenda import ItemAdded
-from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.numbering import keep_sent_numbers
 from bot.services.agenda.order import list_with_parts, store_order
 from bot.services.agenda.pasted import check_lines
@@ -109,7 +108,6 @@ def add_missing_item(tx: Transaction, command: AddMissingItem) -> ItemAdded | Re
         set_heading(tx, item, after)
     store_headings(tx, item.meeting)
     tx.log(meeting.body.id, "slack:agenda:item-added", {"item": item.id, "late": False, "title": tx.text(item.title)})
-    update_agendas(tx, meeting.body.id, revived=item.meeting)
     return ItemAdded(item=item.id, meeting=item.meeting, title=line.title, late=False)
 
 

@@ -9,7 +9,7 @@ from bot.services.alternates.cover_choices import record_choice
 from bot.services.alternates.cover_facts import CoverFacts, load_cover_facts
 from bot.services.alternates.ending_mandates import end
 from bot.services.alternates.mandate_spans import Span, meet, span_of
-from bot.services.alternates.settling_cover import HELD, settle_cover
+from bot.services.alternates.settling_cover import HELD
 from bot.services.common.cover import NOT_NEEDED, list_register
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
@@ -145,6 +145,5 @@ def start_held_cover(tx: Transaction, command: StartHeldCover) -> Refusal | None
         finding = not_met(tx.terms(body.terms), "offer-ended", "alternates", state="over")
         return refuse_in(tx, "alternate-naming", finding, body=body.id)
     choose_deputy(tx, named, command.subject, named.authority)
-    settle_cover(tx, body.id)
     tx.amend_message(key, {"is_answered": True})
     return None

@@ -12,7 +12,6 @@ from bot.services.alternates.lodged_votes import withdraw_with_proxy
 from bot.services.alternates.mandate_messages import offer_change, refresh_mandate_messages, tell_mandate
 from bot.services.alternates.mandate_spans import is_cut_short, meet, span_of
 from bot.services.alternates.mandates import cannot_act, cannot_carry, put_into_effect
-from bot.services.alternates.settling_cover import settle_cover
 from bot.services.alternates.vote_deputies import answer_with_naming
 from bot.services.common.cover import ENDED_ON_REQUEST, RENEWED, WITHDRAWN, has_expired
 from bot.services.common.looking import LIVE_OFFER_STATES
@@ -88,7 +87,6 @@ def answer_mandate(tx: Transaction, command: AnswerMandate) -> MandateAnswered |
     if finding is None and mandate.presumed and mandate.state is OfferState.ACCEPTED and not command.accept:
         end(tx, body, mandate, ENDED_ON_REQUEST)
         record_ending(tx, mandate, is_refusal=False)
-        settle_cover(tx, body.id)
         return MandateAnswered(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat, accepted=False)
     if finding is None and mandate.state is not OfferState.OFFERED:
         ended = mandate.state is OfferState.ENDED
@@ -125,7 +123,6 @@ def _record_answer(tx: Transaction, body: Body, mandate: Mandate, command: Answe
         record_ending(tx, mandate, is_refusal=False)
     if command.accept and mandate.takes_over:
         hand_over_cover(tx, body, mandate)
-    settle_cover(tx, body.id)
     return MandateAnswered(
         mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat, accepted=command.accept
     )
@@ -166,7 +163,6 @@ def end_mandate(tx: Transaction, command: EndMandate) -> MandateEnded | Refusal:
     for cover in list_ending_with(tx, mandate):
         subjects = record_ending(tx, cover, is_refusal=gave and not mandate.only_when_away)
         end(tx, body, cover, why, is_still_away=gave and bool(subjects and cover.begins_at))
-    settle_cover(tx, body.id)
     return MandateEnded(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat)
 
 

@@ -11,7 +11,6 @@ from bot.rules.facts.record import Channel
 from bot.services.alternates.applied_mandates import call_named_deputies
 from bot.services.alternates.cover_choices import record_choice
 from bot.services.alternates.offers import end_nomination
-from bot.services.alternates.settling_cover import settle_cover
 from bot.services.alternates.vote_deputies import check_nominee, record_answer, seat_settled, store_nomination
 from bot.services.alternates.vote_stand_ins import list_candidates
 from bot.services.common.cover import list_register
@@ -120,7 +119,6 @@ def _add_nomination(tx: Transaction, decision: Decision, nomination: Nomination)
     seat, person, terms = nomination.seat, nomination.person, tx.terms_on(decision)
     store_nomination(tx, decision, nomination)
     record_choice(tx, decision.body, nomination.nominated_by, decision.id, CoverAnswer.AWAY)
-    settle_cover(tx, decision.body)
     return AlternateNominated(
         nomination=nomination.id,
         decision=decision.id,
@@ -189,7 +187,6 @@ def cancel_nomination(tx: Transaction, command: CancelNomination) -> NominationA
     else:
         end_nomination(tx, decision, nomination, "cancelled")
         record_choice(tx, decision.body, nomination.nominated_by, decision.id, CoverAnswer.NO_ONE)
-        settle_cover(tx, decision.body)
     return NominationAnswered(
         nomination=nomination.id, decision=decision.id, ref=decision.ref, seat=nomination.seat, accepted=False
     )
@@ -198,4 +195,3 @@ def cancel_nomination(tx: Transaction, command: CancelNomination) -> NominationA
 def _ask_next_deputy(tx: Transaction, decision: Decision, declined: Nomination) -> None:
     record_choice(tx, decision.body, declined.nominated_by, decision.id, CoverAnswer.DECLINED, deputy=declined.person)
     call_named_deputies(tx, decision)
-    settle_cover(tx, decision.body)

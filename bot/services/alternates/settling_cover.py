@@ -26,9 +26,8 @@ HELD = "cover-held"
 def settle_cover(tx: Transaction, body_id: str, *, confirmed: str = "") -> None:
     """Start, end and adjust named deputies' cover. Running it again changes nothing and sends nothing.
 
-    Call it after changing an absence, apologies, a meeting, a ruling or any cover. The periodic check runs it too,
-    for indirect changes such as an item that moves to another agenda. `confirmed` is a member whose new cover the
-    caller will confirm in a message of its own.
+    It runs before each commit, and in the periodic check. `confirmed` is a member whose new cover the caller will
+    confirm in a message of its own.
     """
     # A deputy whom one member releases may be free for another, so there is a second round.
     for _ in range(2):

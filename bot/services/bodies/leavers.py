@@ -12,7 +12,6 @@ from bot.services.alternates.cover_answers import record_ending
 from bot.services.alternates.cover_choices import record_choice
 from bot.services.alternates.mandate_messages import refresh_mandate_messages, tell_mandate
 from bot.services.alternates.offers import end_choices_of, end_nomination, end_proxy
-from bot.services.alternates.settling_cover import settle_cover
 from bot.services.alternates.vote_stand_ins import end_leavers_stand_in
 from bot.services.common.cover import HOLDER_LEFT, MEMBER_LEFT, is_current, list_meeting_cover
 from bot.services.common.looking import LIVE_OFFER_STATES
@@ -72,7 +71,6 @@ def _end_cover(tx: Transaction, body: str, person: str, seats: set[str], *, as_d
         _end_nominations(tx, decision, person, own, as_deputy=as_deputy)
         end_leavers_stand_in(tx, decision, own)
         call_named_deputies(tx, decision)
-    settle_cover(tx, body)
 
 
 def _end_mandates(tx: Transaction, body_id: str, person: str, seats: set[str], *, as_deputy: bool) -> None:

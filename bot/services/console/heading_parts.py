@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.standing import is_welcome
 from bot.services.alternates.seat_returns import return_seats
 from bot.services.meetings.running import find_next_item
@@ -38,4 +37,3 @@ def finish_with_heading(tx: Transaction, heading_id: str, parts: Collection[str]
     if meeting.sitting.item in parts:
         following = find_next_item(tx, heading)
         return_seats(tx, change(tx, meeting, item=following), following)
-    update_agendas(tx, meeting.body.id)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.deferred_parts import pass_on_deferral
 from bot.services.common.refusals import refuse_unknown
 from bot.services.console.opening_items import OpenItem
@@ -40,5 +39,4 @@ def undo_deferral(tx: Transaction, command: OpenItem) -> ItemTaken | Refusal:
     tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None, deferred_until=None)
     tx.log(meeting.body.id, "slack:agenda:item-taken", {"item": item.id, "reopened": True})
     pass_on_deferral(tx, item)
-    update_agendas(tx, meeting.body.id)
     return ItemTaken(item=item.id, meeting=item.meeting)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
-from bot.services.agenda.coming import update_agendas
 from bot.services.common.messages import announce, notify, refresh_card, send_confidential_copies
 from bot.services.common.outside_copies import list_outside
 from bot.services.common.spending import is_spending
@@ -13,14 +12,12 @@ from bot.services.corrections.confirmers import list_confirmers, list_held
 from bot.services.corrections.lifted_bars import map_rulers
 from bot.services.corrections.options import list_attendance
 from bot.services.corrections.timeline import list_history
-from bot.services.decisions.casting_vote import ask_to_confirm
-from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.matter_interests import apply_interests
 from bot.services.decisions.presence_counted import refresh_ratifiers, tell_counted
 from bot.services.decisions.ratification import lift_stop_notices
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import REQUEST as SIGNATURE_REQUEST
-from bot.services.decisions.signature import ask_signatories, signatories
+from bot.services.decisions.signature import signatories
 from bot.services.decisions.spending_notices import list_spenders
 from bot.services.minutes.corrections import list_as_accepted
 from bot.services.people.at_meeting import load_meeting
@@ -106,17 +103,12 @@ def is_held_up(tx: Transaction, decision: Decision) -> bool:
 
 
 def refresh(tx: Transaction, decision: Decision) -> None:
-    """Follow a correction to a decision: post what is missing, and request what it now needs."""
-    facts, terms = load_facts(tx, decision), tx.terms_on(decision)
+    """Follow a correction to a decision: post what is missing, and lift any notice to stop."""
     tx.changed(decision=decision.id)
     refresh_card(tx, decision)
     send_confidential_copies(tx, decision)
     redraw_earlier(tx, decision)
-    ask_committed(tx, decision)  # A corrected ratification leaves no mark on the decision for `redraw_earlier` to see.
-    ask_signatories(tx, facts)
     lift_stop_notices(tx, decision)
-    if decision.hold is None:
-        ask_to_confirm(tx, decision, terms, outcome_now(tx, facts))
 
 
 def ask(
@@ -160,7 +152,6 @@ def announce_applied(
         _stop_later(tx, ident)
     _tell_named(tx, meeting, corrections, preview)
     tell_authors(tx, meeting, corrections, "confirmed")
-    update_agendas(tx, meeting.body.id)
     if (current := load_meeting(tx, meeting.meeting.id)) is not None:
         reasons = [(row.author, row.reason) for row in corrections]
         list_as_accepted(tx, current, reasons, store_copies, applied=[row.id for row in corrections])

@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.sub_items import store_headings
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
@@ -71,6 +70,5 @@ def reopen_meeting(tx: Transaction, command: ReopenMeeting) -> MeetingReopened |
     meeting = change(tx, meeting, **opened, minutes=MinutesState.NONE, item=left[0].id if left else "")
     tx.log(meeting.body.id, "slack:meeting:reopened", {"meeting": command.meeting, "reason": tx.text(reason)})
     store_headings(tx, command.meeting)  # It may have closed before headings were stored.
-    update_agendas(tx, meeting.body.id)
     announce_at(tx, "meeting-reopened", meeting, tx.new_id(), by=tx.act.person)
     return MeetingReopened(meeting=command.meeting)

@@ -6,7 +6,6 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import FieldErrors, check_words, clean_text
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_unknown
@@ -183,7 +182,6 @@ def settle_doubt(
     tx.log(earlier.body.id, SETTLED, data | counts)
     _carry_out_answer(tx, earlier, doubt, replace(command, note=note), by_meeting, store_copies)
     update_draft(tx, command.meeting, store_copies)
-    update_agendas(tx, earlier.body.id)
     for item in tx.items(by_meeting):
         if (item.kind, item.decision) == (ItemKind.MINUTES, command.meeting):
             amended(tx, current, {item.id: f"{item.note}\n{note}"}, {})

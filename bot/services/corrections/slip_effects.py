@@ -4,19 +4,16 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.deferred_parts import pass_on_deferral
 from bot.services.common.messages import notify, refresh_card, send_confidential_copies
 from bot.services.common.write_up_messages import queue_receipts, remove_from_batch
 from bot.services.common.write_ups import find_held_batch
 from bot.services.corrections.ratification_slips import follow_answer_slip
-from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.closing import find_result_recipients
 from bot.services.decisions.late_interests import warn_of_later_bars
 from bot.services.decisions.matter_interests import apply_interests
 from bot.services.decisions.presence_counted import tell_counted
 from bot.services.decisions.reopening import redraw_earlier
-from bot.services.decisions.signature import ask_signatories
 from bot.services.meetings.joined_matters import separate_item
 from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.deputy_votes import find_member_covered
@@ -59,7 +56,6 @@ def follow_slip(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Change
         else:
             _queue_again(tx, decision, decision.outcome)
     request_confirmations(tx, meeting.meeting.id)
-    update_agendas(tx, meeting.body.id)
 
 
 def _forget_motion(tx: Transaction, meeting: MeetingFacts, motion: Decision, tabled: Tabled) -> None:
@@ -89,5 +85,3 @@ def _queue_again(tx: Transaction, motion: Decision, outcome: Outcome) -> None:
     for person in sorted(find_result_recipients(tx, facts, outcome)):
         notify(tx, "result-notice", motion, person, motion.id)
     warn_of_later_bars(tx, motion.matter)
-    ask_signatories(tx, facts)
-    ask_presider(tx, motion, tx.terms_on(motion), outcome)

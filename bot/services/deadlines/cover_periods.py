@@ -35,7 +35,7 @@ def update_cover(tx: Transaction, command: BeginMandates) -> bool:
     listed = tx.decisions(body=command.body, state=DecisionState.OPEN, limit=LIMIT)
     locked = (tx.lock_decision(ident, exclusive=True) for ident in sorted(decision.id for decision in listed))
     ended = [(decision, _end_expired(tx, decision)) for decision in locked if decision is not None]
-    settle_cover(tx, command.body)
+    settle_cover(tx, command.body)  # The steps below apply any cover that this starts.
     begin_mandates(tx, command)
     for decision, nominations in ended:
         _ask_members_again(tx, decision, nominations)

@@ -8,16 +8,13 @@ from typing import TYPE_CHECKING
 from bot.rules.conduct.meetings import may_give_casting_vote
 from bot.rules.facts.findings import Refusal, Result, Waiting
 from bot.rules.facts.record import CastingEnd, Choice
-from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import refresh_notification, refresh_result
 from bot.services.common.permissions import check_permission, check_timing, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.reopening import redraw_earlier
-from bot.services.decisions.signature import ask_signatories
 from bot.services.people.presiding import Presider, presider
-from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.confirmation_requests import request_action_confirmation, request_confirmations
 from bot.services.record.facts import CASTING_ENDS, DecisionFacts
 from bot.services.record.first_asked import send_request
@@ -32,7 +29,6 @@ from bot.services.record.ties import (
     is_awaiting_ruling,
     is_tie_in_doubt,
     is_tied_as_recorded,
-    needs_casting_vote,
 )
 from bot.services.record.unchecked_rules import request_rule_confirmations
 from storage.facts import Act, Step, StepKind
@@ -132,19 +128,6 @@ def not_asked(tx: Transaction, query: PresiderQuery) -> Refusal | None:
     return None if finding is None else Refusal(finding=finding)
 
 
-def ask_presider(tx: Transaction, decision: Decision, terms: Terms, outcome: Outcome) -> None:
-    """Request the casting vote on a result that has just become a tie, or else any confirmation that it needs.
-
-    If the casting vote cannot be given, the tie ends at once. The caller announces the result.
-    """
-    if not outcome.waiting_for.isdisjoint({Waiting.CASTING_VOTE, Waiting.MEMBER}):
-        decision = tx.decision(decision.id) or decision  # The caller's copy may be from before the close.
-    if needs_casting_vote(tx, decision, outcome):
-        _request_casting_vote(tx, decision)
-    else:
-        ask_to_confirm(tx, decision, terms, outcome)
-
-
 def ask_to_confirm(tx: Transaction, decision: Decision, terms: Terms, outcome: Outcome | None) -> None:
     """Ask a second person to confirm what was recorded, or else the chair to confirm the vote, if the terms say so."""
     is_waiting = outcome is not None and Waiting.CONFIRMATION in outcome.waiting_for
@@ -163,13 +146,18 @@ def awaits_chair(tx: Transaction, decision: Decision, terms: Terms, outcome: Out
     return wants_confirmation(terms, outcome) and is_awaiting_chair(terms, outcome, tx.steps(decision.id))
 
 
-def _request_casting_vote(tx: Transaction, decision: Decision) -> None:
+def ask_for_casting_vote(tx: Transaction, tie: Decision) -> bool:
+    """Request the casting vote on a waiting tie. If it cannot be given, end the tie and return True."""
+    decision = tx.lock_decision(tie.id, exclusive=True) or tie
     facts, now = load_facts(tx, decision), tx.now()
-    if decision.casting_until is None:
+    if not is_tied_as_recorded(tx, facts):  # Another transaction has ended it.
+        return False
+    # An earlier release asked without a deadline, and such a tie must not be given one.
+    if decision.casting_until is None and not tx.status_messages(decision.id, "casting-request"):
         deadline = compute_casting_deadline(tx, facts, now)
         tx.update_decision(decision.id, casting_until=deadline)
         facts = replace(facts, decision=replace(decision, casting_until=deadline))
-    _ask_or_end(tx, facts, now, announced=True)
+    return _ask_or_end(tx, facts, now, announced=True)
 
 
 def is_tie_due(tx: Transaction, decision: Decision, now: datetime) -> bool:
@@ -242,17 +230,12 @@ def end_tie(
 
 
 def follow_step(tx: Transaction, decision: Decision, person: str) -> Result:
-    """Refresh what shows a closed decision, request whatever it needs next, and return its result."""
-    facts, terms = load_facts(tx, decision), tx.terms_on(decision)
-    outcome = outcome_now(tx, facts)
+    """Refresh what shows a closed decision, and return its result."""
+    outcome = outcome_now(tx, load_facts(tx, decision))
     if person:
         refresh_notification(tx, "casting-request", decision, person, decision.id)
-    ask_to_confirm(tx, decision, terms, outcome)
     refresh_result(tx, decision)
     redraw_earlier(tx, decision)
-    ask_signatories(tx, facts)
-    ask_to_rule(tx, facts)
-    update_agendas(tx, decision.body)
     return outcome.result if outcome else Result.TIED
 
 

@@ -83,6 +83,7 @@ def check_action(tx: Transaction, command: OpenDecision) -> ActionChecked | Take
     overspending = None
     with tx.rehearse() as trial:
         result = open_decision(trial, command)
+        trial.settle_consequences()  # Asking the signatories starts any veto period.
         if isinstance(result, Opened) and (decision := trial.decision(result.decision)) is not None:
             facts, needs_cost_confirmed = load_facts(trial, decision).as_confirmed, has_avoided_rule(trial, decision)
             needs_signature = Waiting.SIGNATURE in waits_for(trial, facts) and decision.veto_until is None

@@ -11,16 +11,14 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import THIRD_EDITION, Capacity, Channel
 from bot.rules.forecast.early import may_close_early
-from bot.services.agenda.coming import update_agendas
 from bot.services.common.crowds import is_crowd
 from bot.services.common.decided_alone import get_body, is_decided_alone
 from bot.services.common.messages import announce, list_deputies, notify, refresh_card, send_confidential_copies
 from bot.services.common.write_up_messages import hold_motion
 from bot.services.common.write_ups import find_held_batch
-from bot.services.decisions.casting_vote import ask_presider
+from bot.services.decisions.casting_vote import ask_for_casting_vote
 from bot.services.decisions.matter_interests import apply_to_decision
 from bot.services.decisions.reopening import redraw_earlier
-from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.successors import reseat_interests
 from bot.services.people.binding_votes import load_proxies
 from bot.services.people.on_decision import SECRETARIAT
@@ -31,7 +29,7 @@ from bot.services.record.facts import DecisionFacts
 from bot.services.record.missed_told import tell_missed
 from bot.services.record.outcomes import ended
 from bot.services.record.rules_input import build_record, load_facts, serialize_record
-from bot.services.record.ties import is_waiting_tie
+from bot.services.record.ties import is_waiting_tie, needs_casting_vote
 from bot.services.votes.calling import apply_current_counting, call_vote_if_opposed, call_vote_if_unseen
 from storage.facts import Act, Decision, DecisionState, Nomination
 from storage.queries.inbox import service_result
@@ -184,12 +182,11 @@ def close_and_announce(
     tx.log(decision.body, "clock:decision:closed", log_entry, decision=decision.id)
     tx.checkpoint(decision.body, closes=decision.id)
     _announce_result(tx, decision, facts, outcome, closed_at)
-    if (
-        outcome.result is not Result.UNDETERMINED or outcome.is_void
-    ):  # Otherwise the answer that it waits for updates them.
-        update_agendas(tx, decision.body)
-    if is_waiting_tie(outcome) and (closed := tx.decision(decision.id)) is not None:
-        outcome = ended(tx, closed) or outcome  # The tie has ended already if no one can give the casting vote.
+    if not outcome.waiting_for.isdisjoint({Waiting.CASTING_VOTE, Waiting.MEMBER}):
+        # A tie ends at once if no one can give the casting vote, and the caller needs that result.
+        closed = tx.decision(decision.id) or decision
+        if needs_casting_vote(tx, closed, outcome) and ask_for_casting_vote(tx, closed) and is_waiting_tie(outcome):
+            outcome = ended(tx, tx.decision(decision.id) or closed) or outcome
     return Closed(
         decision=decision.id,
         ref=decision.ref,
@@ -206,7 +203,7 @@ def close_and_announce(
 def _announce_result(
     tx: Transaction, decision: Decision, facts: DecisionFacts, outcome: Outcome, closed_at: datetime
 ) -> None:
-    """Queue the result, and the requests for any ruling, signature or casting vote that it waits for."""
+    """Queue the result for the channel, and for each person who is told directly."""
     alone = is_decided_alone(tx, decision)
     if hold_motion(tx, decision, is_agreed=facts.room is not None and facts.room.agreed) is None and not alone:
         announce(tx, "result", decision)
@@ -216,13 +213,11 @@ def _announce_result(
     facts = replace(
         facts, decision=replace(facts.decision, state=DecisionState.CLOSED, new_officers=facts.new_officers)
     )
-    asked_to_rule = ask_to_rule(tx, facts)
+    asked_to_rule = ask_to_rule(tx, facts)  # That request gives the result, so they need no notice of it.
     for person in sorted(set() if alone else find_result_recipients(tx, facts, outcome) - asked_to_rule):
         notify(tx, "result-notice", decision, person, decision.id)
     if decision.channel is Channel.REMOTE:
         tell_missed(tx, get_body(tx, decision), closed_at, after=decision.id, votes=True)
-    ask_signatories(tx, facts)
-    ask_presider(tx, facts.decision, tx.terms_on(decision), outcome)
 
 
 def describe_result(facts: DecisionFacts, outcome: Outcome) -> dict[str, object]:

@@ -86,5 +86,4 @@ def record_committed(tx: Transaction, command: RecordCommitted) -> CommittedReco
         return FieldErrors(errors={"amount": too_much})
     tx.update_decision(decision.id, committed_pence=pence, committed_at=tx.now())
     tx.log(decision.body, "slack:money:committed", {"amount_pence": pence}, decision=decision.id)
-    ask_committed(tx, decision)
     return CommittedRecorded(decision=decision.id, pence=pence)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.resuming import resume_matter
 from bot.services.common.permissions import not_met
 from bot.services.common.refusals import refuse_in, refuse_unknown
@@ -70,7 +69,6 @@ def answer_matter_question(tx: Transaction, command: AnswerMatterQuestion) -> Ma
         for item in filter(None, map(tx.item, dict.fromkeys(other.later for other in (question, *covered)))):
             resume_matter(tx, item, earlier.matter)
         join_matters(tx, later.matter, earlier.matter)
-        update_agendas(tx, body.id)
     if question.conflicted and later is not None:
         tx.changed(decision=later.id)
     send_question(tx, body, question, question.asked, outcome=outcome)

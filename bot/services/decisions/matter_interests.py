@@ -89,7 +89,7 @@ def record_ruling(
         warn_of_later_bars(tx, occasion.matter)
     if ruling is Ruling.SEND_ALTERNATE:
         record_choice(tx, occasion.body, entry.declared_by, interest, CoverAnswer.AWAY)
-    settle_cover(tx, occasion.body)
+    settle_cover(tx, occasion.body)  # The caller seats the deputy, or keeps the messages back after a restore.
     return restored
 
 

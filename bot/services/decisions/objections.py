@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice
-from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import announce, is_new_post, notify, refresh_notification, refresh_result
 from bot.services.common.permissions import check_permission, not_met
@@ -15,7 +14,6 @@ from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
 from bot.services.decisions.presence_denied import record_absence
 from bot.services.decisions.ratification import settle_answer
-from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.successors import reseat_interests
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.presiding import presider
@@ -136,8 +134,6 @@ def _store_objection(tx: Transaction, facts: DecisionFacts, vote: RecordedVote, 
     _refresh_receipt(tx, decision, vote, notice)
     if decision.state is DecisionState.CLOSED:
         refresh_result(tx, decision, is_announced=True)
-    if disputed:
-        update_agendas(tx, decision.body)
     return Objected(decision=decision.id, ref=decision.ref, ballot=vote.ballot, voided=voided)
 
 
@@ -210,7 +206,6 @@ def withdraw_objection(tx: Transaction, command: WithdrawObjection) -> Objection
     others = record_absence(tx, decision, vote.seat, is_absent=False, is_announced=is_covered)
     facts = load_facts(tx, tx.decision(decision.id) or decision)
     _resume_decision(tx, facts, vote, choice, others)
-    update_agendas(tx, decision.body)
     return ObjectionWithdrawn(decision=decision.id, ref=decision.ref, ballot=vote.ballot)
 
 
@@ -240,7 +235,7 @@ def _cast_again(tx: Transaction, decision: Decision, vote: RecordedVote) -> Choi
 def _resume_decision(
     tx: Transaction, facts: DecisionFacts, vote: RecordedVote, choice: Choice, others: list[str]
 ) -> None:
-    """Log and announce a withdrawn objection, and resume any pending signature or ratification."""
+    """Log and announce a withdrawn objection, and resume any pending ratification."""
     decision, dispute = facts.decision, dispute_of(tx, facts)
     data = {"ballot": vote.ballot, "of_seat": vote.seat}
     disputed = dispute is not None and not dispute.stands
@@ -251,7 +246,6 @@ def _resume_decision(
     _refresh_receipt(tx, decision, vote, receipt)
     if decision.state is DecisionState.CLOSED:
         refresh_result(tx, decision, is_announced=True)
-        ask_signatories(tx, facts)
         settle_answer(tx, facts)
 
 

@@ -8,7 +8,6 @@ from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
-from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.applied_mandates import carry_over
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, copy_details
 from bot.services.common.messages import announce, refresh_card, send_confidential_copies
@@ -273,8 +272,6 @@ def enter(
         skip_consensus(tx, decision, earlier)
         redraw_earlier(tx, decision)
     if decision.channel is not Channel.MEETING:
-        if earlier is not None:
-            update_agendas(tx, decision.body)
         apply_to_decision(tx, decision)
         refresh_card(tx, decision)
     carry_over(tx, decision)
@@ -375,7 +372,6 @@ def take_back(tx: Transaction, decision: Decision, *, by: str, reason: str, is_r
     data = {"ref": decision.ref, "reason": tx.text(reason), **cause}
     tx.log(decision.body, "slack:decision:withdrawn", data, decision=decision.id)
     redraw_earlier(tx, decision)
-    update_agendas(tx, decision.body)
     announce(tx, "withdrawn", decision, {"by": by, "reason": reason, **cause})
     tell_those_who_acted(tx, "withdrawn", decision, {"by": by, "reason": reason, **cause})
     send_confidential_copies(tx, decision)

@@ -5,14 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Finding, Refusal, Waiting
-from bot.services.agenda.coming import update_agendas
+from bot.rules.facts.findings import Finding, Refusal
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import announce, is_new_post, notify, refresh_notification, refresh_result
 from bot.services.common.permissions import check_permission, not_met
 from bot.services.common.refusals import refuse, refuse_unknown
 from bot.services.common.roles import Role
-from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.meeting_denials import (
     copy_denial,
     find_departure,
@@ -22,9 +20,7 @@ from bot.services.decisions.meeting_denials import (
 )
 from bot.services.decisions.presence_counted import Counted, Counts, counted_as, list_counted_at, said_of, told_of
 from bot.services.decisions.ratification import settle_answer
-from bot.services.decisions.signature import ask_signatories
 from bot.services.people.on_decision import SECRETARIAT
-from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.disputes import check_withdrawable, dispute_of, is_stopped
 from bot.services.record.objection_endings import is_minuted, is_overruled
@@ -37,7 +33,6 @@ from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 
 if TYPE_CHECKING:
-    from bot.rules.facts.findings import Outcome
     from bot.services.record.facts import DecisionFacts
     from storage.facts import Decision
     from storage.transaction import Transaction
@@ -95,10 +90,9 @@ def deny(tx: Transaction, command: Deny) -> Denied | Refusal | FieldErrors:
     is_new = awaited or _is_new(tx, denial)
     is_covered = is_new and is_new_post(tx, "count-denied", decision, _name_notice(denial))
     if is_new:
-        before = outcome_now(tx, facts)
         tx.add(denial)
         facts = load_facts(tx, decision)
-        _process_denial(tx, facts, [denial], before)
+        _process_denial(tx, facts, [denial])
         if recorded is not None:
             _refresh_notice(tx, decision, recorded)
     others = [] if denial.of_proxy else apply_to_meeting(tx, denial, is_announced=is_covered)
@@ -168,7 +162,7 @@ def apply_to_meeting(tx: Transaction, denial: Denial, *, is_announced: bool = Fa
             copies = [copy_denial(tx, replace(denial, said=said), ident, seat) for seat, said in changes.items()]
             facts = load_facts(tx, decision)
             is_news = is_stopped(tx, facts) is not was_stopped or outcome_now(tx, facts) != before
-            _process_denial(tx, facts, copies, before)
+            _process_denial(tx, facts, copies)
             if is_news and is_announced:
                 affected.append(decision.ref)
             elif is_news:
@@ -289,25 +283,13 @@ def _is_disputed(tx: Transaction, facts: DecisionFacts) -> bool:
     return dispute is not None and not dispute.stands
 
 
-def _process_denial(tx: Transaction, facts: DecisionFacts, stored: list[Denial], before: Outcome | None) -> None:
-    """Log one member's denials, and resume any signature or ratification that is no longer blocked."""
+def _process_denial(tx: Transaction, facts: DecisionFacts, stored: list[Denial]) -> None:
+    """Log one member's denials, and resume any ratification that is no longer blocked."""
     decision = facts.decision
     for denial in stored:
         log_denial(tx, decision.body, denial, disputed=_is_disputed(tx, facts))
     refresh_result(tx, decision, is_announced=True)
-    ask_signatories(tx, facts)
     settle_answer(tx, facts)
-    update_agendas(tx, decision.body)
-    _request_next_steps(tx, facts, before)
-
-
-def _request_next_steps(tx: Transaction, facts: DecisionFacts, before: Outcome | None) -> None:
-    """Request any ruling, casting vote or confirmation once a result stops waiting for a member's answer."""
-    outcome = outcome_now(tx, facts)
-    if before is None or outcome is None or Waiting.MEMBER not in before.waiting_for - outcome.waiting_for:
-        return
-    ask_to_rule(tx, facts)
-    ask_presider(tx, facts.decision, tx.terms_on(facts.decision), outcome)
 
 
 def _name_notice(denial: Denial) -> str:

@@ -7,17 +7,15 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
-from bot.services.agenda.coming import update_agendas
 from bot.services.common.messages import announce, list_deputies, list_members, notify, refresh_result
 from bot.services.common.write_up_messages import remove_from_sent_receipts
-from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.meeting_denials import apply_earlier_denials
 from bot.services.decisions.presence_counted import tell_ratified
 from bot.services.people.held_meetings import is_held
 from bot.services.people.items_done import tick
 from bot.services.people.on_decision import SECRETARIAT
 from bot.services.people.seats import seated_under, signing_under
-from bot.services.record.awaited_rulings import answered, ask_to_rule
+from bot.services.record.awaited_rulings import answered
 from bot.services.record.confirmers import list_answer_givers
 from bot.services.record.deputy_doubts import list_awaited_deputies
 from bot.services.record.disputes import disputed
@@ -63,20 +61,16 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
     action = "awaits-ruling" if answer.waits else "recorded"
     tx.log(decision.body, f"slack:ratification:{action}", {**data, **details}, decision=decision.id)
     tx.checkpoint(decision.body)
-    if answer.waits:
-        ask_to_rule(tx, load_facts(tx, decision))
-    else:
+    if not answer.waits:
         apply_earlier_denials(tx, decision.id, meeting.id)
         announce_answer(tx, decision, meeting, answer)
     refresh_result(tx, decision)
     for meeting_id in dict.fromkeys((meeting.id, tx.sitting_now(decision.body) or meeting.id)):
         tick(tx, meeting_id, ItemKind.RATIFICATION, decision.id, answer.at)
-    update_agendas(tx, decision.body)
 
 
 def announce_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer: Ratification) -> None:
     tell_ratified(tx, decision, meeting, answer)
-    ask_committed(tx, decision)
     if not answer.ratified:
         corrected = len(tx.status_messages(decision.id, CORRECTED))  # An earlier notice may have been lifted.
         send_stop_notices(tx, decision, meeting, f"{meeting.id}:{corrected}" if corrected else meeting.id)
@@ -130,7 +124,6 @@ def release_answer(tx: Transaction, meeting: Meeting, entry: MeetingEntry, *, is
 
 def _refresh_held_answer(tx: Transaction, decision: Decision) -> None:
     refresh_result(tx, decision)
-    update_agendas(tx, decision.body)
 
 
 def _list_stopped(tx: Transaction, decision: Decision) -> list[str]:

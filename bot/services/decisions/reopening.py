@@ -10,7 +10,6 @@ from bot.services.common.crowds import is_crowd
 from bot.services.common.messages import list_deputies, notify, refresh_result
 from bot.services.common.permissions import not_met
 from bot.services.decisions.action_during_vote import report_lost_vote
-from bot.services.decisions.committed import ask_committed
 from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.matters.resemblance import is_bare_verdict
 from bot.services.people.on_decision import SECRETARIAT
@@ -75,14 +74,12 @@ def check_free_to_restart(tx: Transaction, earlier: Decision | None, person: str
 
 
 def redraw_earlier(tx: Transaction, decision: Decision) -> None:
-    """Follow a change of result: refresh the versions that it may replace or revive, and ask what was spent."""
+    """Follow a change of result: refresh the versions that it may replace or revive."""
     others = [version for version in list_versions(tx, decision) if version.id != decision.id]
     for version in others:
         if version.state is DecisionState.CLOSED:
             tx.unsettle(version.id)
             _refresh_version(tx, version)
-    if others or decision.correction or decision.hold:
-        ask_committed(tx, decision)
     if others:
         report_lost_vote(tx, tx.decision(decision.id) or decision)
 

@@ -7,7 +7,6 @@ from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Channel, Ruling
-from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.applied_mandates import restore_mandates
 from bot.services.alternates.at_meetings import restore_deputies
 from bot.services.alternates.offers import end_nomination, end_proxy
@@ -16,10 +15,8 @@ from bot.services.alternates.vote_stand_ins import ask_for_stand_in
 from bot.services.common.looking import LIVE_OFFER_STATES
 from bot.services.common.messages import announce, notify, notify_each_time, refresh_result
 from bot.services.common.permissions import check_timing
-from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.ratification import settle_answer
 from bot.services.decisions.reopening import redraw_earlier
-from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.successors import reseat_interests
 from bot.services.people.recusals import NOBODY, Recusals, recusals_on
 from bot.services.record.awaited_rulings import awaited
@@ -184,10 +181,7 @@ def rule_after_close(tx: Transaction, decision: Decision, conflict: Conflict, ru
     notify(tx, "ruled-after-close", decision, conflict.declared_by, conflict.id, data=notice)
     refresh_result(tx, decision)
     redraw_earlier(tx, decision)
-    ask_signatories(tx, facts)
-    ask_presider(tx, decision, tx.terms_on(decision), outcome)
     settle_answer(tx, facts)
-    update_agendas(tx, decision.body)
 
 
 def ruled_since(decision: Decision, now: datetime) -> datetime:

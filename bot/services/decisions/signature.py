@@ -9,7 +9,6 @@ from bot.rules.conduct.meetings import GROUP, may_sign
 from bot.rules.conduct.periods import veto_ends
 from bot.rules.facts.findings import Refusal, Waiting
 from bot.rules.facts.record import Channel
-from bot.services.agenda.coming import update_agendas
 from bot.services.common.decided_alone import get_body, is_decided_alone
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import announce, notify, refresh_requests, refresh_result
@@ -26,7 +25,7 @@ from bot.services.people.unconfirmed_alternates import not_sent
 from bot.services.record.disputes import disputed, waits_for
 from bot.services.record.facts import DecisionFacts, is_casting_vote_disowned
 from bot.services.record.first_asked import send_request
-from bot.services.record.outcomes import list_versions, outcome_now
+from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.record.signatories import naming_of, to_be_signed
 from bot.terms.bank_holidays import bank_holidays
@@ -108,16 +107,8 @@ def store_signature(tx: Transaction, facts: DecisionFacts, signature: Signature)
 
     _announce_signature(tx, facts, {**data, "reason": reason, "at": signature.at.isoformat()}, signature.at)
     if not signature.signed or facts.signature is not None:
-        _follow_refusal(tx, decision)
-
-
-def _follow_refusal(tx: Transaction, decision: Decision) -> None:
-    """A refusal to sign leaves in force what the decision would replace, and a signature after it ends that again."""
-    redraw_earlier(tx, decision)
-    for version in list_versions(tx, decision):
-        if version.id != decision.id:
-            ask_signatories(tx, load_facts(tx, version))
-            update_agendas(tx, decision.body)
+        # A refusal leaves in force what the decision would replace, and a signature after it ends that again.
+        redraw_earlier(tx, decision)
 
 
 def bar_to_signing(terms: Terms, facts: DecisionFacts, person: str) -> Finding | None:
@@ -205,11 +196,10 @@ def bring_vetoes_forward(tx: Transaction, body: str, meeting: str) -> None:
 
 
 def ask_anew(tx: Transaction, body: Body) -> None:
-    """Send every pending signature request to a body's current signatories, after they have changed."""
+    """Mark each result that awaits a signature as changed, so that a body's new signatories are asked."""
     for decision in to_be_signed(tx, body):
         facts = load_facts(tx, decision)
         if Waiting.SIGNATURE in waits_for(tx, facts):
-            ask_signatories(tx, facts)
             refresh_result(tx, decision)
 
 

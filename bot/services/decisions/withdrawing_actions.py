@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.services.agenda.coming import update_agendas
 from bot.services.common.messages import announce, notify, refresh_result
-from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.reopening import list_everybody, redraw_earlier
 from bot.services.decisions.signature import REQUEST
 from bot.services.people.seats import signing_under
@@ -29,11 +27,9 @@ def withdraw_action(tx: Transaction, decision: Decision, *, by: str, reason: str
     data = {"ref": decision.ref, "by": by, "reason": tx.text(reason), **replacement}
     tx.log(decision.body, WITHDRAWN, data, decision=decision.id)
     withdrawn = tx.decision(decision.id) or decision
-    update_agendas(tx, decision.body)
     _tell_everyone(tx, withdrawn, by)
     refresh_result(tx, withdrawn)
     redraw_earlier(tx, withdrawn)
-    ask_committed(tx, withdrawn)
 
 
 def _tell_everyone(tx: Transaction, decision: Decision, by: str) -> None:

@@ -6,7 +6,6 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import TYPE_CHECKING
 
-from bot.services.agenda.coming import update_agendas
 from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.common.messages import notify_about_body, refresh_result
 from bot.services.common.permissions import check_role, not_met
@@ -119,13 +118,7 @@ def settle_duty(
     if one.name not in PERSONAL:
         tell_of(tx, body, done, count)
     _refresh_decision(tx, one.name, one.decision)
-    if one.name == END or _is_for_a_meeting(tx, body, one.key):
-        update_agendas(tx, body.id)
     return done
-
-
-def _is_for_a_meeting(tx: Transaction, body: Body, key: str) -> bool:
-    return any(duty.agenda and duty.name == key.partition(":")[0] for duty in tx.terms(body.terms).duties)
 
 
 def _record_done(tx: Transaction, body: Body, duty: Duty, note: str, at: datetime, *, needed: bool) -> DutyDone:
@@ -176,8 +169,6 @@ def take_back_duty(tx: Transaction, command: TakeBackDuty) -> DutyTakenBack | Re
         tx.undo_duty(record.id, person, now)
         tx.log(body.id, "slack:duty:undone", {"done": record.id, "duty": record.key})
     _refresh_decision(tx, done.name, done.key.split(":")[1])
-    if done.name == END or _is_for_a_meeting(tx, body, done.key):
-        update_agendas(tx, body.id)
     for chair in those_presiding(tx, body):
         if chair != done.person:
             data = told_of(tx, body, done, len(together)) | {"undone": True}

@@ -10,7 +10,7 @@ from bot.rules.parsing.agendas import is_label, read_agenda
 from bot.rules.parsing.links import PAPERS_LIMIT, links_typed
 from bot.services.agenda.agenda import LeftOut, check_may_agree, leave_off
 from bot.services.agenda.agreement import ask_setters, note_edit
-from bot.services.agenda.coming import prepared, update_agendas
+from bot.services.agenda.coming import prepared
 from bot.services.agenda.items import is_late_from, lies_ahead
 from bot.services.agenda.order import is_listed, list_part, move_within_part
 from bot.services.agenda.outside_minutes import (
@@ -152,7 +152,6 @@ def add_items(tx: Transaction, command: AddItems) -> AgendaEdited | Refusal | Fi
         ask_setters(tx, meeting, late[-1])
     if pasted.has_matched_line and tx.items(command.meeting) != before:
         note_edit(tx, meeting)
-    update_agendas(tx, meeting.body.id, revived=meeting.meeting.id)
     return AgendaEdited(meeting=command.meeting, needs_agreement=bool(late), has_waiting_title=pasted.has_waiting_title)
 
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.items import is_in_notice, is_late_from, names_matters, set_title
 from bot.services.agenda.order import is_listed
 from bot.services.agenda.resuming import resume_matter
@@ -69,7 +68,6 @@ def _link_matter(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, links
     if links.matter:
         resume_matter(tx, item, links.matter)
         join_matters(tx, item.matter, links.matter)
-        update_agendas(tx, item.body)
 
 
 def check_title(meeting: MeetingFacts, item: AgendaItem, title: str) -> Finding | None:

@@ -16,7 +16,7 @@ from bot.services.agenda.agreement import (
     has_unagreed_changes,
     setters,
 )
-from bot.services.agenda.coming import prepared, update_agendas
+from bot.services.agenda.coming import prepared
 from bot.services.common.permissions import not_met
 from bot.services.meetings.agenda_editing import EDIT, load_editable
 from bot.services.people.at_meeting import load_meeting
@@ -110,7 +110,6 @@ def _send_update(tx: Transaction, meeting: MeetingFacts) -> AgendaSent | Refusal
     if meeting.sitting.agenda_edited_at is None:
         return refuse_at(tx, EDIT, not_met(meeting.terms, "agenda-unchanged", "meeting"), meeting)
     post_agenda(tx, meeting, tx.now(), is_update=True)
-    update_agendas(tx, meeting.body.id)
     tx.log(meeting.body.id, "slack:agenda:update-sent", {"meeting": meeting.meeting.id})
     return AgendaSent(meeting=meeting.meeting.id, sent=Sent.UPDATE)
 

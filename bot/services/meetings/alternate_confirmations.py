@@ -6,30 +6,25 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal, Waiting
-from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.at_meetings import only_to_attend, put_out
 from bot.services.common.messages import refresh_result, update_result
 from bot.services.common.outside_copies import list_outside, select_outside
 from bot.services.common.permissions import check_role, not_met
 from bot.services.common.refusals import refuse_unknown
 from bot.services.common.roles import Role
-from bot.services.decisions.casting_vote import ask_presider
 from bot.services.decisions.closing import find_result_recipients
 from bot.services.decisions.ratification import ask_for_outcome
 from bot.services.decisions.reopening import redraw_earlier
-from bot.services.decisions.signature import ask_signatories
 from bot.services.meetings.attendance import note, noted
 from bot.services.meetings.ratification import find_pending_ratifications
 from bot.services.people.at_meeting import after_votes, load_meeting
 from bot.services.people.meeting_messages import announce_at, retell_at, tell_at
 from bot.services.people.meeting_refusals import refuse_at
 from bot.services.people.unconfirmed_alternates import latest, without_withdrawn
-from bot.services.record.awaited_rulings import ask_to_rule
 from bot.services.record.confirmation_requests import request_confirmations
 from bot.services.record.outcomes import outcome_now
 from bot.services.record.rules_input import load_facts
 from bot.services.record.status_facts import read_status
-from bot.services.record.ties import is_tied_as_recorded
 from storage.facts import Act, DecisionState, PresenceState
 from storage.queries.inbox import service_result
 
@@ -91,7 +86,6 @@ def answer_sending(tx: Transaction, command: AnswerSending) -> SendingAnswered |
     decided = _lock_closed_votes(tx, meeting)
     recipients = {decision.ref: _list_told_of_result(tx, decision) for decision in decided}
     settled = [decision.ref for decision in decided if _settle_result(tx, decision, before[decision.id])]
-    update_agendas(tx, meeting.body.id)
     if answer.sent and answer.stand_in:
         _prompt_ratifications(tx, meeting)
     if answer.sent:
@@ -159,13 +153,4 @@ def _settle_result(tx: Transaction, decision: Decision, was: DecisionStatus) -> 
         redraw_earlier(tx, decision)
     else:
         tx.changed(decision=decision.id)
-    ask_signatories(tx, facts)  # an alternate who was not sent took no part, so may sign
-    if Waiting.MEMBER not in before.waiting_for:
-        return False
-    if Waiting.MEMBER in outcome.waiting_for:
-        if is_tied_as_recorded(tx, facts):
-            ask_presider(tx, decision, tx.terms_on(decision), outcome)
-        return False
-    ask_to_rule(tx, facts)
-    ask_presider(tx, decision, tx.terms_on(decision), outcome)
-    return True
+    return Waiting.MEMBER in before.waiting_for - outcome.waiting_for

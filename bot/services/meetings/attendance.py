@@ -501,6 +501,7 @@ def note_reply(  # noqa: PLR0917 - as for `note`
     note(tx, meeting, seat, person, state, now)
     if is_member_ahead:
         is_confirmed = person != tx.act.person or not has_apologies_message(tx, meeting.meeting.id, person)
+        # The reply's receipt names the deputy.
         settle_cover(tx, meeting.body.id, confirmed=person if is_confirmed and not is_started else "")
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_take_chair
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.agenda.coming import prepared, update_agendas
+from bot.services.agenda.coming import prepared
 from bot.services.agenda.item_interests import apply_to_item
 from bot.services.agenda.standing import complete_welcome
 from bot.services.agenda.sub_items import store_headings
@@ -95,7 +95,6 @@ def begin(tx: Transaction, command: Begin) -> Noted | Refusal:
         presiding=chair or meeting.stand_in,
         item=items[0].id if items else "",
     )
-    update_agendas(tx, meeting.body.id)  # Results that are still to be confirmed now join the agenda.
     asked = {"lists_secretaries": True} if command.lists_secretaries else {}
     tx.log(meeting.body.id, "slack:meeting:begun", {"meeting": meeting.meeting.id, "presiding": chair, **asked})
     if chair:

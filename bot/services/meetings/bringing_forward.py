@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Refusal
 from bot.services.agenda.agreement import ask_setters
-from bot.services.agenda.coming import apply_move, update_agendas
+from bot.services.agenda.coming import apply_move
 from bot.services.agenda.items import is_late_from
 from bot.services.agenda.schedule import Schedule
 from bot.services.agenda.unfinished import Move
@@ -55,5 +55,4 @@ def bring_forward(tx: Transaction, command: BringForward) -> AgendaEdited | Refu
         tx.log(meeting.body.id, "slack:agenda:item-added", data)
         if is_late:
             ask_setters(tx, meeting, item.id)
-    update_agendas(tx, meeting.body.id)
     return AgendaEdited(meeting=command.meeting, needs_agreement=is_late)

@@ -11,11 +11,10 @@ from bot.rules.conduct.meetings import may_call_meeting
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.agendas import read_agenda
 from bot.rules.parsing.links import PLACE_LIMIT, links_typed
-from bot.services.agenda.coming import prepared, update_agendas
+from bot.services.agenda.coming import prepared
 from bot.services.agenda.items import matters_of
 from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
 from bot.services.agenda.pasted import check_lines, clean_agenda
-from bot.services.alternates.settling_cover import settle_cover
 from bot.services.common.fields import (
     CLOCKS_CHANGE,
     Deadline,
@@ -283,7 +282,6 @@ def call_meeting(tx: Transaction, command: CallMeeting) -> MeetingCalled | Refus
     announce_consent(tx, _give_notice(tx, meeting, now, command, consent))
     answer_with(tx, body, terms, meeting)
     grant_requests(tx, body, requests, meeting)
-    settle_cover(tx, body.id)
     return MeetingCalled(meeting=meeting.id, body=body.id, kind=meeting.kind, held_at=meeting.held_at.isoformat())
 
 
@@ -393,7 +391,6 @@ def _start_agenda(tx: Transaction, meeting: Meeting, command: CallMeeting, **det
     place = clean_text(links_typed(command.place))
     check = _prepare_check(tx, meeting, command, place=place, **details)
     apply_answers(tx, check, command.line_answers)
-    update_agendas(tx, meeting.body)
     return check.meeting
 
 

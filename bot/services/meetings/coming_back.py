@@ -73,7 +73,6 @@ def end_uncovered_absence(
     tx.lock_mandates(body.id)
     if (absence := tx.get(Absence, command.report)) is None:
         _withdraw_apologies(tx, meetings, command.meetings, ())
-        settle_cover(tx, body.id)
         mark_report_ended(tx, body, member, command.report)
         return None
     if (absence.body, absence.person) != (body.id, member):
@@ -87,7 +86,6 @@ def end_uncovered_absence(
     end_absences(tx, body, absences)
     close_needless_request(tx, body)
     _withdraw_apologies(tx, meetings, [ident for away in absences for ident in away.meeting_ids], absences)
-    settle_cover(tx, body.id)
     return None if is_present else AbsenceCancelled(absence=absence.id)
 
 
@@ -149,7 +147,7 @@ def come_back(tx: Transaction, command: ComeBack) -> MandateEnded | ReturnAsked 
     _withdraw_apologies(
         tx, meetings, [*sent_for, *(ident for away in absences for ident in away.meeting_ids)], absences
     )
-    settle_cover(tx, body.id)
+    settle_cover(tx, body.id)  # It can return votes to the member.
     ask_for_returned_votes(tx, body.id, mandate.given_by, mandate.id)
     is_ahead = mandate not in in_force
     return MandateEnded(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat, was_ahead=is_ahead)

@@ -226,7 +226,7 @@ def separate_item(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, remo
         _undo(tx, meeting, tx.item(item.id) or item, join)
     if removed:
         tx.update_decision(removed, matter=joins[-1].was_in[item.id])
-    update_agendas(tx, item.body)
+    update_agendas(tx, item.body)  # The motion may be put again in this act, and must find the agenda as it was.
     return True
 
 

@@ -40,7 +40,7 @@ def _reply(tx: Transaction, meeting: MeetingFacts, member: str, state: PresenceS
 def follow_deputies(tx: Transaction, meeting: MeetingFacts, before: Meeting) -> None:
     """Tell each deputy whose period a meeting has left or entered, and send its agenda to any who lack it."""
     earlier = {cover.id: cover for cover in list_meeting_cover(tx, before, MandateKind.ALTERNATE)}
-    settle_cover(tx, meeting.body.id)
+    settle_cover(tx, meeting.body.id)  # The cover is compared before and after.
     current = {cover.id: cover for cover in list_meeting_cover(tx, meeting.meeting, MandateKind.ALTERNATE)}
     for ident, cover in (earlier | current).items():
         if cover.begins_at and (ident in earlier) != (ident in current):

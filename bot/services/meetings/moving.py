@@ -9,7 +9,6 @@ from zoneinfo import ZoneInfo
 from bot.rules.calendar.notice import check_notice, earliest
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.links import PLACE_LIMIT, links_typed
-from bot.services.agenda.coming import update_agendas
 from bot.services.alternates.mandate_messages import restore_cover_messages
 from bot.services.common.fields import REASON_LIMIT, Deadline, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.common.permissions import not_met
@@ -286,7 +285,6 @@ def _apply_move(  # noqa: PLR0917 - the fields of one form
     announce_at(tx, "meeting-moved", meeting, move_id, moving=move_id)
     for person in list_told_of_changes(tx, meeting):
         tell_at(tx, "meeting-moved", meeting, person, move_id, moving=move_id)
-    update_agendas(tx, meeting.body.id)
     name_next_meeting(tx, meeting.body.id)
     follow_deputies(tx, meeting, before)
     return meeting

@@ -93,7 +93,7 @@ def _take_over(tx: Transaction, body: Body, named: Mandate) -> None:
     """Give the member's present absences to a deputy who was named before, or do so once they accept."""
     if named.state is OfferState.ACCEPTED:
         hand_over_cover(tx, body, named)
-        settle_cover(tx, body.id)
+        settle_cover(tx, body.id)  # The caller reports absences from votes against this cover.
         return
     tx.update_mandate(named.id, takes_over=True)
     tx.log(body.id, "slack:alternate:changed", {"mandate": named.id, "of_seat": named.seat, "takes_over": True})

@@ -104,7 +104,7 @@ def record_absence(tx: Transaction, command: RecordAbsence) -> AbsenceRecorded |
         raise ValueError("an officer's form always gives a member and a period")
 
     store_absence(tx, replace(absence, reason=reason))
-    settle_cover(tx, body.id, confirmed=command.member)
+    settle_cover(tx, body.id, confirmed=command.member)  # The receipt below names the deputy.
     for meeting in meetings:
         _send_apologies(tx, meeting, seat, command.member)
     has_warned = warn_of_absence(tx, body, command.member, span)
@@ -135,7 +135,7 @@ def _send_apologies(tx: Transaction, meeting: MeetingFacts, seat: str, member: s
     if not sent_apologies(tx, meeting, member):
         meeting = meeting if meeting.stored else change(tx, meeting, called_at=tx.now())
         note(tx, meeting, seat, member, PresenceState.APOLOGIES, tx.now())
-        settle_cover(tx, meeting.body.id, confirmed=member)
+        settle_cover(tx, meeting.body.id, confirmed=member)  # The message below confirms any new cover.
         ask_absent(tx, meeting, seat, member, is_for_period=True)
         noted(tx, meeting)
 
@@ -160,7 +160,7 @@ def end_cover_as_officer(tx: Transaction, command: EndCoverAsOfficer) -> Mandate
     facts = {"cover": cover.id, "given_by": member, "person": cover.person}
     tx.log(body.id, "slack:cover:ended-by-officer", {**facts, "of_seat": cover.seat, "reason": tx.text(reason)})
     _tell(tx, "cover-ended-by-officer", body, tx.new_id(), {**facts, "reason": reason})
-    settle_cover(tx, body.id)
+    settle_cover(tx, body.id)  # It can return votes to the member.
     ask_for_returned_votes(tx, body.id, member, cover.id)
     return MandateEnded(mandate=cover.id, body=body.id, kind=kind, seat=cover.seat)
 

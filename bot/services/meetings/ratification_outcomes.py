@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import CastingReply, Choice
-from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.items import enter_item, note_outcome
 from bot.services.common.fields import FieldErrors
 from bot.services.common.looking import list_visible_bodies
@@ -300,5 +299,4 @@ def _defer(tx: Transaction, decision: Decision, command: RecordOutcomes, at: dat
         automatic=True,
     )
     note_outcome(tx, facts, item, ItemState.DEFERRED, "")
-    update_agendas(tx, decision.body)
     refresh_result(tx, decision)

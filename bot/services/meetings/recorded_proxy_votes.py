@@ -143,7 +143,7 @@ def _lodge(  # noqa: PLR0917 - the parts of one checked form
         note(tx, meeting, mandate.seat, command.member, PresenceState.APOLOGIES, _date_reply(tx, meeting))
     if not has_begun(tx, meeting):
         record_choice(tx, meeting.body.id, command.member, meeting.meeting.id, CoverAnswer.AWAY)
-        settle_cover(tx, meeting.body.id)
+        settle_cover(tx, meeting.body.id)  # Attendance is reviewed next, and depends on the cover.
     noted(tx, meeting)
     send_receipt(tx, meeting, stored)
     return ProxyVotesLodged(count=len(stored.answers.keys() - {REST}), mandate=mandate.id)
@@ -163,7 +163,6 @@ def _remove_proxy(tx: Transaction, meeting: MeetingFacts, mandate: Mandate) -> N
     if is_with_proxy and sent_apologies(tx, meeting, mandate.given_by):
         note(tx, meeting, mandate.seat, mandate.given_by, PresenceState.EXPECTED, _date_reply(tx, meeting))
         noted(tx, meeting)
-    settle_cover(tx, meeting.body.id)
 
 
 def check_may_record(tx: Transaction, meeting: MeetingFacts, person: str) -> Finding | None:

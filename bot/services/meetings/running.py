@@ -196,7 +196,6 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
     save_meeting_drafts(tx, meeting)
     following = find_next_item(tx, item)
     meeting = return_seats(tx, change(tx, meeting, item=following), following)
-    update_agendas(tx, meeting.body.id)
 
     return ItemSettled(
         item=item.id,
@@ -251,8 +250,6 @@ def take_item(tx: Transaction, command: TakeItem) -> ItemTaken | Refusal:
         pass_on_deferral(tx, item)
     meeting = return_seats(tx, change(tx, meeting, item=item.id), item.id)
     tx.log(meeting.body.id, "slack:agenda:item-taken", {"item": item.id, **({"reopened": True} if is_reopened else {})})
-    if is_reopened:
-        update_agendas(tx, meeting.body.id)
 
     return ItemTaken(item=item.id, meeting=meeting.meeting.id)
 
@@ -423,5 +420,5 @@ def _defer_unfinished(tx: Transaction, meeting: MeetingFacts, now: datetime) -> 
     """Move unfinished items to the next agenda. If no meeting is called yet, the next one picks them up."""
     if (following := next_agenda(tx, meeting)) is not None:
         prepared(tx, following, now)
-    update_agendas(tx, meeting.body.id)
+    update_agendas(tx, meeting.body.id)  # The rulings that go with the business are announced next.
     name_next_meeting(tx, meeting.body.id)

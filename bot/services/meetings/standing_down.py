@@ -109,7 +109,7 @@ def _cancel_meeting(tx: Transaction, meeting: MeetingFacts, required: tuple[str,
         tell_at(tx, "meeting-stood-down", meeting, person)
     for person in _list_people(tx, meeting, required) if len(required) > 1 else ():
         retell_at(tx, "stand-down-asked", meeting, person)
-    update_agendas(tx, meeting.body.id)
+    update_agendas(tx, meeting.body.id)  # The rulings that go with the business are announced next.
     announce_carried_rulings(tx, meeting.meeting.id)
     name_next_meeting(tx, meeting.body.id)
 

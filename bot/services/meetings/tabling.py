@@ -12,7 +12,6 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
 from bot.rules.parsing.letters import beginning
 from bot.rules.terms.by_class import as_for
-from bot.services.agenda.coming import update_agendas
 from bot.services.agenda.confidences import set_confidentiality
 from bot.services.agenda.declarations import note_asked, unasked
 from bot.services.agenda.drafts import forget_motions
@@ -485,8 +484,6 @@ def _put(
         covers_chosen=form.covers is not None or None,
     )
     tx.add(tabled)
-    if decision.again_of:  # Any sooner, the item would have no motion, and could be taken off as finished business.
-        update_agendas(tx, decision.body)
     tx.update_item(item.id, progress="", motion_text=None, motion_cost=None, motion_covers=item.motion_covers)
     forget_motions(tx, item.meeting, item.id)
     carry_over(tx, decision, house.meeting.id, set_aside=form.is_different_question)

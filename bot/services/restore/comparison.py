@@ -59,7 +59,7 @@ def plan_restore(restored: Snapshot, replaced: Snapshot | None, *, is_damaged: b
         }
         if is_damaged:
             histories = {body: replace(history, is_complete=False) for body, history in histories.items()}
-        act = Act(team=team, person="", request="", via="terminal")
+        act = Act(team=team, person="", request="", via="terminal", is_restoring=True)
         steps.append((end_sign_ins, EndSignIns(act=act)))
         if replaced is None:
             steps += _plan_unknown_loss(act, histories, restored, taken_at)
@@ -95,7 +95,7 @@ def plan_from_earlier(restored: Snapshot, earlier: Snapshot) -> list[Step]:
     steps: list[Step] = []
     for team, histories in by_team.items():
         if all(history.is_complete for history in histories.values()):
-            act = Act(team=team, person="", request="", via="terminal")
+            act = Act(team=team, person="", request="", via="terminal", is_restoring=True)
             # Its tokens and closed accounts may be out of date.
             protections = replace(read_protections(act, restored, earlier), installations=(), deactivated_people=())
             events = {body: history.events for body, history in histories.items()}

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
+from bot.services.agenda.coming import update_agendas
 from bot.services.decisions.opening import take_back
 from bot.services.decisions.ratification import record_answer
 from bot.services.decisions.signature import store_signature
@@ -73,6 +74,7 @@ def keep_stops(tx: Transaction, command: KeepStops) -> int:
         if decision is not None and decision.current_state is not DecisionState.WITHDRAWN:
             with tx.without_messages():
                 is_applied = _apply(tx, decision, stop)
+                update_agendas(tx, decision.body)  # Once the hold ends, this would be announced again.
             if is_applied:
                 tx.log(decision.body, PROTECTION_KEPT, {"kind": "stop", "id": decision.id})
                 count += 1

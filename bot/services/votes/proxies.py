@@ -148,7 +148,6 @@ def _store_proxy(tx: Transaction, decision: Decision, proxy: LodgedProxy, instru
         decision=decision.id,
     )
     notify(tx, "proxy-offer", decision, proxy.holder_person, proxy.id, data=data)
-    settle_cover(tx, decision.body)
     if instruction is not None:
         notify(tx, "proxy-answered", decision, proxy.lodged_by, proxy.id, data={**data, "accepted": True})
         call_vote_if_opposed(tx, decision)
@@ -224,8 +223,6 @@ def answer_proxy(tx: Transaction, command: AnswerProxy) -> ProxyAnswered | Refus
     notify(tx, "proxy-answered", decision, proxy.lodged_by, proxy.id, data={**data, "seat": proxy.grantor})
     if command.accept:
         notify(tx, "proxy-ballot", decision, proxy.holder_person, proxy.id, data={"proxy": proxy.id})
-    else:
-        settle_cover(tx, decision.body)
     return ProxyAnswered(
         proxy=proxy.id, decision=decision.id, ref=decision.ref, seat=proxy.grantor, accepted=command.accept
     )
@@ -250,7 +247,7 @@ def revoke_proxy(tx: Transaction, command: RevokeProxy) -> ProxyRevoked | Refusa
         return refuse(tx, "proxy-revocation", finding, decision)
 
     end_proxies(tx, decision, proxy.grantor, "revoked")
-    settle_cover(tx, decision.body)
+    settle_cover(tx, decision.body)  # It can give the vote back to a deputy, who is asked below.
     facts = load_facts(tx, decision)
     if proxy.instruction and (response := facts.answered.get(proxy.grantor)):  # It has become the seat's vote.
         tell_member_covered(tx, decision, response)

@@ -5,7 +5,8 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from storage.store import Store, open_store
+from bot.services.consequences import open_store
+from storage.store import Store
 from tests.support.databases import postgres_url, sqlite_url
 from tests.support.services.world import START, World
 

@@ -14,11 +14,11 @@ from apscheduler.triggers.interval import IntervalTrigger
 
 from bot import clock
 from bot.scheduler import Job, Scheduler
+from bot.services.consequences import open_store
 from bot.slack_simulator import SlackSimulator
 from storage import store as store_module
 from storage.database import sqlite
 from storage.facts import Act
-from storage.store import open_store
 from tests.bench import SECRET
 from tests.faults.outbox_harness import post_office
 from tests.support.cluster import open_cluster

@@ -17,9 +17,9 @@ from sqlalchemy import make_url
 
 from bot.doctor.database import check_database
 from bot.doctor.remark import Grade
+from bot.services.consequences import open_store
 from storage.database.care import inspect_database
 from storage.database.failures import ForgetfulError
-from storage.store import open_store
 from tests.faults.hosts.pair import Pair
 from tests.support.databases import postgres_url
 from tests.support.postgres import server_user

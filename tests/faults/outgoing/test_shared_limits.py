@@ -14,12 +14,12 @@ from slack_sdk.web.slack_response import SlackResponse
 from bot.clock import Clock
 from bot.delivery import outbox, rate_limit
 from bot.rules.facts.record import Channel, Choice
+from bot.services.consequences import open_store
 from bot.services.decisions.opening import open_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.meetings.agenda_editing import MoveItem, move_item
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import Act, ItemKind
-from storage.store import open_store
 from tests.bench import TEAM
 from tests.bench.large_meeting import CALLED, SECRETARY, UNLIMITED, Story
 from tests.support.services.world import Query

@@ -4,8 +4,8 @@ import asyncio
 
 import pytest
 
+from bot.services.consequences import open_store
 from storage.facts import Act, Person, PersonKind
-from storage.store import open_store
 from tests.support.databases import sqlite_url
 
 PEOPLE = {"U0SECRETARY": "Mair Hopkin", "U0STEWARD": "Siân Maddocks"}

@@ -14,6 +14,7 @@ from types import SimpleNamespace
 from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.rules.terms.interests import KINDS
+from bot.services.consequences import open_store
 from bot.services.people.came import Came
 from bot.services.read_models import documents
 from bot.services.record.disputes import Dispute
@@ -21,7 +22,6 @@ from bot.services.record.spending import SpendingStatus
 from bot.text import words
 from bot.views.papers.documents import drawn, file_name
 from storage.facts import Act, DecisionState, MandateKind, MinutesState, OfferState
-from storage.store import open_store
 
 from .commands import DOCUMENTS, NOW, fixed_clock
 

@@ -13,11 +13,11 @@ from sqlalchemy import select
 
 from bot.jobs import sweep
 from bot.rules.days.ladder import RungKind
+from bot.services.consequences import open_store
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.reminders import LEAD, Call, _is_needless_repeat, into_digest
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from storage import tables as t
-from storage.store import open_store
 from tests.services.duties.helpers.reminding import GP, LEADING
 from tests.services.duties.owing import owed
 from tests.support.databases import postgres_url, sqlite_url

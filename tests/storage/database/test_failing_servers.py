@@ -13,10 +13,9 @@ import pytest_asyncio
 from storage import migrations
 from storage.database import server_connection
 from storage.database.failures import NotStoredError
-from storage.store import open_store
 from tests.storage.database.helpers.postgres import KILL_OTHERS
 from tests.storage.database.proxy import DatabaseProxy
-from tests.support.databases import postgres_url
+from tests.support.databases import open_bare_store, postgres_url
 from tests.support.storage.acting import BallotIn, Cast, Do, act, cast, found_body, open_decision
 from tests.support.storage.raw import count, execute
 
@@ -39,7 +38,7 @@ async def between(url):
 
 
 async def _voting(url):
-    store = open_store(url)
+    store = open_bare_store(url)
     await store.start()
     await store.run(found_body, Do(act=act()))
     await store.run(open_decision, Do(act=act()))
@@ -116,7 +115,7 @@ async def test_a_pooler_that_ignores_start_parameters_changes_no_setting(url):
 
 async def test_whoever_migrates_waits_for_another_however_long_the_server_is_silent(url, monkeypatch):
     monkeypatch.setattr(server_connection, "SILENT_SECONDS", 0.3)
-    store = open_store(url)
+    store = open_bare_store(url)
     with psycopg.connect(url) as another:
         another.execute(f"SELECT pg_advisory_xact_lock({migrations._ONE_AT_A_TIME})")
         migrating = asyncio.create_task(asyncio.to_thread(store.migrate))

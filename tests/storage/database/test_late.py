@@ -10,8 +10,7 @@ import pytest_asyncio
 from psycopg import errors
 
 from storage.database import postgres
-from storage.store import open_store
-from tests.support.databases import postgres_url
+from tests.support.databases import open_bare_store, postgres_url
 from tests.support.storage.acting import SEATS, BallotIn, Cast, Do, act, ballot, cast, found_body, open_decision
 from tests.support.storage.raw import count, execute
 
@@ -26,7 +25,7 @@ def url():
 @pytest_asyncio.fixture
 async def stores(url):
     """Two programs on one database."""
-    both = [open_store(url) for _ in range(2)]
+    both = [open_bare_store(url) for _ in range(2)]
     for store in both:
         await store.start()
     await both[0].run(found_body, Do(act=act()))

@@ -11,8 +11,8 @@ from sqlalchemy import literal, select
 from storage.database import postgres
 from storage.database.failures import ForgetfulError, NotStoredError
 from storage.facts import Body
-from storage.store import open_store
 from tests.storage.database.helpers.postgres import KILL_OTHERS, url, voting
+from tests.support.databases import open_bare_store
 from tests.support.storage.acting import DECISION, BallotIn, Cast, Do, act, cast, found_body, open_decision
 from tests.support.storage.raw import count, execute
 from tests.support.waiting import TIMEOUT_SECONDS
@@ -25,10 +25,10 @@ pytestmark = pytest.mark.postgres
 async def test_the_program_runs_as_a_role_that_can_only_add_to_the_log(url):
     with psycopg.connect(url, autocommit=True) as owner, suppress(errors.DuplicateObject):
         owner.execute('CREATE ROLE "quorate app" LOGIN')
-    open_store(url).migrate("quorate app")
+    open_bare_store(url).migrate("quorate app")
     theirs = url.replace("postgres@", "quorate%20app@")
     assert theirs != url
-    store = open_store(theirs)
+    store = open_bare_store(theirs)
     await store.start()
     await store.run(found_body, Do(act=act()))
     await store.run(open_decision, Do(act=act()))
@@ -138,7 +138,7 @@ async def test_a_commit_that_the_server_turned_into_a_rollback_is_no_success(vot
 async def test_a_database_set_to_forget_is_overruled(url):
     name = execute(url, "SELECT current_database()")[0][0]
     execute(url, f'ALTER DATABASE "{name}" SET synchronous_commit = off')
-    store = open_store(url)
+    store = open_bare_store(url)
     await store.start()
     seen = []
     show = "SHOW synchronous_commit"
@@ -149,7 +149,7 @@ async def test_a_database_set_to_forget_is_overruled(url):
 
 async def test_a_server_that_does_not_sync_is_refused(url, monkeypatch):
     monkeypatch.setattr(postgres, "_FSYNC", select(literal("off")))
-    store = open_store(url)
+    store = open_bare_store(url)
     with pytest.raises(ForgetfulError, match="fsync"):
         await store.start()
     await store._engine.stop()

@@ -9,15 +9,14 @@ import pytest
 
 from storage.database import sqlite as sqlite_module
 from storage.database.failures import ForgetfulError, NotStoredError
-from storage.store import open_store
-from tests.support.databases import sqlite_url
+from tests.support.databases import open_bare_store, sqlite_url
 from tests.support.storage.acting import BallotIn, Cast, Do, act, cast, found_body, open_decision
 from tests.support.storage.raw import count, execute
 from tests.support.waiting import until
 
 
 async def test_work_that_breaks_the_connection_does_not_end_the_writer(tmp_path):
-    store = open_store(sqlite_url(tmp_path))
+    store = open_bare_store(sqlite_url(tmp_path))
     await store.start()
     with pytest.raises(NotStoredError):
         await store.run(lambda tx, _: tx._link.driver.close(), Do(act=act()))
@@ -28,7 +27,7 @@ async def test_work_that_breaks_the_connection_does_not_end_the_writer(tmp_path)
 
 async def test_nobody_of_a_batch_whose_commit_fails_is_told_of_success(tmp_path, monkeypatch):
     url = sqlite_url(tmp_path)
-    store = open_store(url)
+    store = open_bare_store(url)
     commits = []
     on_disk = store._engine._on_disk
 
@@ -55,7 +54,7 @@ async def test_nobody_of_a_batch_whose_commit_fails_is_told_of_success(tmp_path,
 
 async def test_a_locked_file_is_a_clear_answer_and_no_more(tmp_path, monkeypatch):
     url = sqlite_url(tmp_path)
-    store = open_store(url)
+    store = open_bare_store(url)
     await store.start()
     holder = sqlite3.connect(url.removeprefix("sqlite:///"), isolation_level=None)
     holder.execute("BEGIN EXCLUSIVE")
@@ -70,7 +69,7 @@ async def test_a_locked_file_is_a_clear_answer_and_no_more(tmp_path, monkeypatch
 
 async def test_a_full_disk_is_a_clear_answer_and_recovers(tmp_path):
     url = sqlite_url(tmp_path)
-    store = open_store(url)
+    store = open_bare_store(url)
     await store.start()
     await store.run(found_body, Do(act=act()))
     pages = []
@@ -102,7 +101,7 @@ async def test_the_clock_of_a_file_never_goes_back(tmp_path, monkeypatch):
     seen = []
     for hour in (12, 13, 11):
         times[0] = datetime(2026, 11, 22, hour, tzinfo=UTC)
-        store = open_store(url)
+        store = open_bare_store(url)
         await store.start()
         await store.run(lambda tx, _: seen.append(tx.now()), Do(act=act()))
         await store.stop()
@@ -118,7 +117,7 @@ async def test_the_journal_is_carried_over_between_the_commits(tmp_path, monkeyp
     def written():
         return Path(url.removeprefix("sqlite:///")).read_bytes()
 
-    store = open_store(url)
+    store = open_bare_store(url)
     await store.start()
     await store.run(found_body, Do(act=act()))
     before = written()
@@ -131,4 +130,4 @@ async def test_a_file_beside_which_no_journal_can_be_kept_is_refused(tmp_path):
     """As on a network drive: without shared memory SQLite quietly stays with its old journal."""
     path = sqlite_url(tmp_path, migrated=False).removeprefix("sqlite:///")
     with pytest.raises(ForgetfulError, match="network drive"):
-        await open_store(f"sqlite:///file:{path}?vfs=unix-none&uri=true").start()
+        await open_bare_store(f"sqlite:///file:{path}?vfs=unix-none&uri=true").start()

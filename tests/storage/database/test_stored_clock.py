@@ -4,8 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from storage.store import open_store
-from tests.support.databases import sqlite_url
+from tests.support.databases import open_bare_store, sqlite_url
 from tests.support.storage.acting import FAR, Do, act, found_body
 
 MOMENT = timedelta(milliseconds=1)
@@ -17,7 +16,7 @@ async def start(tmp_path):
     url, stores = sqlite_url(tmp_path), []
 
     async def start_store(now):
-        stores.append(open_store(url))
+        stores.append(open_bare_store(url))
         stop_clock(stores[-1], now)
         await stores[-1].start()
         return stores[-1]

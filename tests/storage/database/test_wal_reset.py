@@ -12,8 +12,7 @@ from sqlalchemy import event
 
 from storage.database import journal, sqlite_file
 from storage.database.connection import PURGE
-from storage.store import open_store
-from tests.support.databases import sqlite_url
+from tests.support.databases import open_bare_store, sqlite_url
 from tests.support.storage.acting import Do, act, found_body, open_decision
 from tests.support.waiting import until
 
@@ -29,7 +28,7 @@ except sqlite3.OperationalError as error:
 
 @pytest.fixture
 async def store(tmp_path):
-    store = open_store(sqlite_url(tmp_path))
+    store = open_bare_store(sqlite_url(tmp_path))
     await store.start()
     store._engine.database.dispose()  # A test can then watch every connection being opened.
     yield store
@@ -102,7 +101,7 @@ def test_no_connection_checkpoints_by_itself(tmp_path, read_only):
 async def test_closing_checkpoints_only_if_no_other_connection_is_open(store):
     await store.ping()
     before = stat(store).st_mtime_ns
-    command = open_store(f"sqlite:///{get_file(store)}")
+    command = open_bare_store(f"sqlite:///{get_file(store)}")
     await command.start()
     await command.run(found_body, Do(act=act()))
     await command.stop()

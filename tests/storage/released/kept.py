@@ -8,7 +8,7 @@ from pathlib import Path
 
 import psycopg
 
-from storage.store import open_store
+from bot.services.consequences import open_store
 from tests.support.databases import copy_of, postgres_url, run_folder
 
 HERE = Path(__file__).parent

@@ -12,6 +12,7 @@ from pathlib import Path
 from bot.cli.command import main
 from bot.rules.facts.record import Channel, Choice
 from bot.services.bodies.erasure import Erase, WordsErased, erase
+from bot.services.consequences import open_store
 from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
 from bot.services.record.restored import AcceptLoss, Freeze, LossAccepted, freeze
@@ -21,7 +22,6 @@ from bot.text import words
 from bot.views.bodies.erasing import instead
 from storage.facts import Act
 from storage.snapshot import open_snapshot
-from storage.store import open_store
 from tests.support.clock import read_now
 from tests.support.databases import postgres_url
 from tests.support.form_mode import choose_answers

@@ -17,16 +17,16 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel, Choice
 from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
 from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.services.consequences import open_store
 from bot.services.decisions.closing import CloseDecision, close_decision
 from bot.services.decisions.opening import Opened, open_decision
 from bot.services.decisions.proposal import OpenDecision
-from bot.services.decisions.status_changes import announce_changes
 from bot.services.read_models.register import BriefQuery, brief
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.terms.strict_yaml import read_yaml
 from storage import tables as t
 from storage.facts import Act, Meeting, Person, PersonKind
-from storage.store import Store, open_store
+from storage.store import Store
 from tests.support.deliveries import AT_DEADLINE, assume_delivered
 from tests.support.form_mode import build_command, choose_answers
 from tests.support.neighbour import NEIGHBOUR
@@ -107,7 +107,7 @@ class World:
 
     @classmethod
     async def start(cls, url: str) -> World:
-        store = open_store(url, follow=announce_changes)
+        store = open_store(url)
         world = cls(store)
         store._clock = lambda _link: world.now  # tests control the clock
         await store.start()

@@ -3,8 +3,7 @@ from __future__ import annotations
 import pytest
 import pytest_asyncio
 
-from storage.store import open_store
-from tests.support.databases import postgres_url
+from tests.support.databases import open_bare_store, postgres_url
 from tests.support.storage.acting import Do, act, found_body, open_decision
 
 KILL_OTHERS = (
@@ -20,7 +19,7 @@ def url():
 
 @pytest_asyncio.fixture
 async def voting(url):
-    store = open_store(url)
+    store = open_bare_store(url)
     await store.start()
     await store.run(found_body, Do(act=act()))
     await store.run(open_decision, Do(act=act()))
