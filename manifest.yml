@@ -1,4 +1,4 @@
-# The Slack app manifest. `quorate manifest` prints it from the identical copy in the package, bot/cli/manifest.yml.
+# The Slack app manifest. `quorate manifest` prints it from the identical copy in the package, bot/runtime/manifest.yml.
 # Tests check that the two files match, and that the events and scopes are exactly those that the code uses.
 _metadata:
   major_version: 1

@@ -6,13 +6,12 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
 
-from bot.cases.run import Verdict, check
-from bot.environment import SettingsError
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
 from bot.rules.terms.parts import Terms
-from bot.settings import read_settings
+from bot.runtime.settings import SettingsError, read_settings
+from bot.terms.cases.run import Verdict, check
 from bot.terms.reading import load_terms
 from bot.terms.strict_yaml import ReadingError
 
@@ -49,7 +48,7 @@ async def run_app() -> AsyncIterator[str]:
     """
     settings = read_settings()
     from bot.app import Quorate  # noqa: PLC0415 - the rest of the API needs neither Slack nor a database
-    from bot.logs import protect_logs  # noqa: PLC0415
+    from bot.runtime.logs import protect_logs  # noqa: PLC0415
 
     protect_logs(settings.quorate_log)
     app = Quorate(settings)

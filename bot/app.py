@@ -18,25 +18,24 @@ from aiohttp import web
 from slack_bolt.async_app import AsyncApp, AsyncBoltRequest
 from slack_bolt.response import BoltResponse
 
-from bot.clock import Clock
 from bot.delivery.mail_server import MailServer
 from bot.delivery.outbox import Delivery
 from bot.delivery.slack_client import CountingClient
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.listeners import create_bolt_app
-from bot.jobs import JobContext, sweep
-from bot.portal.routes import PortalRoutes
-from bot.proxies import open_session
-from bot.scheduler import Scheduler, list_jobs
+from bot.jobs.periodic import JobContext, sweep
+from bot.jobs.scheduler import Scheduler, list_jobs
+from bot.runtime.clock import Clock
+from bot.runtime.http_proxy import open_session
+from bot.runtime.settings import Settings
 from bot.services.consequences import open_store
-from bot.settings import Settings
-from bot.slack_connection import Connection, connect
 from bot.text import words
 from bot.upgrades.runner import upgrade_data
-from bot.web.calendar_feeds import FeedRoutes
-from bot.web.file_downloads import FileRoutes
 from bot.web.metrics import Metrics, build_metrics_app
+from bot.web.portal.routes import PortalRoutes
+from bot.web.secret_links import FeedRoutes, FileRoutes
 from bot.web.server import Health, listen, log_incidents
+from bot.web.slack_connection import Connection, connect
 from bot.web.slack_http import MAX_BYTES, SlackRoutes
 from bot.web.slack_socket import SocketConnection
 from storage.database.failures import NotStoredError, SchemaError

@@ -9,29 +9,39 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from bot.services.bodies.known_people import LanguageQuery, language_of
 from bot.services.bodies.languages import ChannelLanguageQuery, channel_language
-from bot.services.common.batch_reads import read_meeting
-from bot.services.common.interest_receipts import is_members_receipt
-from bot.services.common.write_ups import RECEIPT
-from bot.services.people import proxy_vote_receipts
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.people.seated import Seated, SeatedQuery, seated
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
-from bot.services.read_models.decision import DecisionBrief
-from bot.services.read_models.meeting import MeetingBrief, meeting_brief
-from bot.services.read_models.meeting_reminder import read_meeting_reminder
-from bot.services.read_models.own_proxy_votes import LodgedVotesQuery, read_lodged_votes
-from bot.services.read_models.ratification_prompt import PromptQuery, read_prompt
-from bot.services.read_models.register import BriefQuery, brief
-from bot.services.read_models.ruling_request import ItemRequest, RequestQuery, read_ruling_request
-from bot.services.read_models.stored_words import CurrentData, StoredWordsQuery, has_stored_words, read_current_data
-from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
-from bot.services.read_models.write_up_request import read_write_up_request
-from bot.services.record.confirmation_requests import WRITE_UP_REQUEST
+from bot.services.bodies.profiles import LanguageQuery, language_of
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.briefs.meeting import MeetingBrief, meeting_brief
+from bot.services.briefs.messages import (
+    CurrentData,
+    ItemRequest,
+    LodgedVotesQuery,
+    PromptQuery,
+    ReceiptQuery,
+    RequestQuery,
+    StoredWordsQuery,
+    has_stored_words,
+    read_current_data,
+    read_lodged_votes,
+    read_meeting_reminder,
+    read_prompt,
+    read_receipt,
+    read_ruling_request,
+    read_write_up_request,
+)
+from bot.services.briefs.register import BriefQuery, brief
+from bot.services.participants.batch_reads import read_meeting
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.participants.viewers import Seated, SeatedQuery, seated
 from bot.services.reminders.digests import DigestBrief, digest, digest_query
-from bot.services.reminders.live_requests import LiveRequestQuery, list_asked_elsewhere, may_repeat_request
-from bot.services.restore.gate import GateQuery, pass_gate
+from bot.services.reminders.repeated_requests import LiveRequestQuery, list_asked_elsewhere, may_repeat_request
+from bot.services.restore.holds import GateQuery, pass_gate
+from bot.services.results.write_ups import RECEIPT
+from bot.services.shared_writes import proxy_messages
+from bot.services.shared_writes.confirmations import WRITE_UP_REQUEST
+from bot.services.shared_writes.messages import is_members_receipt
 from storage.facts import Act
 from storage.facts.acts import Redraw
 from storage.message_kinds import get_kind, has_trait
@@ -182,7 +192,7 @@ def _ask_about_meeting(parcel: OutboxMessage, *, owed: bool = True) -> tuple[_Me
     act, owed = _act_as_recipient(parcel), owed and _is_owed(parcel)
     if parcel.kind == RECEIPT:
         return read_receipt, _ask_about_receipt(act, parcel, owed=owed)
-    if parcel.kind == proxy_vote_receipts.RECEIPT:
+    if parcel.kind == proxy_messages.RECEIPT:
         return read_lodged_votes, _ask_about_proxy(act, parcel, owed=owed)
     if has_trait(parcel.kind, Load.CORRECTIONS):
         return read_correcting, _ask_about_corrections(act, parcel, act.person, owed=owed)

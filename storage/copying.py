@@ -23,8 +23,8 @@ from storage.database.connection import DbConnection
 from storage.database.schema import refuse_newer, require_current
 from storage.database.server_connection import APPLICATION_NAME, open_database
 from storage.facts import Act
+from storage.facts.base import METADATA
 from storage.migrations import migrate_uncommitted
-from storage.tables import METADATA
 from storage.transaction import Transaction
 
 R = TypeVar("R")

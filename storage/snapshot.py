@@ -10,7 +10,7 @@ from typing import Any
 
 from sqlalchemy import Connection, StaticPool, Text, create_engine, inspect, make_url, select, text, type_coerce
 
-from storage.tables import METADATA
+from storage.facts.base import METADATA
 
 Row = dict[str, Any]
 _OTHER_SESSIONS = text(

@@ -5,9 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 from textwrap import fill
 
-from bot.services.common.permissions import PERMISSIONS
-from bot.services.common.roles import Role
-from bot.services.common.visibility import VISIBILITY
+from bot.services.checks.permissions import PERMISSIONS, Role
+from bot.services.checks.visibility import VISIBILITY
 from storage.message_kinds import TABLE as TOLD
 from storage.message_traits import Weight
 from tests.support.permission_words import ACTS, ROLES, STAGES

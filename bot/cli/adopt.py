@@ -1,34 +1,81 @@
-"""`quorate adopt`: set up committees, with their terms and members, from a YAML file."""
+"""`quorate adopt`: set up committees, with their terms, members and earlier records, from a YAML file."""
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from pathlib import Path
 from typing import TextIO
 
 from pydantic import ValidationError
 
-from bot.cli.adopt_checks import EXAMPLE, TEAM, problems_in
-from bot.cli.adopt_earlier import Previewer
-from bot.cli.adopt_form import BodiesFile, BodyEntry
-from bot.cli.adopting import adopt, read_bodies
+from bot.adoption import (
+    EXAMPLE,
+    TEAM,
+    BodiesFile,
+    BodyEntry,
+    Previewer,
+    adopt,
+    find_body_order,
+    problems_in,
+    read_bodies,
+)
 from bot.cli.database import COULD_NOT, open_existing_store
-from bot.cli.empty_workbook import write_workbooks
+from bot.cli.options import stage_files
+from bot.documents.writers.workbook import write
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.problems import problems_of
+from bot.rules.parsing.money import STERLING, list_currencies
+from bot.runtime.clock import Clock
 from bot.services.bodies.adoption import EARLIER, Adopted
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.imports.rosters import NAMES_NOBODY, Roster
-from bot.services.people.by_email import list_invitees
+from bot.services.participants.contacts import list_invitees
+from bot.terms.reading import read_terms_data
 from bot.terms.strict_yaml import Document, ReadingError, read_file, read_yaml
 from bot.text import plainly, words
-from bot.views.bodies.earlier import doubts, taken
-from bot.views.bodies.listed import describe_no_members, describe_unused
+from bot.views.bodies.member_lists import describe_no_members, describe_unused
+from bot.views.bodies.record_imports import doubts, taken
 from bot.views.bodies.setup import describe_invitees
+from bot.views.papers.workbooks import empty_workbook, name_currency
+
+LANGUAGES = {"cy": ("cy",), "both": ("cy", "en")}
 
 ALL = 10_000
+
+
+def write_workbooks(bodies: Iterable[BodyEntry], beside: Path, out: TextIO, err: TextIO) -> int:
+    """Create each committee's empty workbook in its language, keeping any file that already exists.
+
+    Return 0, or 2 if no committee names a workbook.
+    """
+    named = [entry for entry in bodies if entry.earlier]
+    for body in named:
+        path = beside / str(body.earlier)
+        if path.exists():
+            print(words().say("adopt-there", key=str(path)), file=out)
+            continue
+        currency = _read_currency(body, beside)
+        languages = [words(language).in_currency(currency) for language in LANGUAGES.get(body.language, ("en",))]
+        book = name_currency(
+            empty_workbook(body.name, languages, Clock().now(), find_body_order(body, beside)), currency
+        )
+        with stage_files(path.parent) as staging:
+            (staging / path.name).write_bytes(write(book))
+        print(words().say("adopt-workbook", file=str(path)), file=out)
+    if not named:
+        print(words().say("adopt-workbook-unnamed"), file=err)
+    return 0 if named else COULD_NOT
+
+
+def _read_currency(body: BodyEntry, beside: Path) -> str:
+    """The terms may not have been written yet. If they turn out to have another currency, the import notices."""
+    try:
+        currency = read_terms_data(body.terms, relative_to=beside).get("currency")
+    except ReadingError:
+        return STERLING
+    return currency if isinstance(currency, str) and currency in list_currencies() else STERLING
 
 
 def _read_file(path: Path, *, look: bool = True) -> tuple[Document, tuple[BodyEntry, ...]]:

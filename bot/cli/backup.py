@@ -15,8 +15,8 @@ from sqlalchemy import make_url
 from sqlalchemy.exc import SQLAlchemyError
 
 from bot.cli.options import CommandError, prints_command_errors
-from bot.clock import Clock
-from bot.delivery.trouble import in_plain_words
+from bot.delivery.slack_client import in_plain_words
+from bot.runtime.clock import Clock
 from storage.database.dumping import dump
 from storage.database.failures import DumpError, ForgetfulError
 from storage.database.last_backup import record_backup

@@ -14,7 +14,7 @@ from sqlalchemy import make_url
 from bot.cli.database import require_database
 from bot.cli.options import CommandError, prints_command_errors
 from bot.cli.records import print_reports
-from bot.services.read_models.explanation import VerifyQuery, VerifyReport, verify
+from bot.services.briefs.explanation import VerifyQuery, VerifyReport, verify
 from bot.text import words
 from storage.copying import CopyError, DatabaseCopy, open_copy
 from storage.facts import Act

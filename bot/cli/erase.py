@@ -10,12 +10,11 @@ from threading import current_thread, main_thread
 from typing import TYPE_CHECKING, TextIO
 
 from bot.cli.database import find_body, run_with_store
-from bot.services.bodies.erasure import Erase, WordsErased, erase, preview_erasure
-from bot.services.bodies.erasure_preview import ErasurePreview
-from bot.services.common.local_time import LocalTimeQuery, read_local_time
+from bot.services.bodies.erasure import Erase, ErasurePreview, WordsErased, erase, preview_erasure
+from bot.services.checks.fields import LocalTimeQuery, read_local_time
 from bot.text import words as words_of
 from bot.upgrades.runner import upgrade_data
-from bot.views.bodies.erasing import describe_place, describe_preview, describe_remains, instead
+from bot.views.bodies.erasure import describe_place, describe_preview, describe_remains, instead
 from storage.facts import Act
 
 if TYPE_CHECKING:

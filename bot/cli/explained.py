@@ -7,12 +7,6 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, TextIO
 
-from bot.cases.act_form import ActCase
-from bot.cases.acts import act
-from bot.cases.form import Case, DecisionCase, MeetingCase, NoticeCase, YearCase
-from bot.cases.outcomes import local, outcome_of, record_of
-from bot.cases.reading import read_case_file
-from bot.cases.run import AGREED, DISAGREED, UNREADABLE, Verdict, check
 from bot.rules.calendar import duties
 from bot.rules.calendar.consent import apply_consent
 from bot.rules.calendar.duties import Due
@@ -22,14 +16,17 @@ from bot.rules.facts.findings import Finding, Outcome
 from bot.rules.facts.problems import near
 from bot.rules.facts.record import Channel, Choice, Record
 from bot.rules.terms.parts import Terms
-from bot.terms.bank_holidays import bank_holidays
+from bot.terms.cases.answers import act, local, outcome_of, record_of
+from bot.terms.cases.form import ActCase, Case, DecisionCase, MeetingCase, NoticeCase, YearCase
+from bot.terms.cases.run import AGREED, DISAGREED, UNREADABLE, Verdict, check, read_case_file
+from bot.terms.countries import bank_holidays
 from bot.terms.strict_yaml import ReadingError
 from bot.text import Words, words
-from bot.text.clean import cut
+from bot.text.catalogue import choose_urgent_key
+from bot.text.marks import cut
 from bot.text.naming import body_words, numbered_title_of
-from bot.text.urgent import choose_urgent_key
 from bot.views.decisions.result import told_once
-from bot.views.decisions.ties import explain_tie, word_tie_reason
+from bot.views.decisions.tallies import explain_tie, word_tie_reason
 
 MAX_VALUE_LENGTH = 900
 """The maximum length of an expected or actual value when it is quoted in a sentence."""

@@ -8,12 +8,12 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, TextIO
 
-from bot.cases.form import Case
-from bot.cases.reading import read_case_file
 from bot.rules.facts.problems import Problem
 from bot.rules.lint.remarks import Grade, Remark, remark
 from bot.rules.lint.run import lint
 from bot.rules.terms.parts import Terms
+from bot.terms.cases.form import Case
+from bot.terms.cases.run import read_case_file
 from bot.terms.reading import MODELS, calendar_problem, read_terms_document, terms_of
 from bot.terms.strict_yaml import Document, ReadingError, read_file, read_yaml
 from bot.text import Words, words

@@ -8,14 +8,13 @@ from pathlib import Path
 from typing import TextIO, TypeVar
 
 from bot.cli.database import find_bodies, find_body, open_existing_store, require_one_team, run_with_store
-from bot.cli.options import CommandError, prints_command_errors
-from bot.cli.output import stage_files
+from bot.cli.options import CommandError, prints_command_errors, stage_files
 from bot.evidence import bundle
 from bot.evidence.bundle import Export
-from bot.services.read_models import explanation as explaining
-from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, VerifyReport
+from bot.services.briefs import explanation as explaining
+from bot.services.briefs.explanation import ExplainQuery, VerifyQuery, VerifyReport
 from bot.text import words
-from bot.views.decisions.plain import explanation_lines
+from bot.views.decisions.result import explanation_lines
 from storage.facts import Act
 from storage.store import Command, Store
 from storage.transaction import Transaction

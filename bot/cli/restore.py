@@ -1,16 +1,17 @@
-"""`quorate restore`: put a backup into use, keep protections in force, hold committees and tell people what was lost.
-
-The work is done on a copy of the backup, which then takes the database's name in one step. The old database is kept
-under another name. If `pg_restore` was run by hand, the rest is one transaction on the database that it loaded.
-"""
+"""`quorate restore`: put a backup into use, keep protections in force, hold committees and say what was lost."""
 
 from __future__ import annotations
 
 import asyncio
+import fcntl
+import os
+import shutil
 import sqlite3
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, closing, contextmanager, suppress
+from datetime import UTC
 from functools import partial
+from itertools import count
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, TextIO
@@ -21,24 +22,203 @@ from sqlalchemy.exc import SQLAlchemyError
 from bot.cli.backup import DamagedError, copy_whole, sqlite_file
 from bot.cli.database import COULD_NOT
 from bot.cli.options import CommandError
-from bot.cli.restore_files import (
-    check_backup,
-    is_intact,
-    list_kept_files,
-    lock_database,
-    merge_journal,
-    swap,
-)
-from bot.cli.restore_report import describe_outcome
-from bot.clock import Clock
-from bot.delivery.trouble import in_plain_words, is_disk_full
+from bot.delivery.slack_client import in_plain_words, is_disk_full
+from bot.runtime.clock import Clock
+from bot.services.bodies.erasure import WordsErased
 from bot.services.consequences import open_store
 from bot.services.restore.comparison import has_gaps, is_older_copy, plan_from_earlier, plan_restore
+from bot.services.restore.holds import Held, LostBody
+from bot.text import plainly, words
 from bot.upgrades.runner import upgrade_data
+from bot.views.bodies.restore import describe_change
 from storage.database.dumping import is_dump, load
 from storage.database.failures import DumpError, InUseError
 from storage.database.replacing import stage_replacement
-from storage.snapshot import Snapshot, open_snapshot, read_sqlite
+from storage.database.schema import refuse_newer
+from storage.snapshot import Snapshot, connect_read_only, open_snapshot, read_sqlite
+
+JOURNAL_SUFFIXES = ("-wal", "-shm", "-journal")
+SPARE_BYTES = 2_000_000
+_LOCK_SECONDS = 0.5
+
+_UNKNOWN = (
+    "WARNING: the old database is missing, damaged or incomplete, so Quorate cannot tell everything that was lost.",
+    "Erasures, stopped calendar links, withheld interests and confidential markings since the backup may be undone.",
+    "Repeat any erasure before you start Quorate, and do not run quorate publish until the officers have checked.",
+    "References skip ahead, so that none is used twice. Committees set up since the backup must be set up again.",
+)
+
+
+def check_backup(backup: Path, target: Path) -> None:
+    """Raise unless the file is a Quorate database that this version can use, and there is room to restore it."""
+    if not backup.is_file():
+        raise CommandError(f"there is no file {backup}")
+    if not target.parent.is_dir():
+        raise CommandError(f"there is no folder {target.parent}")
+    if target.exists() and (not target.is_file() or backup.samefile(target)):
+        raise CommandError(f"{target} must be a database file, and not the backup itself")
+    try:
+        with closing(connect_read_only(backup)) as connection:
+            connection.execute("SELECT uuid FROM instance").fetchall()
+            revisions = [revision for (revision,) in connection.execute("SELECT version_num FROM alembic_version")]
+    except sqlite3.Error as error:
+        if getattr(error, "sqlite_errorname", "").startswith(("SQLITE_FULL", "SQLITE_IOERR")):
+            raise  # The disk is at fault, not the backup.
+        raise CommandError(f"{backup} is damaged, or is not a Quorate backup ({error})") from error
+    refuse_newer(revisions)
+    # An upgrade can put a second copy of the data in the journal.
+    needed, free = 2 * backup.stat().st_size + SPARE_BYTES, shutil.disk_usage(target.parent).free
+    if free < needed:
+        raise CommandError(f"{target.parent} needs {needed / 1e6:.1f} MB free, and has {free / 1e6:.1f} MB")
+
+
+@contextmanager
+def lock_database(file: Path) -> Iterator[sqlite3.Connection | None]:
+    """Keep other programs out of a database, and yield the connection, or None if it is missing or unreadable.
+
+    Raises InUseError if a program has it open.
+    """
+    with ExitStack() as stack:
+        connection = None
+        if file.exists() and file.stat().st_size:  # SQLite would delete the journal of an empty file.
+            try:
+                connection = stack.enter_context(closing(sqlite3.connect(file, timeout=_LOCK_SECONDS)))
+                connection.executescript("PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; COMMIT")
+            except sqlite3.Error as error:
+                if error.sqlite_errorname.startswith("SQLITE_BUSY"):
+                    raise InUseError from error
+                if not error.sqlite_errorname.startswith(("SQLITE_NOTADB", "SQLITE_CORRUPT", "SQLITE_IOERR")):
+                    raise
+                stack.close()
+                connection = None
+        if connection is None:
+            _refuse_if_locked(file)
+        yield connection
+
+
+def _refuse_if_locked(file: Path) -> None:
+    """Raise InUseError if a program holds a lock. It keeps its locks even after its database is deleted."""
+    for path in (file, _add_suffix(file, "-shm")):
+        with suppress(FileNotFoundError), path.open("r+b") as handle:
+            try:
+                fcntl.lockf(handle, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            except (BlockingIOError, PermissionError) as error:
+                raise InUseError from error
+
+
+def is_intact(connection: sqlite3.Connection) -> bool:
+    try:
+        return bool(connection.execute("PRAGMA integrity_check(1)").fetchone() == ("ok",))
+    except sqlite3.Error:
+        return False
+
+
+def merge_journal(connection: sqlite3.Connection, file: Path) -> None:
+    """Move everything into the database file itself, so that it is complete without the files beside it."""
+    if connection.execute("PRAGMA journal_mode = DELETE").fetchone() != ("delete",):
+        raise InUseError
+    for suffix in JOURNAL_SUFFIXES:  # An exclusive connection leaves empty ones until it closes.
+        _add_suffix(file, suffix).unlink(missing_ok=True)
+
+
+def swap(staged: Path, target: Path) -> list[Path]:
+    """Put `staged` in place of `target`, and return the files that were set aside. A failure undoes every step.
+
+    The old journal must go first, because SQLite would replay it into the new database.
+    """
+    kept, set_aside = _choose_kept_name(target), []
+    _copy_owner(target, staged)
+    with staged.open("rb") as handle:
+        os.fsync(handle.fileno())
+    with ExitStack() as undo:
+        for suffix in (*JOURNAL_SUFFIXES, ""):
+            old, new = _add_suffix(target, suffix), _add_suffix(kept, suffix)
+            if not old.exists():
+                continue
+            # A second link keeps the old database in place until one atomic rename replaces it.
+            if not suffix and _try_link(old, new):
+                undo.callback(new.unlink)
+            else:
+                old.replace(new)
+                undo.callback(new.replace, old)
+            set_aside.append(new)
+        staged.replace(target)
+        undo.pop_all()
+    with suppress(OSError):  # Not every file system can sync a folder.
+        folder = os.open(target.parent, os.O_RDONLY)
+        try:
+            os.fsync(folder)
+        finally:
+            os.close(folder)
+    return set_aside[::-1]
+
+
+def _try_link(file: Path, link: Path) -> bool:
+    try:
+        link.hardlink_to(file)
+    except OSError:
+        return False
+    return True
+
+
+def _add_suffix(file: Path, suffix: str) -> Path:
+    return file.with_name(file.name + suffix)
+
+
+def list_kept_files(target: Path) -> list[Path]:
+    """Return the databases that earlier restores set aside."""
+    files = (path for path in target.parent.iterdir() if path.name.startswith(f"{target.name}.before-"))
+    return sorted(path for path in files if path.is_file() and not path.name.endswith(JOURNAL_SUFFIXES))
+
+
+def _choose_kept_name(target: Path) -> Path:
+    name = f"{target.name}.before-{Clock().now().astimezone(UTC):%Y%m%dT%H%M%SZ}"
+    paths = (target.with_name(f"{name}-{number}" if number else name) for number in count())
+    return next(path for path in paths if not any(_add_suffix(path, end).exists() for end in ("", *JOURNAL_SUFFIXES)))
+
+
+def _copy_owner(target: Path, staged: Path) -> None:
+    """When run as root, give the staged file to the owner of the old database or, failing that, of its folder."""
+    if os.geteuid() == 0:
+        owner = (target if target.exists() else target.parent).stat()
+        os.chown(staged, owner.st_uid, owner.st_gid)
+
+
+def describe_outcome(results: Sequence[object]) -> list[str]:
+    """Summarise the results of the steps of a restore."""
+    held = [result for result in results if isinstance(result, Held)]
+    lines = [line for body in held for line in _describe_hold(body)]
+    lines += [
+        f"WARNING: {result.name} ({result.act.team}) is not in the backup, and must be set up again"
+        for result in results
+        if isinstance(result, LostBody)
+    ]
+    if erasures := sum(isinstance(result, WordsErased) for result in results):
+        lines.append(f"Erasures repeated: {erasures}")
+    if protections := sum(result for result in results if isinstance(result, int)):
+        lines.append(f"Stopped calendar links, withheld interests and other protections kept in force: {protections}")
+    if not all(body.is_complete for body in held):
+        lines += _UNKNOWN
+    return lines
+
+
+def _describe_hold(body: Held) -> list[str]:
+    lines = [f"{body.name} ({body.team}) is on hold until an officer confirms in Slack that later changes are missing"]
+    if body.votes:
+        lines.append(f"  Votes lost: {body.votes}")
+    if body.decisions:
+        lines.append(
+            f"  Decisions, results or changes to them lost: {', '.join(entry['ref'] for entry in body.decisions)}"
+        )
+    lines += [f"  WARNING: {words().say('restore-redo-item', what=what)}" for what in body.to_redo if what != "unknown"]
+    changes = (describe_change(change, change["name"] or change["person"], words()) for change in body.membership)
+    return lines + [f"    {plainly(change)}" for change in changes]
+
+
+# `quorate restore`: put a backup into use, keep protections in force, hold committees and tell people what was lost.
+# The work is done on a copy of the backup, which then takes the database's name in one step. The old database is kept
+# under another name. If `pg_restore` was run by hand, the rest is one transaction on the database that it loaded.
+
 
 if TYPE_CHECKING:
     from bot.services.restore.comparison import Step

@@ -10,9 +10,9 @@ import importlib
 import shutil
 import sys
 
-from bot.cli.demo_database import EmptyDatabase, prepare_empty_database
-from bot.settings import read_settings
-from bot.shutdown import ShutdownSignal
+from bot.demo.database import EmptyDatabase, prepare_empty_database
+from bot.runtime.settings import read_settings
+from bot.runtime.shutdown import ShutdownSignal
 
 
 def run_bot(_given: argparse.Namespace) -> int:
@@ -20,7 +20,7 @@ def run_bot(_given: argparse.Namespace) -> int:
     settings = read_settings()
     gc.disable()
     from bot.app import Quorate  # noqa: PLC0415  report bad settings before the slow imports
-    from bot.logs import set_up_logs  # noqa: PLC0415
+    from bot.runtime.logs import set_up_logs  # noqa: PLC0415
 
     set_up_logs(settings.quorate_log)
 
@@ -44,7 +44,7 @@ def run_demo(given: argparse.Namespace, *, database: str) -> int:
     async def run() -> None:
         shutdown = ShutdownSignal()
         with contextlib.nullcontext(database) if database else prepare_empty_database() as source:
-            importlib.import_module("bot.cli.demo")
+            importlib.import_module("bot.demo.app")
             gc.freeze()  # Otherwise the collection in `tune_python` would scan every module.
             while not shutdown.to_end:
                 await _run_one_demo(given, source, shutdown)
@@ -56,7 +56,7 @@ def run_demo(given: argparse.Namespace, *, database: str) -> int:
 
 async def _run_one_demo(args: argparse.Namespace, source: str | EmptyDatabase, shutdown: ShutdownSignal) -> None:
     """Run until shutdown or a restart from the page. A named database cannot be reset, so it offers no restart."""
-    from bot.cli.demo import Demo  # noqa: PLC0415
+    from bot.demo.app import Demo  # noqa: PLC0415
 
     restart = asyncio.Event()
     async with contextlib.AsyncExitStack() as stack:

@@ -4,20 +4,25 @@ from __future__ import annotations
 
 import asyncio
 import hashlib
+from collections.abc import Callable, Collection
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, cast
 
-from bot.page_links import can_serve_pages, get_home_path
-from bot.papers import Paper
-from bot.papers.kept import alike, packed, unpacked
+from bot.documents.model import Paper
+from bot.documents.model.kept import alike, packed, unpacked
+from bot.documents.writers import ending, written
+from bot.documents.writers.uploads import UnfitPaperError, check_paper, join_pdfs
 from bot.rules.facts.findings import Finding
-from bot.services.agenda.pack_contents import NotePackGaps, note_pack_gaps
-from bot.services.common.files import ORIGINAL
-from bot.services.common.visibility import Readers
-from bot.services.read_models.documents import Document
-from bot.services.read_models.issuing import (
+from bot.services.agenda.papers import NotePackGaps, note_pack_gaps
+from bot.services.briefs.documents import Document
+from bot.services.briefs.editions import NoticeBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.briefs.papers import ReportBrief, UploadQuery, upload_data
+from bot.services.briefs.stored_minutes import ALTERED, FileBrief, FileQuery, read_file_data
+from bot.services.checks.visibility import Readers
+from bot.services.documents.downloads import (
     HoldQuery,
     IssuedQuery,
     IssueFile,
@@ -25,26 +30,18 @@ from bot.services.read_models.issuing import (
     issued_before,
     require_no_hold,
 )
-from bot.services.read_models.letterheads import LetterheadQuery, letterhead_file
-from bot.services.read_models.meeting import MeetingBrief
-from bot.services.read_models.minutes_file import FileBrief, FileQuery, read_file_data
-from bot.services.read_models.outside import NoticeBrief
-from bot.services.read_models.report import ReportBrief
-from bot.services.read_models.stored_minutes import ALTERED
-from bot.services.read_models.uploads import UploadQuery, upload_data
-from bot.services.registers.asked import Asked
+from bot.services.documents.letterheads import LetterheadQuery, letterhead_file
 from bot.services.registers.financial_log import FinancialLog
+from bot.services.registers.scope import Asked
+from bot.services.shared_writes.files import ORIGINAL
 from bot.text import words
-from bot.views.papers.documents import DOCUMENTS, drawn, file_name
-from bot.writers import ending, written
-from bot.writers.uploads import UnfitPaperError, check_paper, join_pdfs
+from bot.views.components.page_links import can_serve_pages, get_home_path
+from bot.views.papers.downloads import DOCUMENTS, drawn, file_name
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection
-
-    from bot.papers import Book
-    from bot.services.read_models.documents import DocumentBrief
-    from bot.writers import Form
+    from bot.documents.model import Book
+    from bot.documents.writers import Form
+    from bot.services.briefs.documents import DocumentBrief
     from storage.facts import Act
     from storage.store import Store
 
@@ -218,7 +215,7 @@ def _write_file(
     data = written(document, cast("Form", form), letterhead)
     file = MadeFile(name=name, form=form, language=language, document=document, data=data)
     if form == "pdf" and isinstance(document, Paper):
-        from bot.writers.pdf import has_missing_letters  # noqa: PLC0415  typst is slow to load
+        from bot.documents.writers.pdf import has_missing_letters  # noqa: PLC0415  typst is slow to load
 
         return replace(file, has_missing_letters=has_missing_letters(document))
     return file

@@ -13,55 +13,63 @@ import structlog
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.clock import Clock
-from bot.delivery.audiences import Audiences
-from bot.delivery.card_links import CardLinks
-from bot.delivery.edit_priority import add_hidden_parts, choose_priority, has_same_content, may_show_confidential
-from bot.delivery.gate import Gate
-from bot.delivery.guests import GUEST_KINDS, invite_or_remove_guest
-from bot.delivery.mailing import Mail
-from bot.delivery.member_mail import EMAILED_AFTER_CHANGE, MemberMail, is_first_send
-from bot.delivery.rate_limit import (
+from bot.delivery.mailing import EMAILED_AFTER_CHANGE, MailDelivery, MemberMail, is_first_send
+from bot.delivery.rate_limits import (
     CARD_SECONDS,
     MAX_IN_FLIGHT,
     MAX_MEETING_REDRAWS_IN_FLIGHT,
     MAX_REDRAWS_IN_FLIGHT,
     PRIORITY_SECONDS,
     EditLimit,
+    Gate,
     Priority,
     RateLimiter,
+    add_hidden_parts,
+    choose_priority,
+    has_same_content,
+    may_show_confidential,
 )
-from bot.delivery.recalling import recall_files
 from bot.delivery.retries import RetryPolicy
-from bot.delivery.sending import Lease, Sender, TooLateError, hash_message
-from bot.delivery.slack_answers import is_edit_rate_limited, is_rate_limited, is_retryable, seconds_to_wait
+from bot.delivery.sending import (
+    GUEST_KINDS,
+    Audiences,
+    CardLinks,
+    Lease,
+    Sender,
+    TooLateError,
+    hash_message,
+    invite_or_remove_guest,
+    recall_files,
+)
+from bot.delivery.slack_client import is_edit_rate_limited, is_rate_limited, is_retryable, seconds_to_wait
 from bot.delivery.uploading import SEEN_SECONDS, NotDrawnError, SeenLaterError, Uploads
 from bot.message_loading import SharedRead, has_subject, load_message_data, share_reads
-from bot.services.bodies.audience import Audience
-from bot.services.common.files import FILE, RECALL
+from bot.runtime.clock import Clock
+from bot.runtime.tenant import TEAM
+from bot.services.bodies.languages import Audience
 from bot.services.minutes.copies import LETTER
-from bot.services.reminders.calendar_invitations import EMAILED
+from bot.services.reminders.calendars import EMAILED
 from bot.services.reminders.digests import CarryOver, DigestBrief, carry_over, digest_query
 from bot.services.reminders.emails import TO_OLD_ADDRESS
-from bot.services.reminders.late_reminders import ReminderQuery, needs_plan, plan_reminder
-from bot.services.reminders.live_requests import find_proxy_request
-from bot.services.reminders.notices import Way, WayQuery, put_off, way_of
-from bot.services.reminders.own_messages import (
+from bot.services.reminders.message_reasons import occasion
+from bot.services.reminders.preferences import Way, WayQuery, put_off, way_of
+from bot.services.reminders.reminders import ReminderQuery, needs_plan, plan_reminder
+from bot.services.reminders.repeated_requests import (
     RepeatQuery,
     find_message_to_replace,
+    find_proxy_request,
     is_new_receipt,
     is_scheduled_reminder,
     repeats_request,
 )
-from bot.services.reminders.reasons import occasion
-from bot.services.restore.gate import GateQuery, pass_gate
-from bot.tenant import TEAM
+from bot.services.restore.holds import GateQuery, pass_gate
+from bot.services.shared_writes.files import FILE, RECALL
 from bot.text import tongues
-from bot.views.bodies.erasing import render_cleared
+from bot.views.bodies.erasure import render_cleared
 from bot.views.components.blocks import Message
 from bot.views.confidential_messages import render_finished, render_to_keep
-from bot.views.decisions.withheld import render_withheld
-from bot.views.duties.digest import list_offered_tasks
+from bot.views.decisions.layout import render_withheld
+from bot.views.duties.digests import list_offered_tasks
 from bot.views.messages import render
 from bot.views.notifications import finish_message
 from storage.facts import Act, OutboxMessage
@@ -108,7 +116,7 @@ class Delivery:
     """
     gate: Gate = field(default_factory=Gate)
     uploads: Uploads = field(init=False)
-    mail: Mail = field(init=False)
+    mail: MailDelivery = field(init=False)
     card_links: CardLinks = field(init=False)
     _member_mail: MemberMail = field(init=False)
     _email_turn: asyncio.Lock = field(default_factory=asyncio.Lock, init=False)
@@ -137,7 +145,7 @@ class Delivery:
         self._sender = Sender(self.client, self.history, self.store.linked_accounts.get_cached)
         self.uploads = Uploads(self.store, self._sender)
         self.card_links = CardLinks(self.store, self.client, self._last)
-        self.mail = Mail(self.store, self.clock)
+        self.mail = MailDelivery(self.store, self.clock)
         self._member_mail = MemberMail(self.store, self.clock)
         self._retries = RetryPolicy(self.store, self.clock, self.gate)
         self._limiter = RateLimiter(self.store, lambda: self._ending, many=self.gate.accounts is not None)
@@ -383,7 +391,7 @@ class Delivery:
         try:
             rendered = await self._render(parcel, audience, shared)
         except Exception as error:
-            from bot.delivery.trouble import in_plain_words  # noqa: PLC0415  only needed after an error
+            from bot.delivery.slack_client import in_plain_words  # noqa: PLC0415  only needed after an error
 
             if in_plain_words(error) is not None:
                 raise

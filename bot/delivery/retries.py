@@ -11,10 +11,10 @@ from datetime import timedelta
 import structlog
 from slack_sdk.errors import SlackApiError
 
-from bot.clock import Clock
-from bot.delivery.gate import Gate
+from bot.delivery.rate_limits import Gate
 from bot.delivery.sending import SearchRateLimitedError
-from bot.delivery.slack_answers import Meaning, code_of, failed_before_sending, meaning_of, seconds_to_wait, status_of
+from bot.delivery.slack_client import Meaning, code_of, failed_before_sending, meaning_of, seconds_to_wait, status_of
+from bot.runtime.clock import Clock
 from bot.services.bodies.channels import LATE, NOT_DRAWN, Undelivered, undelivered
 from storage.facts import Act, OutboxMessage
 from storage.store import Store

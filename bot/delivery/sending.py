@@ -1,28 +1,54 @@
-"""Posts or updates one Slack message. Before a retry, it searches the conversation to avoid posting a duplicate."""
+"""Post, update or recall one Slack message, or invite a guest. A retry first searches for a duplicate."""
 
 from __future__ import annotations
 
 import asyncio
 import json
+import time
+from collections import defaultdict
 from collections.abc import Awaitable, Callable, Coroutine, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import partial
 from hashlib import sha256
-from typing import Any
+from typing import TYPE_CHECKING, Any, cast
 
 import structlog
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.delivery.slack_answers import Meaning, code_of, is_rate_limited, is_retryable, meaning_of
-from bot.tenant import TEAM
-from bot.views.components.blocks import Message
-from bot.views.components.shortened import shorter
-from storage.facts import OutboxMessage
+from bot.delivery.slack_client import Meaning, code_of, is_rate_limited, is_retryable, meaning_of
+from bot.runtime.tenant import TEAM
+from bot.services.agenda.guests import GUEST_IN, GUEST_OUT, NotePass, PassQuery, note_pass, pass_now
+from bot.services.bodies.languages import Audience, AudienceQuery, read_channel_audience, read_private_audience
+from bot.services.briefs.readers import CardPlace, CardQuery, find_card
+from bot.services.minutes.copies import LETTER
+from bot.services.reminders.calendars import EMAILED
+from bot.services.votes.statements import COMMENT
+from bot.text import tongues
+from bot.views.components.blocks import Message, shorter
+from bot.views.papers.downloads import render_recalled
+from storage.facts import Act, OutboxMessage
+from storage.facts.around_meetings import PassState
+from storage.message_kinds import has_trait
+from storage.message_traits import Sending
 from storage.proof.erasing import AFTER_ERASURE
 
+if TYPE_CHECKING:
+    from storage.facts.around_meetings import Pass
+    from storage.store import Store
+
+AUDIENCE_SECONDS = 300
+
 log = structlog.get_logger(__name__)
+
+WAIT_SECONDS = 2.0
+"""The longest that a message waits for its card to be posted, or for an answer from Slack about its link."""
+CACHE_SECONDS = 300.0
+"""How long to remember who can open a channel, and that Slack did not give a workspace's URL."""
+ANY_WORKSPACE = "https://slack.com"
+"""Slack redirects from here to the reader's workspace. It is used only while the workspace's own URL is unknown."""
+MAX_MEMBERS = 1000
 
 METADATA = "quorate_parcel"
 PAGE = 200
@@ -40,6 +66,135 @@ NO_THREAD = frozenset(
     }
 )
 TOO_LONG = frozenset({"msg_blocks_too_long", "msg_too_long"})
+
+ALREADY_GONE = frozenset({"file_not_found", "file_deleted"})
+
+GUEST_KINDS = frozenset({GUEST_IN, GUEST_OUT})
+"""The kinds of outbox message that change a channel's membership instead of posting."""
+MEMBERS_PAGE = 1000
+Note = Callable[[PassState], Awaitable[None]]
+
+
+@dataclass(slots=True)
+class Audiences:
+    """A channel's audience is read for each new message. Edits use a cache, because every ballot edits the card."""
+
+    _channels: dict[tuple[str, str], tuple[float, Audience]] = field(default_factory=dict)
+
+    async def read(self, store: Store, message: OutboxMessage) -> Audience:
+        is_channel = message.to[0] in "CG"
+        if message.kind == LETTER or (is_channel and not message.body):
+            return Audience()
+        act = Act(team=message.team, person="" if is_channel else message.to, request="", via="delivery")
+        if not is_channel:
+            return await store.read(read_private_audience, AudienceQuery(act=act))
+        key, now = (message.team, message.body), time.monotonic()
+        expires, audience = self._channels.get(key, (now, Audience()))
+        if not message.sent_ts or expires <= now:
+            audience = await store.read(read_channel_audience, AudienceQuery(act=act, body=message.body))
+            self._channels[key] = now + AUDIENCE_SECONDS, audience
+        return audience
+
+
+# Finds the card that a message links to, or in whose thread it belongs.
+# A link has the form that `chat.getPermalink` gives for a thread. It is built from the workspace's URL, so that no
+# message needs a call of its own.
+
+
+@dataclass(frozen=True, slots=True)
+class _Access:
+    is_public: bool = False
+    members: frozenset[str] = frozenset()
+
+
+@dataclass(slots=True)
+class CardLinks:
+    """`sending` has this process's attempts that are in flight, by message ID."""
+
+    store: Store
+    client: AsyncWebClient
+    sending: Mapping[str, asyncio.Task[None]]
+    _sites: dict[str, tuple[float, str]] = field(default_factory=dict)
+    _access: dict[tuple[str, str], tuple[float, _Access]] = field(default_factory=dict)
+    _turns: defaultdict[str, asyncio.Lock] = field(default_factory=lambda: defaultdict(asyncio.Lock))
+    """A lock for each workspace, so that a burst of messages asks Slack once."""
+
+    async def find_link(self, message: OutboxMessage) -> str:
+        """Return the URL of the card and its thread, or "" if this message has no link or its reader can't open it."""
+        card = await self._find_card(message) if has_trait(message.kind, Sending.LINKS_TO_CARD) else None
+        if card is None or not (card.is_own_channel or await self._can_open(message, card)):
+            return ""
+        if message.to[0] in "CG" and message.to != card.channel:
+            return ""
+        site, stamp = await self._get_site(message.team), card.ts.replace(".", "")
+        return f"{site}/archives/{card.channel}/p{stamp}?thread_ts={card.ts}&cid={card.channel}"
+
+    async def find_thread(self, message: OutboxMessage) -> str:
+        """Return the ts of the card below which a comment is posted, or "" for any other message."""
+        card = await self._find_card(message) if message.kind == COMMENT and message.to[0] in "CG" else None
+        return card.ts if card is not None and card.channel == message.to else ""
+
+    async def is_in_channel(self, message: OutboxMessage) -> bool:
+        """Return whether Slack says that a message's reader is in the channel that has its card."""
+        card = await self._find_card(message)
+        return card is not None and self._get_account(message) in (await self._get_access(message, card)).members
+
+    async def _find_card(self, message: OutboxMessage) -> CardPlace | None:
+        """Return the posted card. Wait briefly for one that is being sent, which saves an edit of every request."""
+        act = Act(team=message.team, person="" if message.to[0] in "CG" else message.to, request="", via="delivery")
+        query = CardQuery(act=act, decision=message.decision or "")
+        card = await self.store.read(find_card, query)
+        if card is not None and not card.ts:
+            if (attempt := self.sending.get(card.message)) is not None:
+                await asyncio.wait({attempt}, timeout=WAIT_SECONDS)
+            card = await self.store.read(find_card, query)
+        return card if card is not None and card.ts else None
+
+    async def _get_site(self, team: str) -> str:
+        async with self._turns[team]:
+            expires, site = self._sites.get(team, (0.0, ""))
+            if not site or (site == ANY_WORKSPACE and expires <= _now()):
+                site = await self._fetch_site()
+                self._sites[team] = _now() + CACHE_SECONDS, site
+        return site
+
+    async def _fetch_site(self) -> str:
+        try:
+            identity = await asyncio.wait_for(self.client.auth_test(), WAIT_SECONDS)
+            return str(identity.get("url") or ANY_WORKSPACE).rstrip("/")
+        except Exception as error:  # noqa: BLE001  a link must never stop its message
+            log.info("workspace URL not read", trouble=type(error).__name__)
+            return ANY_WORKSPACE
+
+    async def _can_open(self, message: OutboxMessage, card: CardPlace) -> bool:
+        """Return whether someone who is not on the committee, such as a signatory or a deputy, can open its channel."""
+        access = await self._get_access(message, card)
+        return self._get_account(message) in access.members or (access.is_public and not card.is_guest)
+
+    def _get_account(self, message: OutboxMessage) -> str:
+        return self.store.linked_accounts.get_cached(message.team).get(message.to, message.to)
+
+    async def _get_access(self, message: OutboxMessage, card: CardPlace) -> _Access:
+        key = message.team, card.channel
+        async with self._turns[message.team]:
+            if key not in self._access or self._access[key][0] <= _now():
+                _, earlier = self._access.get(key, (0.0, _Access()))
+                self._access[key] = _now() + CACHE_SECONDS, await self._fetch_access(card.channel) or earlier
+        return self._access[key][1]
+
+    async def _fetch_access(self, channel: str) -> _Access | None:
+        try:
+            info = await asyncio.wait_for(self.client.conversations_info(channel=channel), WAIT_SECONDS)
+            listing = self.client.conversations_members(channel=channel, limit=MAX_MEMBERS)
+            members = (await asyncio.wait_for(listing, WAIT_SECONDS))["members"]
+            return _Access(info["channel"].get("is_private") is False, frozenset(members))
+        except Exception as error:  # noqa: BLE001  a link must never stop its message
+            log.info("channel not read", trouble=type(error).__name__)
+            return None
+
+
+def _now() -> float:
+    return asyncio.get_running_loop().time()
 
 
 class TooLateError(Exception):
@@ -293,3 +448,84 @@ async def _call_shortening_if_needed(call: Callable[..., Awaitable[Any]], messag
 def _reaches_before(messages: Sequence[Mapping[str, Any]], tried: datetime | None) -> bool:
     """Return whether this page of history goes back to before the first attempt."""
     return tried is None or not messages or float(messages[-1]["ts"]) < tried.timestamp() - SKEW_SECONDS
+
+
+async def recall_files(sender: Sender, parcel: OutboxMessage, language: str) -> None:
+    """Carry out a recall, which is safe to repeat. Raises SlackApiError if a file is still there."""
+    for file in cast("list[str]", parcel.data["files"]):
+        try:
+            await sender.client.files_delete(file=file)
+        except SlackApiError as error:
+            if code_of(error) not in ALREADY_GONE:
+                raise
+    channel, ts = str(parcel.data["channel"]), str(parcel.data["ts"])
+    if not ts or channel.startswith(EMAILED):
+        return
+    try:
+        await sender.update(channel, ts, render_recalled(tongues(language)))
+    except SlackApiError as error:
+        if is_retryable(error):  # Otherwise the conversation has gone, with its reader.
+            raise
+
+
+async def invite_or_remove_guest(store: Store, client: AsyncWebClient, parcel: OutboxMessage) -> None:
+    """Invite or remove the guest, idempotently. Raises SlackApiError if the call should be retried."""
+    act = Act(team=parcel.team, person="", request="", via="delivery")
+    guest_pass = await store.read(pass_now, PassQuery(act=act, ident=str(parcel.data["pass"])))
+    if guest_pass is None or guest_pass.turn != parcel.data["turn"]:
+        return
+
+    async def note(state: PassState, why: str = "") -> None:
+        await store.run(note_pass, NotePass(act=act, ident=guest_pass.id, state=state, why=why))
+
+    try:
+        state = await (_invite(client, guest_pass, note) if parcel.kind == GUEST_IN else _remove(client, guest_pass))
+    except SlackApiError as error:
+        if is_retryable(error):
+            raise
+        await note(PassState.BARRED if parcel.kind == GUEST_IN else PassState.STUCK, code_of(error))
+        return
+    if state is not guest_pass.state:
+        await note(state)
+
+
+async def _invite(client: AsyncWebClient, guest_pass: Pass, note: Note) -> PassState:
+    """Invite the guest, first recording that they were not a member.
+
+    Otherwise a retry after a lost response would find them in the channel and assume they had always been there.
+    """
+    if guest_pass.state in {PassState.INSIDE, PassState.THERE_BEFORE}:
+        return guest_pass.state
+    if guest_pass.state is not PassState.ENTERING:
+        if await _is_member(client, guest_pass):
+            return PassState.THERE_BEFORE
+        await note(PassState.ENTERING)
+    try:
+        await client.conversations_invite(channel=guest_pass.channel, users=guest_pass.person)
+    except SlackApiError as error:
+        if code_of(error) != "already_in_channel":
+            raise
+    return PassState.INSIDE
+
+
+async def _remove(client: AsyncWebClient, guest_pass: Pass) -> PassState:
+    """Remove the guest. It is not an error if they have already left."""
+    if guest_pass.state not in {PassState.ENTERING, PassState.INSIDE}:
+        return guest_pass.state
+    try:
+        await client.conversations_kick(channel=guest_pass.channel, user=guest_pass.person)
+    except SlackApiError as error:
+        if code_of(error) != "not_in_channel":
+            raise
+    return PassState.OUTSIDE
+
+
+async def _is_member(client: AsyncWebClient, guest_pass: Pass) -> bool:
+    cursor = ""
+    while True:
+        page = await client.conversations_members(channel=guest_pass.channel, limit=MEMBERS_PAGE, cursor=cursor)
+        if guest_pass.person in (page.get("members") or ()):
+            return True
+        cursor = str((page.get("response_metadata") or {}).get("next_cursor") or "")
+        if not cursor:
+            return False

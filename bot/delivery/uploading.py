@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import AsyncIterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
@@ -13,29 +14,26 @@ from slack_sdk.errors import SlackApiError
 
 from bot.delivery.files import can_make, command_for, issue, make_file
 from bot.delivery.sending import TooLateError, is_from_parcel
-from bot.delivery.slack_answers import code_of, is_retryable
-from bot.handlers.personal.feed_addresses import digest_of, new_secret
-from bot.papers.kept import packed
+from bot.delivery.slack_client import code_of, is_retryable
+from bot.documents.model.kept import packed
+from bot.handlers.personal.calendars import digest_of, new_secret
 from bot.rules.facts.findings import Refusal
-from bot.services.bodies.known_people import LanguageQuery, language_of
-from bot.services.common.files import ORIGINAL, PROGRESS, list_variants
-from bot.services.read_models.asking import FilesBarred, files_barred, owed_file
-from bot.services.read_models.documents import Document, document
-from bot.services.read_models.issuing import KeepWith, keep_with
+from bot.services.bodies.profiles import LanguageQuery, language_of
+from bot.services.briefs.documents import Document, document
+from bot.services.documents.downloads import FilesBarred, KeepWith, files_barred, keep_with, owed_file
+from bot.services.shared_writes.files import ORIGINAL, PROGRESS, list_variants
 from bot.text import words
-from bot.views.papers import files as views
-from bot.views.papers.documents import drawn
+from bot.views.papers import downloads as views
+from bot.views.papers.downloads import drawn
 from storage.facts import Act
 from storage.message_keys import get_subject
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Mapping
-
     from slack_sdk.web.async_client import AsyncWebClient
 
     from bot.delivery.files import MadeFile
     from bot.delivery.sending import Lease, Sender
-    from bot.services.read_models.documents import DocumentBrief
+    from bot.services.briefs.documents import DocumentBrief
     from storage.facts import OutboxMessage
     from storage.store import Store
 
@@ -62,7 +60,7 @@ BARRED = frozenset(
 )
 SINGLE_FILE_ERRORS = frozenset({"file_upload_size_restricted", "file_type_not_allowed"})
 """The errors in `BARRED` that concern only one file. Other files may still upload."""
-PATH = "/file/{team}/{person}/{about}/{secret}/{which}"
+FILE_PATH = "/file/{team}/{person}/{about}/{secret}/{which}"
 
 
 class SeenLaterError(Exception):
@@ -162,7 +160,7 @@ class Uploads:
                     ]
                 )
         except Exception as error:
-            from bot.delivery.trouble import in_plain_words  # noqa: PLC0415  only needed after an error
+            from bot.delivery.slack_client import in_plain_words  # noqa: PLC0415  only needed after an error
 
             if in_plain_words(error) is not None:
                 raise
@@ -330,6 +328,6 @@ async def send_file_data(client: AsyncWebClient, upload_url: str, data: bytes) -
 def address(parcel: OutboxMessage, secret: str, file: MadeFile) -> str:
     """Return the path of a file's private download link."""
     about = get_subject(parcel.key)
-    return PATH.format(
+    return FILE_PATH.format(
         team=parcel.team, person=parcel.to, about=about, secret=secret, which=f"{file.language}-{file.form}"
     )

@@ -13,10 +13,10 @@ from zipfile import ZIP_DEFLATED, ZIP_STORED, ZipFile
 
 from bot.evidence.one_file import verifier
 from bot.evidence.verifier.texts import WITHHELD_FIELD, find_vote_marks
-from bot.rules.parsing.currencies import STERLING
-from bot.services.bodies.interviews import list_cases
-from bot.services.record.rules_input import build_record, load_facts, serialize_record
+from bot.rules.parsing.money import STERLING
+from bot.services.bodies.terms import list_cases
 from bot.services.registers.evidence import has_confidential_business
+from bot.services.results.rules_input import build_record, load_facts, serialize_record
 from storage.facts import Act, Checkpoint, DecisionState
 from storage.proof import phrases
 

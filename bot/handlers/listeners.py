@@ -19,24 +19,28 @@ from slack_bolt.response import BoltResponse
 
 from bot.handlers import ACTIONS, COMMAND, EVENTS, VERBS, VIEWS
 from bot.handlers.core import interactions
+from bot.handlers.core.commands import make_fallback_handler
 from bot.handlers.core.context import RUN_MEETING, Answer, Handler, HandlerContext, restore_slack_ids
-from bot.handlers.core.documented import drop_undocumented
+from bot.handlers.core.guards import (
+    answer_not_installed,
+    answer_out_of_date,
+    check_request,
+    clear_used_selects,
+    guard_lost_buttons,
+    is_installed,
+    list_used_selects,
+    needs_no_handler,
+    resolve_workspace,
+)
 from bot.handlers.core.incidents import log_unhandled_error, reject_malformed, report_incident
-from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.linked_accounts import replace_accounts
-from bot.handlers.core.lost_buttons import guard_lost_buttons
-from bot.handlers.core.menus import clear_used_selects, list_used_selects
-from bot.handlers.core.naming import make_fallback_handler
-from bot.handlers.core.out_of_date import answer_out_of_date, needs_no_handler
-from bot.handlers.core.paused import check_request
-from bot.handlers.core.to_slack import ACTING, prepare_for_slack
-from bot.handlers.core.workspaces import answer_not_installed, is_installed, resolve_workspace
+from bot.handlers.core.interactions import Interaction, drop_undocumented
+from bot.handlers.core.private_answers import ACTING, prepare_for_slack, replace_accounts
 from bot.handlers.decisions import looking_up
 from bot.handlers.meetings import console
 from bot.handlers.personal import confidential_messages, tasks
 from bot.oauth.accounts import AbsentError
-from bot.tenant import TEAM
-from bot.views.components.message_window import WINDOW
+from bot.runtime.tenant import TEAM
+from bot.views.components.message_parts import WINDOW
 
 log = structlog.get_logger(__name__)
 

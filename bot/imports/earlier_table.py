@@ -1,21 +1,53 @@
-"""Find the table in a sheet of earlier records: its headings, its rows of records, and which column holds what."""
+"""Find the table in a sheet of earlier records, and settle what its cells mean: units, merges and dates."""
 
 from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from decimal import ROUND_HALF_UP, Decimal
 from itertools import islice
+from typing import NamedTuple
 
-from bot.imports.cells import Cell, Sheet, column_letter
-from bot.imports.earlier_layout import CLOSED, COLUMNS, NEEDED, STATUS, SUMS, UNIT, Part, classify_heading
-from bot.imports.earlier_status import read_section
-from bot.imports.headings import folded
-from bot.imports.review import Option, Question, Review
-from bot.imports.rows import tidied
-from bot.imports.units import Unit, find_format_unit, find_unit, is_money, without_units
-from bot.rules.parsing.currencies import SIGN, STERLING, get_marks
+from bot.imports.earlier_layout import (
+    CLOSED,
+    COLUMNS,
+    CONFIDENTIAL,
+    DAYS,
+    LEAVE_OUT,
+    NEEDED,
+    POUNDS,
+    SCALES,
+    STATUS,
+    SUMS,
+    UNIT,
+    Option,
+    Part,
+    Question,
+    Review,
+    Unit,
+    classify_heading,
+    find_format_unit,
+    find_unit,
+    is_money,
+    read_section,
+    says_no_end,
+    without_units,
+)
+from bot.imports.tables import (
+    Cell,
+    Sheet,
+    column_letter,
+    find_file_order,
+    folded,
+    is_day,
+    list_day_readings,
+    read_day,
+    tidied,
+)
+from bot.rules.parsing.days import DateOrder
+from bot.rules.parsing.money import SIGN, STERLING, get_marks
 
 Cells = Mapping[int, Cell]
 BOTH, NEITHER = "both", "neither"
@@ -40,6 +72,14 @@ _RESULT = re.compile(
     re.IGNORECASE,
 )
 _MAX_OPTIONS = 9
+
+_FIGURE = re.compile(r"((?:\d{1,3}(?:,\d{3})+|\d{1,15})(?:\.\d{1,15})?)")
+_PENNY, _TOO_LARGE = Decimal("0.01"), 10**15
+WITHOUT_AMOUNT = "without-amount"
+
+_TIME = re.compile(
+    r",?(?:\s+(?:at\s+|am\s+)?|T)\d{1,2}(?:[:.]\d\d(?::\d\d)?\s?(?:[ap]m|y[bph])?|\s?[ap]m)$", re.IGNORECASE
+)
 
 
 @dataclass(slots=True)
@@ -282,3 +322,185 @@ def list_totals(table: Table) -> tuple[list[int], list[int]]:
 
 def rewrite_cell(table: Table, row: int, column: int, text: str) -> None:
     table.rows[row] = {**table.rows[row], column: table.rows[row][column]._replace(text=text)}
+
+
+def settle_cells(table: Table) -> bool:
+    """Rewrite amounts as whole units. Return False while a question about them is unanswered."""
+    questions_before = len(table.review.questions)
+    for name, columns in table.columns.items():
+        for column in columns if name != CONFIDENTIAL else ():
+            _settle_merges(table, column)
+            if name in SUMS:
+                _settle_amounts(table, column)
+    return len(table.review.questions) == questions_before
+
+
+def _list_cells(table: Table, column: int) -> list[tuple[int, Cell]]:
+    return [(number, cells[column]) for number, cells in table.rows.items() if column in cells]
+
+
+def _ask(table: Table, kind: str, column: int, rows: list[int], options: list[Option], *, detail: str = "") -> str:
+    return table.review.ask(
+        Question(
+            kind=kind,
+            sheet=table.sheet.name,
+            rows=tuple(rows),
+            subject=table.name(column),
+            detail=detail,
+            options=tuple(options),
+        )
+    )
+
+
+def _settle_merges(table: Table, column: int) -> None:
+    copies = {number: cell.merged_from for number, cell in _list_cells(table, column) if cell.merged_from}
+    rows = sorted({*copies, *copies.values()})
+    if copies and _ask(table, "merged", column, rows, [Option("each-row"), Option("first-row")]) == "first-row":
+        for number in copies:
+            rewrite_cell(table, number, column, "")
+
+
+def _remove_sign(text: str, currency: str) -> str:
+    """Remove the currency's own sign, such as A$, but not a code or word, which states the unit."""
+    match = re.match(rf"(?!{currency}(?!\$)){get_marks(currency).signs} ?", text, re.IGNORECASE)
+    return text[match.end() :] if match else text
+
+
+def _read_figure(cell: Cell, currency: str) -> Decimal | None:
+    """Return a bare number. An amount with its own unit, such as "£12k", is left to the parser of typed amounts."""
+    if cell.is_number:
+        number = Decimal(cell.text)
+        return number if number.is_finite() and abs(number) < _TOO_LARGE else None
+    match = _FIGURE.fullmatch(_remove_sign(cell.text, currency))
+    return Decimal(match[1].replace(",", "")) if match else None
+
+
+def _settle_amounts(table: Table, column: int) -> None:
+    heading = table.headings.get(column, "")
+    beside = (table.headings.get(at, "") for name in sorted(SUMS) for at in table.columns.get(name, ()))
+    shared = (
+        []
+        if is_money(heading)
+        else [unit for text in beside if (unit := find_unit(text, table.currency)) and is_money(text)]
+    )
+    stated = find_unit(heading, table.currency) or _combine([*table.units, *shared])
+    groups: defaultdict[Unit | None, list[tuple[int, Cell]]] = defaultdict(list)
+    for number, cell in _list_cells(table, column):
+        if re.search(r"[1-9]", cell.text):
+            shown = find_format_unit(cell.number_format, table.currency) if cell.is_number else None
+            unit = _combine(
+                [unit for unit in (shown, find_unit(table.text(number, UNIT), table.currency), stated) if unit]
+            )
+            has_letters = re.search(r"[^\W\d]", _remove_sign(cell.text, table.currency))
+            has_own_unit = not cell.is_number and has_letters and not (unit and unit.is_foreign)
+            groups[None if has_own_unit else unit].append((number, cell))
+    for unit, cells in groups.items():
+        answer = POUNDS if unit is None else _ask_unit(table, column, unit, cells)
+        rows = [number for number, _ in cells]
+        if answer == LEAVE_OUT:
+            table.skip("currency", *rows)
+        elif answer == WITHOUT_AMOUNT:
+            table.review.skip(table.sheet.name, "amount", rows, table.name(column))
+            for number in rows:
+                rewrite_cell(table, number, column, "")
+        elif answer:
+            _convert(table, column, cells, answer)
+
+
+def _combine(units: list[Unit]) -> Unit | None:
+    if not units:
+        return None
+    scales = tuple(dict.fromkeys(scale for unit in units for scale in unit.scales))
+    return Unit(units[0].text, scales, any(unit.is_foreign for unit in units))
+
+
+def _ask_unit(table: Table, column: int, unit: Unit, cells: list[tuple[int, Cell]]) -> str:
+    example = next((f"{figure:f}" for _, cell in cells if (figure := _read_figure(cell, table.currency))), "1")
+    options = [Option(scale, text=example) for scale in (*unit.scales, POUNDS)]
+    if unit.is_foreign:
+        options.insert(0, Option(WITHOUT_AMOUNT if table.part is Part.DECISIONS else LEAVE_OUT))
+    rows = [number for number, _ in cells]
+    return _ask(table, "currency" if unit.is_foreign else "unit", column, rows, options, detail=unit.text)
+
+
+def to_pounds(figure: Decimal, scale: str) -> Decimal:
+    return (figure * SCALES[scale]).quantize(_PENNY, ROUND_HALF_UP)
+
+
+def _convert(table: Table, column: int, cells: list[tuple[int, Cell]], scale: str) -> None:
+    sheet, name = table.sheet.name, table.name(column)
+    for number, cell in cells:
+        figure = _read_figure(cell, table.currency)
+        if figure is None and scale != POUNDS:
+            rewrite_cell(table, number, column, f"{cell.text} × {SCALES[scale]}")  # It must not be read as it is.
+        elif figure is not None and (cell.is_number or scale != POUNDS):
+            pounds = to_pounds(figure, scale)
+            rewrite_cell(table, number, column, f"{pounds:f}")
+            if scale != POUNDS or pounds != figure:
+                table.review.explain(sheet, "rounded" if scale == POUNDS else scale, [number], name)
+
+
+class _Figures(NamedTuple):
+    """A cell whose date depends on the order of day and month."""
+
+    table: Table
+    column: int
+    row: int
+    text: str
+
+
+def settle_days(tables: Sequence[Table], usual: DateOrder) -> tuple[DateOrder, set[str]]:
+    """Return the order in which to read the workbook's dates, and the sheets that wait for a question about it."""
+    cells = [cell for table in tables for cell in _tidy_days(table)]
+    closed = (table.text(row, CLOSED) for table in tables for row in table.rows)
+    dates = find_file_order((*(cell.text for cell in cells), *closed), usual)
+    order = dates.order
+    if doubtful := [cell for cell in cells if dates.read(cell.text) is None]:
+        if not (answer := _ask_order(doubtful)):
+            return order, {cell.table.sheet.name for cell in doubtful}
+        order = DateOrder(answer)
+    for table, column, row, text in cells if order is DateOrder.MONTH_FIRST else ():
+        if day := read_day(text, order):
+            table.review.explain(table.sheet.name, "month-first", [row], table.name(column))
+            rewrite_cell(table, row, column, day.isoformat())
+    return order, set()
+
+
+def _ask_order(doubtful: Sequence[_Figures]) -> str:
+    """Ask once for the whole workbook. The best example is a date that can be read in only one way."""
+    example = min(doubtful, key=lambda cell: len(list_day_readings(cell.text)))
+    table, column = example.table, example.column
+    return table.review.ask(
+        Question(
+            kind="dates",
+            sheet=table.sheet.name,
+            rows=tuple(cell.row for cell in doubtful if cell.table is table and cell.column == column),
+            subject=table.name(column),
+            detail=example.text,
+            options=(Option(DateOrder.MONTH_FIRST.value), Option(DateOrder.DAY_FIRST.value)),
+        )
+    )
+
+
+def _tidy_days(table: Table) -> Iterator[_Figures]:
+    """Remove times of day and words such as "ongoing", and yield the dates that are in figures."""
+    columns = [(name, column) for name, columns in table.columns.items() if name in DAYS for column in columns]
+    for name, column in columns:
+        for row, cell in [(row, cells[column]) for row, cells in table.rows.items() if column in cells]:
+            text = cell.text
+            if _lacks_day(cell.number_format) and re.fullmatch(r"\d{4}-\d\d-01", text):
+                table.review.explain(table.sheet.name, "no-day", [row], table.name(column))
+            if name in {"ends", "due"} and says_no_end(text):
+                text = ""
+            elif (bare := _TIME.sub("", text)) != text and is_day(bare):
+                text = bare
+            if text != cell.text:
+                rewrite_cell(table, row, column, text)
+            if list_day_readings(text):
+                yield _Figures(table, column, row, text)
+
+
+def _lacks_day(number_format: str) -> bool:
+    """Excel stores "March 2019" as 1 March 2019, and only its format shows that no day was typed."""
+    codes = re.sub(r'\[[^]]*]|"[^"]*"', "", number_format).lower()
+    return "yy" in codes and "d" not in codes

@@ -1,27 +1,168 @@
-"""Separate the name from the other words in each row of a list whose members represent organisations.
-
-Nothing here tells a title from an organisation. A column's heading does, or the names that the secretary gives.
-"""
+"""Separate each person's name from the words about their role, in a list that was typed or copied from a page."""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
-from bot.imports.columns import Columns, columns_of
-from bot.imports.days import is_day
-from bot.imports.headings import FIRST, OTHER, PERSON, PLACE, folded
-from bot.imports.list_headings import DEPUTY, MEMBER_WORDS, STATUS, column_kind
-from bot.imports.people import is_nobody, is_whole_name
-from bot.imports.role_words import CHAIR, VICE_CHAIR, find_officer, is_group_heading, split_roles
-from bot.imports.typed_lists import drop_markers
-from bot.imports.whole_names import PUNCTUATION, find_names, remove_name
+from bot.imports.people import (
+    DEPUTY,
+    MEMBER_WORDS,
+    STATUS,
+    Columns,
+    column_kind,
+    columns_of,
+    is_nobody,
+    is_whole_name,
+    word_set,
+)
+from bot.imports.tables import FIRST, OTHER, PERSON, PLACE, folded, is_day
+
+if TYPE_CHECKING:
+    from bot.imports.tables import Row
+
+CHAIR, VICE_CHAIR, CLERK, SECRETARY, TREASURER, HEAD = "chair", "vice chair", "clerk", "secretary", "treasurer", "head"
+_OFFICERS = {
+    CHAIR: r"(?:co |joint )?chair ?(?:man|woman|person)?|mayor|cadeirydd|maer",
+    VICE_CHAIR: r"(?:vice|deputy|is|dirprwy) ?(?:chair ?(?:man|woman|person)?|mayor|[cg]adeirydd|[mf]aer)",
+    CLERK: r"clerk|clerc|governance professional",
+    SECRETARY: r"secretary|ysgrifennydd",
+    TREASURER: r"treasurer|trysorydd",
+    HEAD: r"head(?: ?(?:teacher|master|mistress))?|principal|pennaeth|prifathro|prifathrawes",
+}
+_AROUND_AN_OFFICER = (MEMBER_WORDS - word_set("representative representatives rep")) | word_set(
+    "of to the board council committee governing body parish town community company full acting interim hon honorary"
+    " independent non executive y yr ir cyngor bwrdd pwyllgor corff llywodraethol mygedol"
+)
+_SEPARATOR = re.compile(r"[,/;&+()\[\]]|\s[-–—]\s|\band\b", re.IGNORECASE)
+_ROLE_ASIDE = re.compile(r"\s*(?:[(\[]([^()\[\]]*)[)\]]|(?:\s[-–—]|,)\s([^()\[\],<@]*)$)")
+_ANY_MEMBER = re.compile(
+    r"(?:board|committee|council|ordinary|elected|co ?opted|independent|lay) member|co ?opted|elected|ex officio"
+    r"|non exec(?:utive)?|ned|.+ ward|ward .+"
+)
+_SHORT_TITLES = {
+    "councillor": word_set("cllr clr councilor cyng"),
+    "governor": word_set("parent staff foundation partnership community la authority") | {"local authority"},
+}
+"""What else a list calls the ordinary members of a council or a school."""
+_IN_A_HEADING = {word for word in MEMBER_WORDS if word.endswith(("s", "wyr", "au", "ion"))} | word_set(
+    "council school academy board committee charity trust ltd limited cic list staff vacancies cyngor ysgol"
+)
+MAX_LENGTH = 150
+
+_MARKER = re.compile(r"^(?:\d{1,3}[.)]|[•·▪●*–-]) +(?=[^\W\d])")
+
+_PHRASE = re.compile(r"(?:(?!\s-\s)[^,;:/|&()\[\]–—])+")
+_AND = re.compile(r"\s(?:and|a|ac)\s|^-\s")
+_ON_BEHALF = frozenset({"for", "of", "to", "by", "was", "from", "replaces", "replacing", "dros", "gan"})
+_NAME_LENGTHS = (4, 3, 2)
+_MIN_TITLE_WORDS = 2
+"""One more word beside a name is more likely to be part of a longer name than a job title."""
+_MAX_LENGTH = 300
+PUNCTUATION = " ,;:/|&-–—"
+
+
+def split_roles(text: str) -> list[str]:
+    """Split "Trustee and Treasurer" or "Governor (Chair)" into its parts."""
+    return [part.strip() for part in _SEPARATOR.split(text[:MAX_LENGTH]) if folded(part)]
+
+
+def find_officer(part: str) -> str:
+    """Return the officer that words such as "Clerk to the Governors" name, or "". "Chair of Finance" names none."""
+    core = " ".join(word for word in folded(part).split() if word not in _AROUND_AN_OFFICER)
+    return next((officer for officer, pattern in _OFFICERS.items() if re.fullmatch(pattern, core)), "")
+
+
+def is_kind_of(part: str, title: str) -> bool:
+    """Tell whether words name a role with this folded title, as "Parent Governor" and "Governor for Year 6" do."""
+    text = folded(part)
+    is_titled = re.search(rf"(?:^| ){re.escape(title)}s?$|^{re.escape(title)} (?:for|dros) ", text) is not None
+    is_welsh = title in {"llywodraethwr", "cynghorydd", "ymddiriedolwr"} and text.startswith(f"{title} ")
+    return is_titled or is_welsh or text in _SHORT_TITLES.get(title, ())
+
+
+def means_any_member(part: str) -> bool:
+    """Tell whether words such as "Board member" or "North Ward" suit an ordinary member of any committee."""
+    return _ANY_MEMBER.fullmatch(folded(part)) is not None
+
+
+def is_group_heading(text: str) -> bool:
+    """Tell whether a line on its own, such as "Parent Governors" or "Elm Parish Council", is not someone's name."""
+    return "@" not in text and not _IN_A_HEADING.isdisjoint(folded(text).split())
+
+
+def list_asides(name: str) -> list[tuple[str, str]]:
+    """Return each remark beside a name, as in "Ann Lee (Chair)": with its punctuation, and without."""
+    return [(match[0], match[1] or match[2] or "") for match in _ROLE_ASIDE.finditer(name[: 2 * MAX_LENGTH])]
+
+
+def drop_markers(rows: Sequence[Row]) -> list[Row]:
+    """Remove the bullet or number from the start of each row."""
+    return [replace(row, cells=(_MARKER.sub("", row.cells[0]), *row.cells[1:])) for row in rows]
+
+
+def attach_roles(rows: Sequence[Row], is_role: Callable[[str], bool]) -> list[Row]:
+    """In a list of one column, put each role that has a line to itself beside the names that it belongs to.
+
+    Those are the names below it, unless the list starts with a name and ends with a role.
+    """
+    if not rows or any(any(row.cells[1:]) for row in rows):
+        return list(rows)
+    follows = is_role(rows[-1][0]) and not is_role(rows[0][0])
+    attached: list[Row] = []
+    role, is_unused = "", False
+    for row in reversed(rows) if follows else rows:
+        if is_role(row[0]) or is_group_heading(row[0]):
+            role = row[0] if is_role(row[0]) else ""
+            attached.append(replace(row, cells=("", role)) if role else row)
+            is_unused = bool(role)
+        else:
+            attached[len(attached) - is_unused :] = [replace(row, cells=(row[0], role)) if role else row]
+            role, is_unused = "" if follows else role, False
+    return attached[::-1] if follows else attached
+
+
+def find_names(cell: str, is_person: Callable[[str], bool]) -> list[str]:
+    """Return the names as they are written. Each has two or more words, so that no job is taken for a person."""
+    phrases = (part for phrase in _PHRASE.findall(cell[:_MAX_LENGTH]) for part in _AND.split(phrase))
+    names = (_find_in_phrase(phrase.split(), is_person) for phrase in phrases)
+    return list(dict.fromkeys(filter(None, names)))
+
+
+def _find_in_phrase(words: list[str], is_person: Callable[[str], bool]) -> str:
+    if len(words) > 1 and is_person(" ".join(words)):
+        return " ".join(words)
+    for length in (length for length in _NAME_LENGTHS if len(words) >= length + _MIN_TITLE_WORDS):
+        if is_person(name := " ".join(words[:length])):
+            return name
+        if words[-length - 1].casefold() not in _ON_BEHALF and is_person(name := " ".join(words[-length:])):
+            return name
+    return ""
+
+
+def find_aside(text: str, name: str) -> str:
+    """Return what is in brackets straight after a name, or ""."""
+    after = text.partition(name)[2].lstrip()
+    return after[1:].partition(")")[0] if after.startswith("(") else ""
+
+
+def remove_name(cell: str, name: str) -> str:
+    """Return what else a cell says, without the punctuation that set the name apart."""
+    before, _, after = (part.strip(PUNCTUATION) for part in cell.partition(name))
+    rest = f"{before} {after}".replace("( )", "") if before.endswith("(") else ", ".join(filter(None, (before, after)))
+    return re.sub(r"^\(([^()]*)\)$", r"\1", rest.strip())
+
+
+# Separate the name from the other words in each row of a list whose members represent organisations.
+# Nothing here tells a title from an organisation. A column's heading does, or the names that the secretary gives.
+
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
 
-    from bot.imports.rows import Row
+    from bot.imports.tables import Row
 
     Known = Callable[[str], bool]
 

@@ -1,18 +1,21 @@
-"""Supplies each workspace's bot token: caches it, renews it before it expires, and deletes it on uninstall."""
+"""Supply each workspace's bot token: store it encrypted, cache it, renew it in time and delete it on uninstall."""
 
 from __future__ import annotations
 
 import asyncio
+import base64
+import hashlib
+import json
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
 import aiohttp
 import structlog
+from cryptography.fernet import Fernet, InvalidToken, MultiFernet
 from slack_sdk.errors import SlackApiError, SlackClientError
 
-from bot.clock import Clock
-from bot.oauth.vault import Tokens, Vault, WrongKeyError
+from bot.runtime.clock import Clock
 from storage.facts.installed import Installed
 from storage.store import Store
 
@@ -23,14 +26,57 @@ BELIEVED = timedelta(seconds=60)
 BEFORE = timedelta(hours=2)
 """How long before expiry a token is renewed. Rotating tokens last twelve hours."""
 RENEWING = timedelta(seconds=30)
-Renew = Callable[[Tokens], Awaitable[tuple[Tokens, timedelta | None]]]
-"""A function that asks Slack for new tokens, and returns them with their lifetime."""
 
 
 REVOKED = frozenset({"account_inactive", "invalid_refresh_token", "token_revoked"})
 """Slack's codes for a token that will never work again. `invalid_auth` can also mean a disallowed IP address."""
 GONE = frozenset({"account_inactive", "invalid_auth", "not_authed", "token_expired", "token_revoked"})
 """Slack's codes for a token that it does not accept now."""
+
+
+class WrongKeyError(Exception):
+    """The stored tokens were encrypted with a key that is not in the settings."""
+
+
+@dataclass(frozen=True, slots=True)
+class Tokens:
+    """The tokens of one installation. `refresh` is "" unless the access token expires."""
+
+    access: str
+    refresh: str = ""
+
+
+class Vault:
+    """Encrypts with the first key and decrypts with any of them, so that keys can be rotated without downtime."""
+
+    def __init__(self, keys: str) -> None:
+        derived = [base64.urlsafe_b64encode(hashlib.sha256(key.strip().encode()).digest()) for key in keys.split(",")]
+        self._lock = MultiFernet([Fernet(key) for key in derived])
+        self._first = Fernet(derived[0])
+
+    def seal(self, tokens: Tokens) -> str:
+        """Encrypt tokens for storage."""
+        return self._lock.encrypt(json.dumps([tokens.access, tokens.refresh]).encode()).decode()
+
+    def open(self, sealed: str) -> Tokens:
+        """Decrypt stored tokens. Raises WrongKeyError if none of the keys fits."""
+        try:
+            access, refresh = json.loads(self._lock.decrypt(sealed.encode()))
+        except InvalidToken:
+            raise WrongKeyError("QUORATE_KEY cannot decrypt the workspace tokens") from None
+        return Tokens(access, refresh)
+
+    def uses_first_key(self, sealed: str) -> bool:
+        """Return whether these stored tokens could be decrypted without the other keys."""
+        try:
+            self._first.decrypt(sealed.encode())
+        except InvalidToken:
+            return False
+        return True
+
+
+Renew = Callable[[Tokens], Awaitable[tuple[Tokens, timedelta | None]]]
+"""A function that asks Slack for new tokens, and returns them with their lifetime."""
 
 
 class AbsentError(SlackClientError):

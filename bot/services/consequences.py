@@ -5,29 +5,23 @@ Each part compares what is owed with what exists, so running it again changes no
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
+from datetime import timedelta
 
 from bot.rules.facts.findings import Result, Waiting
-from bot.services.agenda.coming import update_agendas
-from bot.services.alternates.settling_cover import settle_cover
+from bot.services.agenda.automatic_items import update_agendas
+from bot.services.alternates.cover import settle_cover
 from bot.services.decisions.casting_vote import ask_for_casting_vote, ask_to_confirm
-from bot.services.decisions.committed import ask_committed
 from bot.services.decisions.signature import ask_signatories
+from bot.services.decisions.spending_notices import ask_committed
 from bot.services.decisions.status_changes import announce_changes
-from bot.services.record.awaited_rulings import ask_to_rule
-from bot.services.record.outcomes import outcome_now
-from bot.services.record.rules_input import load_facts
-from bot.services.record.ties import needs_casting_vote
-from storage.facts import DecisionState
+from bot.services.results.outcomes import outcome_now
+from bot.services.results.rules_input import load_facts
+from bot.services.results.ties import needs_casting_vote
+from bot.services.shared_writes.ruling_requests import ask_to_rule
+from storage.facts import Decision, DecisionState
 from storage.store import Store, create_engine
-from storage.transaction import Consequences
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-    from datetime import timedelta
-
-    from storage.facts import Decision
-    from storage.transaction import Transaction
+from storage.transaction import Consequences, Transaction
 
 _CLOSING_EVENTS = ("clock:decision:closed", "slack:vote:closed")
 

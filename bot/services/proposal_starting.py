@@ -4,24 +4,19 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import datetime
-from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Refusal
-from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.decisions.opening import open_decision
-from bot.services.decisions.proposals import build_opening
-from bot.services.read_models.register import BodiesQuery, bodies_to_open_in
+from bot.services.briefs.register import BodiesQuery, bodies_to_open_in
+from bot.services.checks.fields import FieldErrors
+from bot.services.decisions.chairs_action import ActionHeld
+from bot.services.decisions.form_data import OpeningBrief
+from bot.services.decisions.opening import Opened, open_decision
+from bot.services.decisions.proposals import ProposalQuery, build_opening
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from bot.services.votes.petitions import ToBeSeconded
 from storage.facts.proposals import BY_MEETING, BY_URGENT_VOTE, Proposal
-
-if TYPE_CHECKING:
-    from bot.services.common.fields import FieldErrors
-    from bot.services.decisions.chairs_action import ActionHeld
-    from bot.services.decisions.opening import Opened
-    from bot.services.decisions.proposal import OpeningBrief
-    from bot.services.decisions.proposals import ProposalQuery
-    from bot.services.votes.seconding import ToBeSeconded
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 
 def start_proposal(

@@ -8,10 +8,9 @@ from pathlib import Path
 from typing import Any
 
 from bot.rules.facts.problems import Problem, near
-from bot.rules.terms.following import answer_faults
 from bot.rules.terms.parts import Terms
-from bot.rules.terms.reading import TermsError, read_terms
-from bot.terms.bank_holidays import why_unknown
+from bot.rules.terms.reading import TermsError, answer_faults, read_terms
+from bot.terms.countries import why_unknown
 from bot.terms.strict_yaml import Document, ReadingError, read_file, read_yaml
 
 SHIPPED = ("cluster", "pcpg", "pmg")

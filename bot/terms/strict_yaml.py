@@ -1,8 +1,10 @@
-"""Read a YAML document strictly as plain data, and record the line number of every value."""
+"""Read YAML strictly as plain data with line numbers, even if it was pasted, and write it for people to edit."""
 
 from __future__ import annotations
 
+import json
 import re
+import unicodedata
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
@@ -12,8 +14,13 @@ import yaml
 
 from bot.rules.facts.problems import MAX_PROBLEMS, Problem
 from bot.rules.facts.problems import Path as Way
-from bot.rules.parsing.encodings import decode_text
-from bot.terms.saved import TAB, copied, tabbed, unquoted
+from bot.rules.parsing.text import decode_text
+
+_FENCE = re.compile(r"[ \t]*(?:```|~~~)[\w.+-]*[ \t]*")
+_INVISIBLE = re.compile("[\u200b\u2060\ufeff\u200e\u200f\u202a-\u202e\u2066-\u2069\u00ad]")
+_NO_BREAK_SPACES = re.compile("[\u00a0\u2007\u202f]")
+_TAB = re.compile(r" *\t")
+TAB = "starts with a tab: use spaces instead"
 
 NO_TEXT = "is not UTF-8 text: in your editor, choose Save As, and the encoding UTF-8"
 MAX_BYTES = 1024 * 1024
@@ -27,6 +34,44 @@ _INTEGER = re.compile(r"0|-?[1-9]\d{0,8}")
 _WORDS = {"true": True, "false": False, "null": None, "~": None, "": None}
 _MERGE = "<<"
 CURLY = "has a curly quote: use straight quotes, \" and '"
+
+_PLAIN = re.compile(r"[A-Za-zÀ-ž£/][\wÀ-ž£%/’ .()+-]*(?<! )")
+"""Matches text that never needs quotes."""
+_KEYWORDS = frozenset({"true", "false", "null", "yes", "no", "on", "off", "y", "n"})
+"""Words that some YAML parsers read as a boolean or null, and which therefore need quotes."""
+_SHARE = re.compile(r"\d+/\d+")
+
+
+def copied(text: str) -> str:
+    """Clean up pasted YAML: remove code fences and invisible characters, and replace non-breaking spaces.
+
+    Accents are composed with their letters (NFC), as macOS may store them apart. Line numbers are preserved, so that
+    errors point to the right line.
+    """
+    text = unicodedata.normalize("NFC", _INVISIBLE.sub("", text))
+    lines = _NO_BREAK_SPACES.sub(" ", text).split("\n")
+    non_blank = [at for at, line in enumerate(lines) if line.strip()]
+    for at in {*non_blank[:1], *non_blank[-1:]}:
+        if _FENCE.fullmatch(lines[at].rstrip("\r")):
+            lines[at] = ""
+    return "\n".join(lines)
+
+
+def tabbed(text: str, upto: int) -> int:
+    """Return the number of the last line, up to line `upto + 1`, that is indented with a tab, or 0 if none is."""
+    lines = text.split("\n")[: upto + 1]
+    return next((at for at in range(len(lines), 0, -1) if _TAB.match(lines[at - 1])), 0)
+
+
+def unquoted(value: str) -> str | None:
+    """Strip curly quotes from around a value, as if they were straight ones. Return None if they are unbalanced."""
+    for opening, closing in ("“”", "‘’", "„“"):
+        if value.startswith(opening):
+            inside = value[1:-1]
+            if value.endswith(closing) and len(value) > 1:
+                return value if opening in inside else inside
+            return value if closing in inside else None
+    return None if value.endswith("”") and "“" not in value else value
 
 
 class ReadingError(Exception):
@@ -221,3 +266,15 @@ def read_file(path: Path) -> str:
     except UnicodeDecodeError as error:
         line = error.object[: error.start].count(b"\n") + 1
         raise ReadingError(str(path), [(line, Problem((), NO_TEXT))]) from None
+
+
+def flow(value: object) -> str:
+    """Format a value as flow-style YAML, on one line."""
+    if isinstance(value, Mapping):
+        return "{" + ", ".join(f"{flow(key)}: {flow(entry)}" for key, entry in value.items()) + "}"
+    if isinstance(value, list | tuple):
+        return "[" + ", ".join(map(flow, value)) + "]"
+    if not isinstance(value, str):
+        return json.dumps(value)
+    plain = _SHARE.fullmatch(value) or (_PLAIN.fullmatch(value) and value.casefold() not in _KEYWORDS)
+    return value if plain else json.dumps(value, ensure_ascii=False)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from fractions import Fraction
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.comparing import Count
+from bot.rules.facts.conditions import Count
 from bot.rules.facts.record import Channel
 
 if TYPE_CHECKING:

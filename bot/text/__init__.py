@@ -4,13 +4,16 @@ User-facing sentences belong in the Fluent files under `en` and `cy`. Views get 
 """
 
 from bot.text.catalogue import CatalogueError
-from bot.text.clean import clean, cut, escape, one_line, width
 from bot.text.marks import (
     as_markup,
     as_text,
+    clean,
+    cut,
     elements,
+    escape,
     linked,
     live_date,
+    one_line,
     own,
     own_lines,
     person,
@@ -18,6 +21,7 @@ from bot.text.marks import (
     plainly,
     stress,
     strong,
+    width,
 )
 from bot.text.naming import HOME_ZONE, body_words, holder_of, kind_of_meeting, title_of, titles_of
 from bot.text.words import BOTH, Words, spoken, tongues, words

@@ -1,19 +1,22 @@
-"""Loads a language's Fluent catalogue and formats its messages."""
+"""Load a language's Fluent catalogue and format its messages."""
 
 from __future__ import annotations
 
 import re
 import sys
 from collections.abc import Iterator, Mapping
-from functools import lru_cache
+from functools import cache, lru_cache
 from importlib.resources import files
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from fluent.runtime import FluentBundle, FluentResource, resolver
 from fluent.syntax.ast import MessageReference, TermReference
 from fluent.syntax.visitor import Visitor
 
 from bot.text.welsh import article, aspirate, soften
+
+if TYPE_CHECKING:
+    from bot.rules.terms.parts import Terms
 
 # Fluent refuses a long value, to guard against a hostile catalogue, and has no option for this. Our catalogues are
 # trusted, and their values include lists and typed text, which the views shorten to fit.
@@ -23,6 +26,8 @@ ENGLISH = "en"
 _ENTRY = re.compile(r"^(?=(-?[a-zA-Z][\w-]*) *=)", re.MULTILINE)
 """Matches the start of each message or term. Continuation lines are indented, so they do not match."""
 _VOWELS = frozenset("aeiouAEIOU")
+
+PREFIX = "delegated-"
 
 
 class CatalogueError(LookupError):
@@ -181,3 +186,18 @@ def _capitalise(word: object) -> str:
 
 
 _FUNCTIONS: dict[str, Any] = {"A": _add_article, "CAP": _capitalise, "Y": article, "LLAES": aspirate, "MEDDAL": soften}
+
+
+def choose_urgent_key(key: str, terms: Terms | None) -> str:
+    """Return the key of a message's variant for terms that let the secretary decide, or else `key` itself."""
+    return choose_variant(key, is_delegated=terms is not None and terms.is_urgent_delegated)
+
+
+def choose_variant(key: str, *, is_delegated: bool) -> str:
+    """Make the same choice for a view that has `Terms.is_urgent_delegated` but not the terms."""
+    return PREFIX + key if is_delegated and PREFIX + key in _list_variants() else key
+
+
+@cache
+def _list_variants() -> frozenset[str]:
+    return frozenset(name for name, _ in catalogue(ENGLISH).beginning(PREFIX))

@@ -1,21 +1,25 @@
-"""Marks people, emphasis and links inside a plain-text sentence, in a way that users cannot imitate.
-
-The marks are private-use characters, which `clean` removes from all user text. They are rendered as rich-text elements
-in blocks, and as escaped text elsewhere.
-"""
+"""Remove misleading characters from user text, and mark people, emphasis and links in a way users can't imitate."""
 
 from __future__ import annotations
 
+import html
 import re
+import unicodedata
 from collections.abc import Iterator, Mapping
 from datetime import datetime
+from functools import lru_cache
 from typing import Any, Literal
 
-from bot.rules.parsing.links import LINK, strip_credentials
-from bot.rules.parsing.motion_titles import MotionTitle
+from bot.rules.parsing.text import LINK, MotionTitle, beginning, seen, strip_credentials
 from bot.rules.terms.titles import each
-from bot.text.clean import clean, cut, escape, one_line, width
 from bot.text.welsh import PERSON
+
+_LINE_ENDS = re.compile(r"\r\n|[\r\x0b\x0c\x85\u2028\u2029]")
+_SPACES = re.compile(r"\s+")
+_MANY_LINES = re.compile(r"\n{3,}")
+_UNASSIGNED = frozenset({"Cn"})
+_MAX_COMBINING_MARKS = 4
+_WORD_JOINER = "\u2060"
 
 _PERSON, _BOLD, _END, _LINK = PERSON, "\ue001", "\ue002", "\ue003"
 _STRONG, _DATE = "\ue004", "\ue005"
@@ -35,6 +39,62 @@ MAX_LINK_LENGTH = 80
 """The limit on a link's visible text. The host comes first, so it survives truncation."""
 
 Element = dict[str, Any]
+
+
+@lru_cache(maxsize=512)
+def clean(text: str) -> str:
+    """Normalise text to NFC and remove control, bidi, zero-width and private characters. Line breaks are kept."""
+    lines = _LINE_ENDS.sub("\n", text).replace("\t", " ")
+    visible = seen(unicodedata.normalize("NFC", lines), _UNASSIGNED)
+    return _MANY_LINES.sub("\n\n", _limit_combining_marks(visible)).strip()
+
+
+def one_line(text: str) -> str:
+    """Clean text and collapse it to one line, for a title, a name or a label."""
+    return _SPACES.sub(" ", clean(text)).strip()
+
+
+def width(text: str) -> int:
+    """Return the length of text as Slack counts it, in UTF-16 code units."""
+    return len(text.encode("utf-16-le", "surrogatepass")) // 2
+
+
+def cut(text: str, most: int, ending: str = "…") -> str:
+    """Truncate text to `most` characters, including `ending`. The cut is at a space if there is one nearby."""
+    if width(text) <= most:
+        return text
+    limit = max(most - width(ending), 0)
+    prefix = beginning(text, limit)
+    while width(prefix) > limit:
+        prefix = beginning(text, len(prefix) - (width(prefix) - limit + 1) // 2)
+    space = prefix.rfind(" ")
+    if space > limit * 3 // 4:
+        prefix = prefix[:space]
+    return (prefix.rstrip() + ending)[:most]
+
+
+def escape(text: str) -> str:
+    """Escape text so that Slack reads none of it as a mention or link, as in a message's top-level text.
+
+    `&`, `<` and `>` become entities, and a URL gets an invisible joiner so that Slack does not link it.
+    """
+    return html.escape(text, quote=False).replace("://", f":{_WORD_JOINER}//")
+
+
+def _limit_combining_marks(text: str) -> str:
+    """Limit runs of combining marks, which would otherwise overlap the lines above and below."""
+    out: list[str] = []
+    run = 0
+    for c in text:
+        run = run + 1 if unicodedata.category(c) == "Mn" else 0
+        if run <= _MAX_COMBINING_MARKS:
+            out.append(c)
+    return "".join(out)
+
+
+# Marks people, emphasis and links inside a plain-text sentence, in a way that users cannot imitate.
+# The marks are private-use characters, which `clean` removes from all user text. They are rendered as rich-text
+# elements in blocks, and as escaped text elsewhere.
 
 
 def person(person_id: str | None, otherwise: str = "") -> str:

@@ -10,18 +10,15 @@ from fractions import Fraction
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from bot.rules.facts.comparing import JUST_OVER_HALF
-from bot.rules.facts.conditions import counts
-from bot.rules.terms.labels import label_seats
-from bot.rules.terms.titles import titled
+from bot.rules.facts.conditions import JUST_OVER_HALF, counts
+from bot.rules.terms.titles import label_seats, titled
+from bot.text.language import name_share, problem_in_words, problem_whole
 from bot.text.marks import own, person
-from bot.text.problems import problem_in_words, problem_whole
-from bot.text.shares import name_share
 
 if TYPE_CHECKING:
     from bot.rules.facts.findings import Fact
     from bot.rules.terms.parts import Terms
-    from bot.text.tongue import Tongue
+    from bot.text.language import Tongue
 
 MAX_FACT_LENGTH = 300
 SECRETARIAT = "role:secretariat"

@@ -7,15 +7,13 @@ plain fact or one of Quorate's own checks, and its refusal cites nothing.
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from enum import StrEnum
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
     from bot.rules.facts.findings import Finding
-    from bot.rules.schema.basics import Said
-    from bot.rules.schema.blank_slots import Reading
+    from bot.rules.schema.basics import Reading, Said
     from bot.rules.terms.parts import Terms
 
 

@@ -8,16 +8,15 @@ from functools import lru_cache
 
 from babel.core import Locale, UnknownLocaleError
 
-from bot.rules.decision.who_counts import DEFAULT_WHO_COUNTS, describe_who_counts
+from bot.rules.decision.participation import DEFAULT_WHO_COUNTS, describe_who_counts
+from bot.rules.facts.conditions import IN_PERSON, SUM
 from bot.rules.facts.findings import Finding, Outcome, Refusal, Waiting
-from bot.rules.facts.sets import IN_PERSON, SUM
 from bot.rules.terms.parts import Terms
-from bot.text.catalogue import ENGLISH, CatalogueError, languages
+from bot.text.catalogue import ENGLISH, CatalogueError, choose_urgent_key, languages
+from bot.text.language import ENGLAND, Tongue
 from bot.text.marks import own, plainly
 from bot.text.naming import facts_in_words, is_quorum_of_organisations, name_roles
 from bot.text.readings import Basis, find_basis, find_explanation_basis, is_default, is_silent_on_voters, reading_of
-from bot.text.tongue import ENGLAND, Tongue
-from bot.text.urgent import choose_urgent_key
 
 log = logging.getLogger(__name__)
 

@@ -3,30 +3,28 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Mapping
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from bot.interview.earlier import from_ten_answers
-from bot.interview.state import Interview
-from bot.interview.topics import TOPICS
-from bot.interview.unfinished import build_unfinished_terms
-from bot.rules.editing.unanswered import PLACE
-from bot.rules.terms.following import fitting
-from bot.services.bodies.audience import AudienceQuery, read_private_audience
-from bot.services.people.places import as_written
-from bot.services.read_models.drafts import DraftQuery, draft_brief
+from bot.rules.editing.questions import PLACE
+from bot.rules.terms.reading import fitting
+from bot.services.bodies.languages import AudienceQuery, read_private_audience
+from bot.services.briefs.setup import DraftQuery, draft_brief
+from bot.services.participants.body_roles import as_written
+from bot.services.setup.activation import keep_role_ids
 from bot.services.setup.drafts import ASKED, KEPT, NOTHING, find_replaced_terms, has_unfinished_interview, saved
-from bot.services.setup.role_ids import keep_role_ids
+from bot.terms.interview.earlier import build_unfinished_terms, from_ten_answers
+from bot.terms.interview.state import Interview
+from bot.terms.interview.topics import TOPICS
 from bot.terms.ten_answers import is_from_ten_questions, recover_answers
 from bot.text import words
-from bot.upgrades.pending import PendingUpgrade, complete
+from bot.upgrades.steps import PendingUpgrade, complete
 from storage.facts import Act, Draft, DraftState
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from bot.services.read_models.drafts import DraftBrief
+    from bot.services.briefs.setup import DraftBrief
     from bot.text import Words
     from storage.store import Store
     from storage.transaction import Transaction

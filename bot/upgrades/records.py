@@ -11,11 +11,11 @@ from typing import TYPE_CHECKING, Any
 from zoneinfo import ZoneInfo
 
 from bot.services.agenda.later_business import find_open_followers
-from bot.services.common.messages import notify_about_body
-from bot.services.matters.labels import label_items
-from bot.services.people.places import in_charge
-from bot.services.people.seats import signing_office
-from bot.services.record.signatories import naming_body
+from bot.services.matters.headings import label_items
+from bot.services.participants.body_roles import in_charge
+from bot.services.participants.seats import signing_office
+from bot.services.results.signatories import naming_body
+from bot.services.shared_writes.messages import notify_about_body
 from storage.facts import AppointmentState, PlaceKind
 
 if TYPE_CHECKING:

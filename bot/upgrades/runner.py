@@ -3,20 +3,19 @@
 from __future__ import annotations
 
 import secrets
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING
 
 import structlog
 
-from bot.upgrades import drafts, fingerprints, headings, minutes, notices, records, states
-from bot.upgrades.pending import PendingUpgrade, complete
+from bot.upgrades import drafts, records, steps
+from bot.upgrades.steps import PendingUpgrade, complete
 from storage.database.failures import FrozenError, NotStoredError
 from storage.facts import Act
 
 if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable
-
     from storage.store import Store
     from storage.transaction import Transaction
 
@@ -44,14 +43,14 @@ def _make_notice_step(name: str, send: Callable[[Transaction, str], None]) -> St
 
 
 STEPS = (
-    Step("minutes", minutes.store_minutes),
-    Step("headings", partial(complete, headings.store_headings)),
-    Step("states", partial(complete, states.store_states)),
-    Step("fingerprints", fingerprints.fingerprint_rows, needs_server=True),
+    Step("minutes", steps.store_minutes),
+    Step("headings", partial(complete, steps.store_headings)),
+    Step("states", partial(complete, steps.store_states)),
+    Step("fingerprints", steps.fingerprint_rows, needs_server=True),
     Step(drafts.STEP, drafts.convert_draft, needs_server=True),
-    _make_notice_step("standing-deputies", notices.ask_about_standing_deputies),
-    _make_notice_step("balances", notices.announce_changed_balances),
-    _make_notice_step("members", notices.ask_to_check_members),
+    _make_notice_step("standing-deputies", steps.ask_about_standing_deputies),
+    _make_notice_step("balances", steps.announce_changed_balances),
+    _make_notice_step("members", steps.ask_to_check_members),
     _make_notice_step("records", records.ask_to_check_records),
 )
 """In the order that they run."""

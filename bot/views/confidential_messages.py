@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
-from bot.services.common.redaction import redact
-from bot.services.read_models.decision import DecisionBrief
-from bot.services.read_models.meeting import MeetingBrief
-from bot.services.read_models.ruling_request import ItemRequest
-from bot.services.read_models.stored_words import CurrentData
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.briefs.messages import CurrentData, ItemRequest
+from bot.services.checks.visibility import redact
+from bot.text import Words
 from bot.views.components.blocks import (
     BLOCKS_IN_MESSAGE,
     FOOTER,
@@ -24,20 +24,14 @@ from bot.views.components.blocks import (
     top_text,
 )
 from bot.views.components.form import modal
-from bot.views.components.message_window import OPEN_MESSAGE, WINDOW
+from bot.views.components.message_parts import OPEN_MESSAGE, WINDOW
 from bot.views.decisions.next_steps import NextSteps
-from bot.views.meetings.confidences import redact_for_notification
-from bot.views.messages import render
+from bot.views.meetings.confidentiality import redact_for_notification
+from bot.views.messages import Subject, render
 from bot.views.notifications import write_notification
+from storage.facts import OutboxMessage
 from storage.message_kinds import has_trait
 from storage.message_traits import Privacy, Sending
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from bot.text import Words
-    from bot.views.messages import Subject
-    from storage.facts import OutboxMessage
 
 
 def render_to_keep(parcel: OutboxMessage, about: Subject | None, languages: tuple[Words, ...]) -> Message | None:

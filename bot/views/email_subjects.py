@@ -3,18 +3,13 @@
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING
+from collections.abc import Mapping, Sequence
 from zoneinfo import ZoneInfo
 
-from bot.services.read_models.decision import DecisionBrief
-from bot.services.read_models.meeting import MeetingBrief
-from bot.text import own
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.text import Words, own
 from storage.message_kinds import get_kind
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from bot.text import Words
 
 MAX_LEAD_LENGTH = 60
 """The most that the task or outcome may take in both languages together, so that the title stays in sight."""

@@ -3,18 +3,14 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Waiting
-from bot.views.components.message_data import text_of
+from bot.services.briefs.decision import DecisionBrief
+from bot.text import Words
+from bot.views.components.message_parts import Data, text_of
 from bot.views.decisions.next_steps import compute_signature_due
 from storage.message_kinds import has_trait
 from storage.message_traits import Spending
-
-if TYPE_CHECKING:
-    from bot.services.read_models.decision import DecisionBrief
-    from bot.text import Words
-    from bot.views.components.message_data import Data
 
 
 def describe_urgency(kind: str, brief: DecisionBrief, data: Data, words: Words) -> str:

@@ -7,51 +7,40 @@ anything confidential, or the words of an interest or a view. Those are on the r
 from __future__ import annotations
 
 import re
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime
 from functools import partial
 from html import unescape
-from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Result, Waiting
-from bot.rules.schema.duty_slots import OWN
-from bot.services.decisions.extending import MORE_TIME
-from bot.services.decisions.vote_reminders import OPENED
+from bot.rules.facts.findings import Outcome, Result, Waiting
+from bot.rules.schema.calendar import OWN
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.briefs.messages import CurrentData, ItemRequest
+from bot.services.decisions.editing import MORE_TIME
+from bot.services.decisions.reminders import OPENED
 from bot.services.duties.duty import OF_THE_TERMS
-from bot.services.read_models.decision import DecisionBrief
-from bot.services.read_models.meeting import MeetingBrief
-from bot.services.read_models.stored_words import CurrentData
-from bot.services.record.decision_status import SUPERSEDED, MayAct, State
-from bot.services.reminders.digests import DigestBrief
-from bot.services.reminders.emails import OUTAGES, WELCOME, Trouble
-from bot.text import cut, escape, own, own_lines, words
+from bot.services.participants.viewers import Seated
+from bot.services.reminders.digests import DigestBrief, DigestLine
+from bot.services.reminders.emails import OUTAGES, WELCOME, Envelope, Trouble
+from bot.services.results.status import SUPERSEDED, MayAct, State
+from bot.text import Words, cut, escape, own, own_lines, words
 from bot.text.marks import as_text
-from bot.views.components.message_data import text_of
-from bot.views.decisions.details import by_when
-from bot.views.decisions.titles import sitting
-from bot.views.decisions.translation import read_in
-from bot.views.decisions.vote_blocks import format_title, summarise, summarise_proposal
-from bot.views.duties.naming import WITHOUT_DAY
+from bot.views.components.message_parts import Data, text_of
+from bot.views.decisions.card import format_title, summarise, summarise_proposal
+from bot.views.decisions.layout import sitting
+from bot.views.decisions.wording import by_when, read_in
+from bot.views.duties.tasks import WITHOUT_DAY
 from bot.views.email_subjects import shorten
 from bot.views.email_urgency import describe_urgency
-from bot.views.meetings.confidences import redact_for_email
+from bot.views.meetings.confidentiality import redact_for_email
 from bot.views.messages import render
 from storage.facts import DecisionState
 from storage.message_kinds import get_weight, has_trait
 from storage.message_traits import Mail, Spending, Weight
 
-if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping, Sequence
-    from datetime import datetime
-
-    from bot.rules.facts.findings import Outcome
-    from bot.services.people.seated import Seated
-    from bot.services.read_models.ruling_request import ItemRequest
-    from bot.services.reminders.digests import DigestLine
-    from bot.services.reminders.emails import Envelope
-    from bot.text import Words
-    from bot.views.components.message_data import Data
-
-    Subject = DecisionBrief | MeetingBrief | Seated | ItemRequest | CurrentData | DigestBrief | None
+Subject = DecisionBrief | MeetingBrief | Seated | ItemRequest | CurrentData | DigestBrief | None
 
 FIRST_REQUESTS = frozenset({OPENED, "extended", MORE_TIME, "discussion"})
 """The slots in which a request to vote is not a reminder."""

@@ -5,30 +5,32 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from importlib import import_module
 from pkgutil import iter_modules
-from typing import TYPE_CHECKING
 
 import bot.views
-from bot.services.read_models.stored_words import CurrentData
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.briefs.messages import CurrentData, ItemRequest
+from bot.services.participants.viewers import Seated
+from bot.services.reminders.digests import DigestBrief
+from bot.text import Words
 from bot.views.components.blocks import Message
-from bot.views.components.both import both
-from bot.views.components.message_data import EXPIRED_VIEW_BY_KIND, VIEW_BY_KIND, MissingViewError, Render
-from bot.views.components.repeated_requests import is_repeated, render_repeated
-from bot.views.decisions.translation import read_in
-from bot.views.meetings.confidences import redact_for_notification
-from bot.views.votes.chairs_actions import render_withdrawn
+from bot.views.components.languages import both
+from bot.views.components.message_parts import (
+    EXPIRED_VIEW_BY_KIND,
+    VIEW_BY_KIND,
+    MissingViewError,
+    Render,
+    is_repeated,
+    render_repeated,
+)
+from bot.views.decisions.wording import read_in
+from bot.views.meetings.confidentiality import redact_for_notification
+from bot.views.votes.chairs_action import render_withdrawn
 from storage.facts.acts import omit_repeated
 from storage.message_kinds import KINDS, has_trait
 from storage.message_traits import Edits, Source
 
-if TYPE_CHECKING:
-    from bot.services.people.seated import Seated
-    from bot.services.read_models.decision import DecisionBrief
-    from bot.services.read_models.meeting import MeetingBrief
-    from bot.services.read_models.ruling_request import ItemRequest
-    from bot.services.reminders.digests import DigestBrief
-    from bot.text import Words
-
-    Subject = DecisionBrief | MeetingBrief | Seated | ItemRequest | CurrentData | DigestBrief
+Subject = DecisionBrief | MeetingBrief | Seated | ItemRequest | CurrentData | DigestBrief
 
 
 def _require_meeting(renderer: Callable[[MeetingBrief, Mapping[str, object], Words], Message | None]) -> Render:

@@ -8,12 +8,12 @@ to have no private words. Confidential words are in no part of a message: see `c
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator, Sequence
 from html import unescape
 from itertools import count, groupby
-from typing import TYPE_CHECKING
 
-from bot.services.read_models.decision import DecisionBrief
-from bot.text import as_text, own
+from bot.services.briefs.decision import DecisionBrief
+from bot.text import Words, as_text, own
 from bot.views.components.blocks import (
     BLOCKS_IN_MESSAGE,
     LABEL,
@@ -25,14 +25,9 @@ from bot.views.components.blocks import (
     top_text,
     weight,
 )
-from bot.views.components.card_link import add_card_link
+from bot.views.components.message_parts import add_card_link
 from storage.message_kinds import has_trait
 from storage.message_traits import Privacy
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-
-    from bot.text import Words
 
 HEADING = "heading"
 """Starts the block ID of a header that was converted."""

@@ -18,8 +18,8 @@ from aiohttp import web
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram
 from prometheus_client.exposition import CONTENT_TYPE_LATEST, generate_latest
 
-from bot.clock import Clock
 from bot.rules.facts.findings import Refusal
+from bot.runtime.clock import Clock
 from storage.store import Store
 
 log = structlog.get_logger(__name__)

@@ -1,36 +1,43 @@
-"""Keeps a Socket Mode connection open, and replaces it when it breaks or falls silent.
-
-Left to itself, the SDK retries a spent one-time ticket for ever after a failed handshake, and trusts a connection that
-answers pings but delivers nothing. It also closes a connection before it opens the next. So each connection here is one
-SDK client with one ticket, and is replaced whole.
-"""
+"""Keep a Socket Mode connection open, replace it when it breaks or falls silent, and reroute very long answers."""
 
 from __future__ import annotations
 
 import asyncio
+import json
 import logging
 import time
+from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
+from typing import Any
 
+import aiohttp
 import structlog
 from aiohttp import WSMessage
 from slack_bolt.adapter.socket_mode.async_base_handler import AsyncBaseSocketModeHandler
 from slack_bolt.async_app import AsyncApp, AsyncBoltRequest
 from slack_bolt.response import BoltResponse
-from slack_sdk.errors import SlackApiError
+from slack_sdk.errors import SlackApiError, SlackClientError
 from slack_sdk.socket_mode.aiohttp import SocketModeClient
 from slack_sdk.socket_mode.request import SocketModeRequest
 from slack_sdk.socket_mode.response import SocketModeResponse
+from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.delivery.slack_answers import code_of, is_rate_limited, seconds_to_wait
+from bot.delivery.slack_client import code_of, is_rate_limited, seconds_to_wait
 from bot.handlers.core.incidents import reject_malformed
 from bot.handlers.core.interactions import PARSE_ERRORS
-from bot.proxies import proxy_for
+from bot.handlers.core.private_answers import post_to_response_url
+from bot.runtime.http_proxy import proxy_for
 from bot.web.slack_http import MIN_ERROR_STATUS, Answered, ignore_timing
-from bot.web.socket_frames import Payload, fits_in_frame, get_payload, send_full_answer, truncate
 
 log = structlog.get_logger(__name__)
+
+MAX_BYTES = 20_000
+"""Slack accepts 20,480 bytes in a frame, including the envelope ID."""
+MAX_ATTEMPTS = 3
+SETTLE_SECONDS = 0.5
+"""Time for Slack to show the truncated view, so that it does not overwrite the full one."""
+Payload = Mapping[str, Any]
 
 CONNECT_SECONDS = 5.0
 CHECK_SECONDS = 2.0
@@ -44,6 +51,59 @@ LINGER_SECONDS = 12.0
 PING_SECONDS = 10.0
 
 _MUTE = logging.getLogger("bot.web.sockets.sdk")
+
+
+def get_payload(answer: BoltResponse) -> Payload | None:
+    """Return the payload for the acknowledgement frame, or None if the answer is empty."""
+    if not answer.body:
+        return None
+    kind = answer.headers.get("content-type", [""])[0]
+    payload: Payload = json.loads(answer.body) if kind.startswith("application/json") else {"text": answer.body}
+    return payload
+
+
+def fits_in_frame(payload: Payload | None) -> bool:
+    return len(json.dumps(payload)) <= MAX_BYTES
+
+
+def truncate(payload: Payload) -> Payload | None:
+    """Return as much as fits in a frame: the first blocks of a view, or None for the answer to a command."""
+    view = payload.get("view")
+    if not view:
+        return None
+    blocks = list(view["blocks"])
+    while len(blocks) > 1 and not fits_in_frame({**payload, "view": {**view, "blocks": blocks}}):
+        blocks.pop()
+    return {**payload, "view": {**view, "blocks": blocks}}
+
+
+async def send_full_answer(client: AsyncWebClient, asked: Payload, payload: Payload) -> None:
+    """Send the whole answer to the request `asked`, by updating its view or through its response URL."""
+    if payload.get("view"):
+        await asyncio.sleep(SETTLE_SECONDS)
+    for attempt in range(MAX_ATTEMPTS):
+        await asyncio.sleep(attempt)
+        try:
+            await _send(client, asked, payload)
+        except (SlackClientError, aiohttp.ClientError, TimeoutError) as error:
+            log.warning("a long answer was not taken", trouble=type(error).__name__)
+        else:
+            return
+
+
+async def _send(client: AsyncWebClient, request: Payload, payload: Payload) -> None:
+    if payload.get("view"):
+        await client.views_update(view_id=request["view"]["id"], view=payload["view"])
+        return
+    await post_to_response_url(client, str(request["response_url"]), dict(payload))
+
+
+# Keeps a Socket Mode connection open, and replaces it when it breaks or falls silent.
+# Left to itself, the SDK retries a spent one-time ticket for ever after a failed handshake, and trusts a connection
+# that answers pings but delivers nothing. It also closes a connection before it opens the next. So each connection here
+# is one SDK client with one ticket, and is replaced whole.
+
+
 _MUTE.setLevel(logging.CRITICAL + 1)
 """The SDK logs the connection's URL, which contains its ticket."""
 

@@ -25,7 +25,7 @@ from sqlmodel import Field
 
 from bot.rules.facts.findings import Outcome
 from bot.rules.facts.record import EDITION, Capacity, Channel, Choice
-from bot.rules.parsing.motion_titles import MotionTitle, get_stored_title
+from bot.rules.parsing.text import MotionTitle, get_stored_title
 from storage.columns import Document, Instant, Kept, Number, Words
 from storage.facts.acting import OfferState
 from storage.facts.base import Fact, Numbered, Row, column, flag, holds, owned, table_of, where

@@ -9,7 +9,7 @@ from enum import StrEnum
 
 from sqlalchemy import Index, UniqueConstraint
 
-from bot.rules.days.ladder import RungKind
+from bot.rules.days.reminders import RungKind
 from storage.columns import Document, Instant, Number, Words
 from storage.facts.base import Fact, Numbered, column, flag, holds, owned
 

@@ -12,6 +12,7 @@ from sqlalchemy import Text, bindparam, delete, insert, or_, select, type_coerce
 
 from storage import tables as t
 from storage.database.connection import PURGE, Sql
+from storage.facts.base import METADATA
 from storage.message_keys import list_key_parts
 from storage.message_kinds import get_kind, has_trait
 from storage.message_traits import Edits
@@ -20,7 +21,6 @@ from storage.proof.searching import Cell, Plan, SearchQueries, Target
 from storage.proof.text_columns import COPIES, SEARCHED
 from storage.queries import outbox
 from storage.queries.addresses import DELETE_OF_PERSON
-from storage.tables import METADATA
 
 OF_TEAM = {table: SEARCHED[table] for table in ("inbox", "translations")}
 """Like `TYPED`, for tables whose rows do not say which body they belong to."""

@@ -14,6 +14,7 @@ from sqlalchemy import String, Table, Text, bindparam, literal_column, null, or_
 
 from storage.database.connection import Sql
 from storage.facts.acts import MINUTES_STORED
+from storage.facts.base import METADATA
 from storage.proof.comparing import PAGE_SIZE
 from storage.proof.matching import Phrase, is_slack_id, list_json_text, map_json_text
 from storage.proof.showing import LogExportQueries
@@ -26,7 +27,6 @@ from storage.proof.text_columns import (
     list_personal_text,
     replace_personal_text,
 )
-from storage.tables import METADATA
 
 ENDING_CODES = frozenset({"terms", "succeeded", "term-over", "moved", "never-began"})
 """The values of `appointments.ended_why` that nobody typed."""

@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import Text
 
 from storage.columns import Document, Kept
-from storage.tables import METADATA
+from storage.facts.base import METADATA
 
 COPIES = frozenset({"inbox", "outbox", "toldlines"})
 """Tables that only repeat what is in the record."""

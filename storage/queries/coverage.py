@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from sqlalchemy import Table
 
-from storage.tables import METADATA
+from storage.facts.base import METADATA
 
 CHECKED_SEPARATELY = frozenset({"ballots", "checkpoints", "electors", "events", "heads", "terms", "texts"})
 """Tables with checks of their own: the log itself, what it holds a hash of, and what every vote writes."""

@@ -10,8 +10,7 @@ from typing import Any
 from sqlalchemy import bindparam, func, insert, select, text, update
 
 from bot.rules.terms.bands import at_cost
-from bot.rules.terms.by_class import as_for
-from bot.rules.terms.parts import Terms
+from bot.rules.terms.parts import Terms, as_for
 from bot.rules.terms.titles import Title
 from storage import tables as t
 from storage.database.batch_reads import among, listed

@@ -9,7 +9,7 @@ from sqlalchemy import Column, bindparam, or_, select, union
 
 from storage import tables as t
 from storage.database.connection import DbConnection, Sql
-from storage.tables import METADATA
+from storage.facts.base import METADATA
 
 _installation = t.table_of(t.Installations).c
 _organisation: Any = bindparam("organisation")

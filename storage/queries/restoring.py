@@ -11,11 +11,11 @@ from sqlalchemy import and_, bindparam, delete, insert, select, union_all, updat
 
 from storage import tables as t
 from storage.database.connection import DbConnection, Sql, Upsert
+from storage.facts.base import METADATA
 from storage.queries.deliveries import record_delivery
 from storage.queries.log import AuditLogQueries
 from storage.queries.outbox import FORGOTTEN_HASH, PENDING
 from storage.queries.outbox import TABLE as OUTBOX
-from storage.tables import METADATA
 
 _o, _counters = OUTBOX.c, t.table_of(t.Counters)
 _installations = t.table_of(t.Installations)

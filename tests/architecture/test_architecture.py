@@ -67,9 +67,9 @@ def test_the_rules_use_no_float():
 
 def test_only_the_clock_asks_what_time_it_is():
     asking = {"now", "utcnow", "today"}
-    allowed = {"bot/clock.py", "bot/scheduler.py", "bot/web/slack_http.py"}
+    allowed = {"bot/runtime/clock.py", "bot/jobs/scheduler.py", "bot/web/slack_http.py"}
     for path in SOURCES:
-        if _name(path) in allowed or _name(path).startswith(("bot/slack_simulator/", "storage/")):
+        if _name(path) in allowed or _name(path).startswith(("bot/demo/simulator/", "storage/")):
             continue
         for node in walk(parse(path)):
             if isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute) and node.func.attr in asking:
@@ -95,7 +95,7 @@ def test_the_manifest_declares_the_one_command():
 def test_the_manifest_asks_for_exactly_the_scopes_of_the_methods_in_use():
     called = set()
     for path in SOURCES:
-        if _name(path).startswith("bot/slack_simulator/"):
+        if _name(path).startswith("bot/demo/simulator/"):
             continue
         for node in walk(parse(path)):
             if isinstance(node, ast.Attribute) and isinstance(node.value, ast.Name | ast.Attribute):
@@ -136,46 +136,45 @@ def test_whoever_locks_a_decision_asks_only_then_what_time_it_is():
 def test_only_the_attendance_modules_and_the_accounts_of_its_history_read_the_raw_list():
     reads = re.compile(r"tx\.(presences|comings|attendance|attendance_history)\(")
     assert {_name(path) for path in SOURCES if reads.search(path.read_text(encoding="utf-8"))} == {
-        "bot/services/people/attendance.py",
-        "bot/services/people/came.py",
-        "bot/services/meetings/earlier_lists.py",
-        "bot/services/people/room.py",
-        "bot/services/people/seats.py",
-        "bot/services/people/secretaries.py",
-        "bot/services/people/stays.py",
-        "bot/services/corrections/timeline.py",
-        "bot/services/duties/reading_ahead.py",
-        "bot/services/alternates/seat_returns.py",
-        "bot/services/read_models/meeting.py",
-        "bot/services/read_models/minuted.py",
-    }, "Ask people/attendance.py or people/stays.py, because the list also holds slips and former members' replies."
+        "bot/services/participants/attendance.py",
+        "bot/services/participants/attendance_history.py",
+        "bot/services/meetings/write_up_attendance.py",
+        "bot/services/participants/decision_roles.py",
+        "bot/services/participants/seats.py",
+        "bot/services/participants/meeting_roles.py",
+        "bot/services/corrections/meeting_record.py",
+        "bot/services/duties/snapshot.py",
+        "bot/services/alternates/at_meetings.py",
+        "bot/services/briefs/meeting.py",
+        "bot/services/briefs/meeting_details.py",
+    }, "Ask participants/attendance.py, because the list also holds slips and former members' replies."
 
 
 def test_only_the_cover_module_and_the_commands_that_change_cover_read_it_unfiltered():
     readers = {_name(path) for path in SOURCES if "tx.mandates(" in path.read_text(encoding="utf-8")}
     assert readers == {
-        "bot/services/common/cover.py",
+        "bot/services/participants/cover.py",
         "bot/services/alternates/applied_mandates.py",
         "bot/services/alternates/mandate_answers.py",
         "bot/services/alternates/mandates.py",
-        "bot/services/bodies/terms_versions.py",
-    }, "Ask bot/services/common/cover.py, because storage also returns cover that is over."
+        "bot/services/bodies/terms.py",
+    }, "Ask bot/services/participants/cover.py, because storage also returns cover that is over."
 
 
 def test_only_a_few_files_name_a_message_to_redraw():
     names = re.compile(r"\b(tx|outbox)\.redraw\w*\(")
     assert {_name(path) for path in SOURCES if names.search(path.read_text(encoding="utf-8"))} == {
         # Their messages have no decision or meeting, or must change even if they are history.
-        "bot/services/agenda/confidential_parts.py",
+        "bot/services/agenda/later_business.py",
         "bot/services/bodies/channels.py",
-        "bot/services/reminders/redrawn_digests.py",
+        "bot/services/reminders/digests.py",
         "bot/services/restore/sent_messages.py",
         "storage/proof/erasing.py",
         # A sender that lost its lease may have overwritten newer words.
         "storage/store.py",
         # A ballot redraws only the messages of the people who are named.
-        "bot/services/decisions/quorum_warnings.py",
-        "bot/services/record/displaced_votes.py",
+        "bot/services/decisions/reminders.py",
+        "bot/services/shared_writes/set_aside_votes.py",
     }, "Messages follow their subject. If nothing is stored or logged about it, call tx.changed."
 
 
@@ -191,17 +190,17 @@ def test_services_make_few_calls_that_choose_a_message_to_update():
 
 INTEREST_READERS = {
     # The answers: a matter's interests, who is ruled out, what awaits a ruling, and the engine's input.
-    *("matters/interests", "people/recusals", "record/rules_input", "people/confidence"),
+    *("matters/interests", "participants/recusals", "results/rules_input", "participants/confidentiality"),
     # They store entries and rulings, or keep the requests up to date.
-    *("conflicts/subjects", "matters/entries", "agenda/item_interests", "people/ruling_requests"),
-    *("decisions/matter_interests", "decisions/successors", "decisions/urgent"),
-    *("corrections/interests", "people/item_rulings", "agenda/separating", "record/ruling_notices"),
-    *("corrections/interest_changes", "corrections/own_entries", "corrections/slips", "meetings/joined_matters"),
+    *("conflicts/subjects", "matters/interests", "agenda/items", "shared_writes/ruling_requests"),
+    *("decisions/interests", "decisions/interests", "decisions/chairs_action"),
+    *("corrections/interests", "participants/presiding", "agenda/sub_items", "shared_writes/ruling_requests"),
+    *("corrections/drafts", "corrections/slips", "corrections/slips", "meetings/same_matter"),
     # They show or prefetch the record.
-    *("interests/register", "interests/publication_notices", "duties/reading_ahead", "people/missed"),
-    *("read_models/items", "read_models/minutes_editions", "read_models/outside", "read_models/minuted"),
-    *("common/batch_reads", "registers/doubtful_results"),
-    *("record/status_facts", "registers/interests", "registers/overlooked_rulings", "registers/taking_part"),
+    *("interests/register", "interests/publication", "duties/snapshot", "participants/attendance_history"),
+    *("briefs/items", "briefs/editions", "briefs/editions", "briefs/meeting_details"),
+    *("participants/batch_reads", "registers/release_checks"),
+    *("results/status", "registers/registers", "registers/release_checks", "registers/registers"),
 }
 
 
@@ -209,7 +208,7 @@ def test_only_the_listed_modules_read_interests_and_rulings_directly():
     reads = re.compile(r"\btx\.((item_|matter_)?conflict(s|s_of)?|matter_rulings|(get|all)\((Item)?Conflict)\b")
     readers = {_name(path) for path in SOURCES if reads.search(path.read_text(encoding="utf-8"))}
     assert readers == {f"bot/services/{name}.py" for name in INTEREST_READERS}, (
-        "Ask bot/services/people/recusals.py, because storage also returns interests that were withdrawn."
+        "Ask bot/services/participants/recusals.py, because storage also returns interests that were withdrawn."
     )
 
 

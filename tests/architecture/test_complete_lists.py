@@ -5,15 +5,15 @@ from typing import get_args, get_origin
 
 from pydantic import BaseModel
 
-from bot.cases import act_form, acts
+from bot.documents.model import Book, Paper, kept
 from bot.evidence import one_file, verifier
-from bot.papers import Book, Paper, kept
 from bot.rules.schema.form import TermsForm
 from bot.rules.terms import titles
 from bot.services.setup.drafts import KEPT_FIELDS, ChooseTerms
+from bot.terms.cases import answers, form
 from storage.facts import OutboxMessage
+from storage.facts.base import METADATA
 from storage.queries import claiming
-from storage.tables import METADATA
 from tests.support.type_graph import field_names, nested_classes
 
 
@@ -44,8 +44,8 @@ def test_the_single_file_verifier_has_every_module():
 
 
 def test_every_act_in_a_test_case_can_be_parsed_and_run():
-    assert act_form.ACT_CASES.keys() == act_form.ACTS.keys()
-    assert set(acts._ASKED) == set(act_form.ACTS.values())
+    assert form.ACT_CASES.keys() == form.ACTS.keys()
+    assert set(answers._ASKED) == set(form.ACTS.values())
 
 
 def test_claiming_an_outbox_message_reads_every_field():

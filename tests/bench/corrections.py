@@ -8,16 +8,15 @@ from datetime import UTC, datetime, timedelta
 
 from bot.app import tune_python
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.agenda import AddItem, add_item
+from bot.services.agenda.adding_items import AddItem, add_item
 from bot.services.bodies.adoption import AdoptBody, adopt_body
-from bot.services.common.fields import FieldErrors
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
+from bot.services.checks.fields import FieldErrors
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.drafts import DraftChange, draft_change
 from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.meetings.motions import PutDecision, put_decision, record_show_of_hands
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.show_of_hands import record_show_of_hands
-from bot.services.meetings.tabling import PutDecision, put_decision
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.services.votes.show_of_hands import RecordHands
 from storage.facts import AgendaItem, PresenceState
 from storage.facts.record_corrections import AttendanceChange

@@ -13,8 +13,8 @@ from urllib.request import urlopen
 import bot.terms
 from bot.rules.facts.record import Channel
 from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import Opened, open_decision
-from bot.services.decisions.proposal import OpenDecision
 from bot.terms.strict_yaml import read_yaml
 from storage.facts import Act
 from storage.store import Store

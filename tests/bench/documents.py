@@ -6,7 +6,7 @@ import asyncio
 import resource
 from textwrap import wrap
 
-from bot.interview.documents.read import read_in_background
+from bot.terms.interview.documents.read import read_in_background
 from tests.support.interview.documents.files import draw, paragraph, pdf, word
 
 PAGES, CLAUSES_A_PAGE = 50, 12

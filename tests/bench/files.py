@@ -8,7 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 from statistics import median
 
-from bot.writers import written
+from bot.documents.writers import written
 from tests.support.writers.examples import BOOK, LOG, long_minutes
 
 

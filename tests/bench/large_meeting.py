@@ -19,26 +19,26 @@ from typing import Any
 from unittest.mock import patch
 
 from bot.app import tune_python
-from bot.clock import Clock
-from bot.delivery import outbox, rate_limit
-from bot.handlers.core.stored_minutes import send_and_store
+from bot.delivery import outbox, rate_limits
+from bot.handlers.core.meeting_answers import send_and_store
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel, Choice
-from bot.services.agenda.agenda import AgreeAgenda, agree_agenda
+from bot.runtime.clock import Clock
+from bot.services.agenda.adding_items import AgreeAgenda, agree_agenda
 from bot.services.bodies.adoption import AdoptBody, adopt_body
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.common.fields import FieldErrors
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.checks.fields import FieldErrors
 from bot.services.consequences import open_store
 from bot.services.console.commands import FinishItem, finish_item, put_for_show_of_hands, record_hands
 from bot.services.console.starting import StartMeeting, start_meeting
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
-from bot.services.decisions.proposal import OpenDecision
-from bot.services.meetings.agenda_sending import SendAgenda, send_agenda
+from bot.services.meetings.agenda_editing import SendAgenda, send_agenda
 from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.meetings.motions import PutDecision
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.tabling import PutDecision
 from bot.services.minutes.minutes import SendMinutes
-from bot.services.people.seated import SeatedQuery
+from bot.services.participants.viewers import SeatedQuery
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from storage.database.connection import DbConnection
@@ -188,7 +188,7 @@ async def open_story(folder: Path, members: int) -> AsyncIterator[Story]:
 
         stack.enter_context(patch.object(DbConnection, "execute", execute_and_count))
         stack.enter_context(patch.object(outbox, "CHANNEL_PACE_SECONDS", 0.0))
-        stack.enter_context(patch.multiple(rate_limit, MESSAGES_PER_SECOND=UNLIMITED, MAX_BURST=UNLIMITED))
+        stack.enter_context(patch.multiple(rate_limits, MESSAGES_PER_SECOND=UNLIMITED, MAX_BURST=UNLIMITED))
         story.move_to(CALLED)
         await store.start()
         try:

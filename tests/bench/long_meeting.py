@@ -13,10 +13,11 @@ from typing import Any
 
 from bot.app import tune_python
 from bot.rules.facts.findings import Refusal
-from bot.services.common.fields import FieldErrors
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
+from bot.services.checks.fields import FieldErrors
 from bot.services.console.commands import FinishItem, finish_item, put_for_show_of_hands, record_hands
 from bot.services.console.notes import SaveNotes, save_notes
-from bot.services.console.reading import read_console
+from bot.services.console.screen import read_console
 from bot.services.corrections.drafts import (
     CorrectionsSaved,
     DraftChange,
@@ -24,10 +25,9 @@ from bot.services.corrections.drafts import (
     draft_change,
     save_corrections,
 )
+from bot.services.meetings.motions import PutDecision
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.tabling import PutDecision
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.votes.show_of_hands import RecordHands
 from bot.text import words
 from bot.views.console.screen import render_console

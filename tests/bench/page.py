@@ -10,7 +10,7 @@ from time import perf_counter
 
 import aiohttp
 
-from bot.logs import set_up_logs
+from bot.runtime.logs import set_up_logs
 from tests.bench.servers import stand_in
 from tests.support.databases import sqlite_url
 from tests.support.outside.phone import Phone

@@ -10,12 +10,12 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from bot.clock import Clock
-from bot.delivery import rate_limit
+from bot.delivery import rate_limits
 from bot.delivery.outbox import Delivery
+from bot.runtime.clock import Clock
 from bot.services.consequences import open_store
-from bot.services.decisions.titles import EditTitle, TitleEdited, edit_title
-from bot.services.people.seated import SeatedQuery
+from bot.services.decisions.editing import EditTitle, TitleEdited, edit_title
+from bot.services.participants.viewers import SeatedQuery
 from storage.facts import Act
 from storage.store import Store
 from storage.transaction import Transaction
@@ -90,6 +90,6 @@ def show() -> None:
             change, new, edits = asyncio.run(measure(url))
             print(
                 f"  {name:<12}{MEMBERS} messages marked in {change:.0f} ms; a new message then took {new:.0f} ms; "
-                f"{edits} edits in {WATCHED_SECONDS} s (limit {rate_limit.MAX_UPDATES} a minute)",
+                f"{edits} edits in {WATCHED_SECONDS} s (limit {rate_limits.MAX_UPDATES} a minute)",
                 flush=True,
             )

@@ -19,8 +19,8 @@ from slack_bolt.async_app import AsyncAck, AsyncApp
 from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.app import Quorate
-from bot.logs import set_up_logs
-from bot.settings import Settings
+from bot.runtime.logs import set_up_logs
+from bot.runtime.settings import Settings
 from tests.bench import SECRET, TEAM, crowd, files
 from tests.support.cluster import open_cluster
 

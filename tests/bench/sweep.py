@@ -12,7 +12,7 @@ from unittest.mock import patch
 
 from sqlalchemy import Connection, text
 
-from bot.jobs import sweep
+from bot.jobs.periodic import sweep
 from storage.database.server_connection import ServerConnection
 from tests.support.databases import postgres_url, sqlite_url
 from tests.support.services.reminded import give

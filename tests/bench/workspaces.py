@@ -11,9 +11,9 @@ from time import perf_counter
 
 from sqlalchemy import Connection, literal, select, text
 
-from bot.jobs import sweep
+from bot.jobs.periodic import sweep
 from bot.services.duties.home import HomeQuery, home_of
-from storage.tables import METADATA
+from storage.facts.base import METADATA
 from tests.bench.sweep import _moment, _resident, _round
 from tests.support.databases import postgres_url, sqlite_url
 from tests.support.services.duties.years import busy, carried

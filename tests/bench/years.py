@@ -15,15 +15,15 @@ from urllib.parse import parse_qs, urlsplit
 from sqlalchemy import select
 
 from bot.app import tune_python
-from bot.jobs import prepare_homes, sweep
+from bot.jobs.periodic import prepare_homes, sweep
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.briefs.search import LogQuery, Search, search_log
 from bot.services.duties import task_cache
 from bot.services.duties.committee_page import CommitteeQuery, load_committee_page
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.read_models.decision_log import LogQuery, Search, search_log
-from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
 from bot.services.votes.ballots import BallotCast

@@ -8,10 +8,10 @@ from zoneinfo import ZoneInfo
 
 import aiohttp
 
-from bot.services.agenda.coming import update_agendas
-from bot.services.common.write_ups import find_held_batch
-from bot.slack_simulator.errors import DeskError
-from bot.views.components.message_window import WINDOW
+from bot.demo.simulator.errors import DeskError
+from bot.services.agenda.automatic_items import update_agendas
+from bot.services.results.write_ups import find_held_batch
+from bot.views.components.message_parts import WINDOW
 from storage.facts import Act, Meeting
 from tests.support.services.world import Query
 from tests.support.simulated import list_dms

@@ -12,7 +12,7 @@ from pathlib import Path
 from unittest.mock import patch
 
 from bot.delivery import outbox as delivery
-from bot.delivery import rate_limit
+from bot.delivery import rate_limits
 from tests.clauses.room import Room
 from tests.clauses.rows import Row, rows_of
 from tests.support.databases import sqlite_url
@@ -56,7 +56,7 @@ def outcomes(body: str, shared: Path) -> dict[str, str]:
             "MAX_BURST": 1e6,
             "MAX_UPDATES": 10**6,
         }  # Simulating a year in a minute would exceed Slack's rate limits.
-        with patch.multiple(rate_limit, **unpaced), patch.object(delivery, "CHANNEL_PACE_SECONDS", 0.0):
+        with patch.multiple(rate_limits, **unpaced), patch.object(delivery, "CHANNEL_PACE_SECONDS", 0.0):
             failures |= asyncio.run(_run_rows(body, shared))
     finally:
         partial_file = results_file.with_suffix(".part")

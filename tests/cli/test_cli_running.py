@@ -14,8 +14,8 @@ import psycopg
 import pytest
 
 from bot.app import Quorate
-from bot.settings import Settings
-from bot.web.demo_clock import PATH as CLOCK
+from bot.demo.controls import CLOCK_PATH as CLOCK
+from bot.runtime.settings import Settings
 from tests.support.commands import SECRET, START_SECONDS, run, slack, start, until_status
 from tests.support.databases import postgres_url
 from tests.support.faults.bot_process import free_port

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from bot.app import start_store
-from bot.cli.demo_database import prepare_empty_database
+from bot.demo.database import prepare_empty_database
 from bot.services.consequences import open_store
 from tests.support.storage.looking import has_current_schema
 

@@ -14,13 +14,13 @@ import docx
 import pytest
 
 from bot.cli.command import main
-from bot.cli.file import OF_DAYS
+from bot.cli.documents import OF_DAYS
 from bot.delivery.files import command_for
+from bot.services.briefs.documents import OF_A_MEETING, OF_REGISTERS, Document, DocumentQuery, document
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.corrections import AnswerCorrection, Correct, answer_correction, correct
 from bot.services.minutes.minutes import SendMinutes, send_minutes
-from bot.services.read_models.documents import OF_A_MEETING, OF_REGISTERS, Document, DocumentQuery, document
-from bot.views.papers.documents import DOCUMENTS
+from bot.views.papers.downloads import DOCUMENTS
 from tests.cli.helpers.files_written import _world, closed
 from tests.support.databases import sqlite_url
 from tests.support.services.meeting_world import LEAD, gathered, look

@@ -9,9 +9,9 @@ import docx
 import pytest
 
 from bot.cli.command import main
+from bot.documents.writers.letterhead import MAX_BYTES, Problem
 from bot.text import words
 from bot.views.bodies.letterheads import refused
-from bot.writers.letterhead import MAX_BYTES, Problem
 from tests.cli.helpers.files_written import closed  # noqa: F401  a fixture
 from tests.support.writers.letterheads import letterhead as made
 

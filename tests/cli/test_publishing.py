@@ -17,15 +17,15 @@ import pikepdf
 import pytest
 
 from bot.cli.command import main
-from bot.cli.site_folder import SiteFolder
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.cli.publish import SiteFolder
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.bodies.publishing import SetPublic, set_public
+from bot.services.documents.letterheads import KeepLetterhead, keep_letterhead
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.copies import ReleaseMinutes, release_minutes
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
-from bot.services.read_models.letterheads import KeepLetterhead, keep_letterhead
-from bot.services.record.restored import AcceptLoss, Freeze, freeze
 from bot.services.restore.acceptance import accept_loss
+from bot.services.shared_writes.restored_bodies import AcceptLoss, Freeze, freeze
 from tests.support.browsers import browser
 from tests.support.databases import sqlite_url
 from tests.support.services.meeting_world import LEAD, SEVEN, attended, close, gathered, matters, put

@@ -26,7 +26,7 @@ def test_a_role_that_is_none_is_said_plainly(tmp_path):
 
 def bodies(tmp_path, **changes):
     """A file as the rehearsal's own, with a day for each meeting."""
-    text = (ROOT / "bot/cli/demo.yaml").read_text(encoding="utf-8").partition("\ndecision:")[0]
+    text = (ROOT / "bot/demo/demo.yaml").read_text(encoding="utf-8").partition("\ndecision:")[0]
     text = re.sub(r'in_days: \d+, at: "(\d\d:\d\d)"', r'held: "2027-12-09T\1"', text)
     for old, new in changes.items():
         assert old in text

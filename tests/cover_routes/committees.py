@@ -9,15 +9,14 @@ from contextlib import contextmanager
 from datetime import UTC, datetime
 from functools import cache
 
-from bot.jobs import sweep
+from bot.jobs.periodic import sweep
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.agenda import AgreeAgenda, agree_agenda
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.adding_items import AgreeAgenda, agree_agenda
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.bodies.adoption import AdoptBody, adopt_body
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.common.fields import FieldErrors
-from bot.services.meetings.agenda_editing import AddItems, add_items
-from bot.services.meetings.agenda_sending import SendAgenda, send_agenda
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.checks.fields import FieldErrors
+from bot.services.meetings.agenda_editing import AddItems, SendAgenda, add_items, send_agenda
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from storage.database.group_commit import QueryCache
 from storage.facts import Person, PersonKind

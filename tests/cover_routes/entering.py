@@ -7,16 +7,29 @@ from datetime import timedelta
 from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
 from bot.services.alternates.nominations import AnswerNomination, CancelNomination, answer_nomination, cancel_nomination
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    DeclareOnItem,
+    RuleOnConflict,
+    RuleOnItem,
+    declare_conflict,
+    declare_on_item,
+    rule_on_conflict,
+    rule_on_item,
+)
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
-from bot.services.decisions.proposal import OpenDecision
-from bot.services.meetings.absences import DEPUTY, NO_ONE, PROXY, ReportAbsence, report_absence
+from bot.services.meetings.absences import DEPUTY, NO_ONE, PROXY, NameDeputy, ReportAbsence, name_deputy, report_absence
 from bot.services.meetings.attendance import NoteSelf, note_self
-from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
-from bot.services.meetings.officer_cover import EndCoverAsOfficer, RecordAbsence, end_cover_as_officer, record_absence
-from bot.services.meetings.recorded_apologies import RecordApologies, record_apologies
-from bot.services.meetings.recorded_proxy_votes import RecordProxyVotes, record_proxy_votes
+from bot.services.meetings.officer_cover import (
+    EndCoverAsOfficer,
+    RecordAbsence,
+    RecordApologies,
+    end_cover_as_officer,
+    record_absence,
+    record_apologies,
+)
+from bot.services.meetings.proxy_votes import RecordProxyVotes, record_proxy_votes
 from bot.services.votes.proxies import AnswerProxy, answer_proxy
 from storage.facts import PersonKind, PresenceState, ReceivedBy
 from tests.cover_routes.committees import ITEM, MEETING_AT, OTHER_ITEM, RefusedError, Workspace

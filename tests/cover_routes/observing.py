@@ -7,14 +7,14 @@ from enum import Enum, auto
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
-from bot.services.alternates.overview import ActingBrief, ActingQuery, MandateLine, read_cover_list
-from bot.services.decisions.vote_reminders import list_vote_reminders
+from bot.services.alternates.cover_list import ActingBrief, ActingQuery, MandateLine, read_cover_list
+from bot.services.briefs.meeting import meeting_brief
+from bot.services.decisions.reminders import list_vote_reminders
 from bot.services.meetings.apologies import load_absent
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.confidence import decision_told, item_told
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meeting import meeting_brief
-from bot.services.record.rules_input import load_facts
+from bot.services.participants.confidentiality import decision_told, item_told
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.results.rules_input import load_facts
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from tests.cover_routes.committees import Workspace
 from tests.cover_routes.expected import NO_ONE

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 from structlog.testing import capture_logs
 
-from bot.delivery import mail_rate_limit, outbox
-from bot.doctor.mail import check_mail
-from bot.doctor.remark import Grade
-from bot.settings import build_settings
+from bot.cli.doctor.mail import check_mail
+from bot.cli.doctor.remarks import Grade
+from bot.delivery import mail_server, outbox
+from bot.runtime.settings import build_settings
 from tests.delivery.exim import PASSWORD, start_exim
 from tests.support.outside.post_room import NIA, SENDER, open_post_room
 from tests.support.services.deciding import PEOPLE
@@ -20,7 +20,7 @@ GP, AHP = PEOPLE["gp"], PEOPLE["ahp"]
 @pytest.fixture
 async def exim(monkeypatch):
     monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
-    monkeypatch.setattr(mail_rate_limit, "WINDOW_SECONDS", 0)
+    monkeypatch.setattr(mail_server, "WINDOW_SECONDS", 0)
     async with start_exim(SENDER) as server:
         yield server
 

@@ -14,9 +14,9 @@ import pytest
 from aiohttp import web
 from aiohttp.test_utils import TestServer
 
+from bot.cli.doctor.mail import check_mail
 from bot.delivery.mail_server import MailServer, RefusedError, describe_failure
-from bot.doctor.mail import check_mail
-from bot.settings import build_settings
+from bot.runtime.settings import build_settings
 from tests.support.services.minutes.smtp_server import open_post_box
 
 SENDER = "minutes@council.example"

@@ -6,8 +6,15 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.delivery.mail_policy import Failure, Pauses, classify_data_reply, classify_recipient_reply, plan_retry
-from bot.delivery.mail_server import RefusedError, read_failure
+from bot.delivery.mail_server import (
+    Failure,
+    Pauses,
+    RefusedError,
+    classify_data_reply,
+    classify_recipient_reply,
+    plan_retry,
+    read_failure,
+)
 from storage.facts import OutboxMessage
 
 NOW, SECOND = datetime(2026, 12, 1, tzinfo=UTC), timedelta(seconds=1)

@@ -8,7 +8,7 @@ import shlex
 
 from bot.cli.command import _build_parser
 from bot.delivery import uploading
-from bot.settings import Settings
+from bot.runtime.settings import Settings
 from tests.bench.__main__ import SECTIONS
 from tests.support.docs.pages import PAGES, ROOT, Place, cells, found, lines_of, no, prose, quoted, text_of
 
@@ -135,7 +135,10 @@ def test_every_setting_that_is_named_is_one_that_is_read():
     assert named
     known = {*SETTINGS, "QUORATE_PROOFS", "QUORATE_LIVES", "QUORATE_BENCH_AGAINST"}  # the last three are for tests
     named = [one for one in named if (one.page.name, one.said) != ("CHANGELOG.md", "QUORATE_COMPAT")]  # its removal
-    no([one for one in named if one.said.removesuffix("_FILE") not in known], "bot/settings.py reads no such setting:")
+    no(
+        [one for one in named if one.said.removesuffix("_FILE") not in known],
+        "bot/runtime/settings.py reads no such setting:",
+    )
 
 
 def test_every_setting_is_documented_with_what_it_is_unless_set():
@@ -150,14 +153,14 @@ def test_every_setting_is_documented_with_what_it_is_unless_set():
 
 
 def test_every_web_address_is_served_and_every_one_that_is_served_is_promised():
-    files = (ROOT / "bot/app.py", ROOT / "bot/handlers/personal/feed_addresses.py", *(ROOT / "bot/web").glob("*.py"))
-    files += (ROOT / "bot/oauth/routes.py", ROOT / "bot/page_links.py")
+    files = (ROOT / "bot/app.py", ROOT / "bot/handlers/personal/calendars.py", *(ROOT / "bot/web").glob("*.py"))
+    files += (ROOT / "bot/oauth/routes.py", ROOT / "bot/views/components/page_links.py")
     sources = "".join(path.read_text("utf-8") for path in files)
     served = {
         path for path in re.findall(r'"(/[a-z][\w/.{}]*)"', sources) if not path.startswith(("/rehearsal", "/oauth"))
     }
     named = [one for one in quoted() if re.match(r"/(?!quorate\b|invite\b|etc/|var/|usr/|opt/)", one.said)]
-    prefixes = {path[: path.find("/", 1) + 1] for path in (*served, uploading.PATH)}
+    prefixes = {path[: path.find("/", 1) + 1] for path in (*served, uploading.FILE_PATH)}
     no([one for one in named if one.said not in served | prefixes], "bot/web serves no such address:")
     assert served <= cells(DOCS / "administration/compatibility.md", 1), (
         "docs/administration/compatibility.md lists each address"

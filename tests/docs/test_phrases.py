@@ -8,21 +8,19 @@ import re
 import pytest
 import yaml
 
-from bot.cases.act_form import ActCase, OpenWith
-from bot.cases.acts import act
-from bot.cases.answers import answer
-from bot.cases.form import DecisionCase
-from bot.rules.conduct.consulting import unconsulted
-from bot.rules.conduct.meetings import may_call_meeting
-from bot.rules.conduct.support import enough_ask
+from bot.rules.conduct.actors import unconsulted
+from bot.rules.conduct.meetings import enough_ask, may_call_meeting
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Choice, Record
 from bot.rules.lint.run import lint
+from bot.rules.schema.counting import QuorumForm
 from bot.rules.schema.form import TermsForm
-from bot.rules.schema.slots import ChannelForm, QuorumForm
-from bot.rules.terms.by_class import as_for
+from bot.rules.schema.membership import ChannelForm
+from bot.rules.terms.building import MEETING, STOP, VOTE
+from bot.rules.terms.parts import as_for
 from bot.rules.terms.reading import TermsError, read_terms
-from bot.rules.terms.supporting import MEETING, STOP, VOTE
+from bot.terms.cases.answers import act, answer
+from bot.terms.cases.form import ActCase, DecisionCase, OpenWith
 from bot.terms.strict_yaml import read_yaml
 from bot.text import words
 from bot.views.decisions.tallies import with_needed

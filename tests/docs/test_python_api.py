@@ -8,9 +8,10 @@ import sys
 import aiohttp
 import pytest
 
-from bot import api, manifests
-from bot.settings import Settings
-from bot.slack_simulator import SlackSimulator
+from bot import api
+from bot.demo.simulator import SlackSimulator
+from bot.runtime import manifests
+from bot.runtime.settings import Settings
 from tests.support.docs.pages import ROOT, blocks, cells
 
 PAGE = ROOT / "docs/contributing/python-api.md"

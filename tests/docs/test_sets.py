@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.rules.decision.franchise import build_roll, build_sets
+from bot.rules.facts.conditions import HEADS, VOTES
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
-from bot.rules.facts.sets import HEADS, VOTES
 from bot.rules.terms.reading import read_terms
 from tests.support.docs.pages import ROOT
 from tests.support.docs.phrases import SEATS, committee, rows

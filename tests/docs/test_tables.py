@@ -9,15 +9,15 @@ from typing import get_args
 import pytest
 import yaml
 
-from bot.cases import act_form, form
-from bot.cli import adopt_form
+from bot import adoption
+from bot.demo.simulator.fault_injection import PRESETS
 from bot.handlers import VERBS
+from bot.rules.facts.conditions import HEADS, VOTES
 from bot.rules.facts.findings import Result, Waiting
-from bot.rules.facts.sets import HEADS, VOTES
 from bot.rules.schema.basics import Slot
-from bot.rules.schema.duty_slots import NAMED_DUTIES
+from bot.rules.schema.calendar import NAMED_DUTIES
 from bot.rules.schema.form import TermsForm
-from bot.slack_simulator.fault_injection import PRESETS
+from bot.terms.cases import form
 from bot.text.catalogue import source
 from bot.views.components.help import IN_WELSH
 from bot.views.papers.codes import IN_DOUBT, Status
@@ -60,9 +60,9 @@ def _labels():
     catalogue = source("en")
     shown = re.findall(r"^(?:[\w-]+ =| +\.[\w-]+ =| +\*?\[[\w-]+\]) ([A-Z].{0,70})$", catalogue, re.MULTILINE)
     shown += SLACKS_OWN_LABELS
-    for page in (ROOT / "bot/slack_simulator/page").rglob("*.html"):
+    for page in (ROOT / "bot/demo/simulator/page").rglob("*.html"):
         shown += re.findall(r">\s*([^<>]+?)\s*<", page.read_text("utf-8"))
-    moments = (ROOT / "bot/services/read_models/register.py").read_text("utf-8")
+    moments = (ROOT / "bot/services/briefs/register.py").read_text("utf-8")
     shown += re.findall(r'label=f"([^"{]+)', moments)
     return re.compile("|".join(".+".join(map(re.escape, re.split(r"\{[^}]*\}", label))) for label in set(shown)))
 
@@ -127,13 +127,13 @@ CASE_PAGE = DOCS / "terms/cases.md"
 
 def test_every_act_of_a_case_is_documented_with_exactly_the_facts_that_it_takes():
     rows = _rows(CASE_PAGE)
-    facts = {act: _fields(one) for act, one in act_form.ACTS.items()}
+    facts = {act: _fields(one) for act, one in form.ACTS.items()}
     assert {act: rows.get(act, [set()])[0] & set().union(*facts.values()) for act in facts} == facts
 
 
 def test_every_kind_of_case_is_documented_with_what_it_states_and_what_it_expects():
     rows = _rows(CASE_PAGE)
-    for name, one in act_form.KINDS.items():
+    for name, one in form.KINDS.items():
         stated = one.model_fields[name].annotation
         told = {"by", "with"} if name == "act" else _fields(stated)
         expected = form.ActExpectation if name == "act" else one.model_fields["expect"].annotation
@@ -154,7 +154,7 @@ def test_every_fact_beside_a_decision_and_every_key_that_it_expects_has_its_row(
 
 def test_every_key_of_a_file_of_bodies_is_documented_and_no_other():
     told = {one.said for one in quoted(DOCS / "administration/importing.md")}
-    assert _fields(adopt_form.BodyEntry, adopt_form.MeetingEntry, adopt_form.ContactEntry) - told == set(), (
+    assert _fields(adoption.BodyEntry, adoption.MeetingEntry, adoption.ContactEntry) - told == set(), (
         "enter it in docs/administration/importing.md"
     )
 

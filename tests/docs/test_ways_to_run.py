@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from bot.cli.command import _build_parser
-from bot.settings import Settings
+from bot.runtime.settings import Settings
 
 SHIPPED = Path(__file__).parent.parent.parent / "deploy"
 GUIDE = (SHIPPED.parent / "docs/guides/administrator.md").read_text("utf-8")

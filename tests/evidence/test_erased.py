@@ -10,7 +10,7 @@ import zipfile
 import pytest
 
 from bot.cli.command import main
-from bot.papers.kept import said_in, unpacked
+from bot.documents.model.kept import said_in, unpacked
 from tests.support.databases import new_database
 from tests.support.services.world import PEOPLE, World
 

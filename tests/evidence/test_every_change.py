@@ -24,18 +24,18 @@ from sqlalchemy.dialects import sqlite
 from bot.evidence.bundle import BundleQuery, bundled
 from bot.evidence.verifier.main import verify as verify_bundle
 from bot.rules.facts.findings import Refusal
-from bot.services.common.visibility import Readers
+from bot.services.briefs.documents import OF_A_MEETING, Document, DocumentQuery, document
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.checks.visibility import Readers
+from bot.services.documents.letterheads import LetterheadQuery, letterhead_file
 from bot.services.meetings.absences import ReportAbsence, report_absence
-from bot.services.read_models.documents import OF_A_MEETING, Document, DocumentQuery, document
-from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.read_models.letterheads import LetterheadQuery, letterhead_file
-from bot.services.registers.published import SiteQuery, site
+from bot.services.registers.public_site import SiteQuery, site
 from storage.database import sqlite_file
 from storage.database.batch_reads import BatchReadConnection
 from storage.facts import Act
+from storage.facts.base import METADATA
 from storage.proof import comparing
 from storage.queries.coverage import FINGERPRINTED
-from storage.tables import METADATA
 from storage.transaction import Transaction
 from tests.storage.released.hall import PAPER, add_paper
 from tests.storage.released.story import Told, play

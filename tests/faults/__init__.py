@@ -16,7 +16,7 @@ I1 also holds through a failover, and when the server is read-only or stops resp
 I2. Every acknowledged ballot is counted, unless it was superseded, or voided with notice to the voter.
     Tests: `tests/faults/test_race.py`
     * `storage/queries/decisions.py::lock_decision` keeps voting and closing apart.
-    * `bot/services/decisions/ruling_effects.py` sends the `ballot-void` message.
+    * `bot/services/decisions/interests.py` sends the `ballot-void` message.
 
 I3. Nothing else is counted. Each ballot has one audit event, and none comes after the close.
     Tests: `tests/faults/test_kill.py`, `tests/faults/test_race.py`
@@ -25,7 +25,7 @@ I3. Nothing else is counted. Each ballot has one audit event, and none comes aft
 I4. Only eligible people vote.
     Tests: `tests/services/votes/test_voting.py`, `tests/services/conflicts/test_conflicts.py`,
     `tests/services/alternates/test_alternates.py`, `tests/services/alternates/test_returning.py`
-    * `bot/services/people/on_decision.py::right_to_vote` needs a seat in the frozen electorate or an accepted nomination.
+    * `bot/services/participants/decision_roles.py::right_to_vote` needs a seat in the frozen electorate or an accepted nomination.
     * `bot/rules/conduct/votes.py::may_cast` applies the terms when a ballot is cast.
     * `bot/rules/decision/rights.py::is_barred` excludes recused voters from the count.
 
@@ -36,7 +36,7 @@ I5. A seat has one vote.
 
 I6. No vote is accepted after the deadline.
     Tests: `tests/faults/test_race.py`
-    * `bot/services/votes/ballots.py::cast_ballot` calls `bot/services/common/permissions.py::check_timing`.
+    * `bot/services/votes/ballots.py::cast_ballot` calls `bot/services/checks/permissions.py::check_timing`.
 
 I7, I21. A decision closes once, however many replicas run and even if one is killed.
     Tests: `tests/faults/test_race.py`, `tests/faults/test_replicas.py`, `tests/services/decisions/test_closing.py`
@@ -45,17 +45,17 @@ I7, I21. A decision closes once, however many replicas run and even if one is ki
 I8. Deadlines that pass during an outage are handled afterwards, in order.
     Tests: `tests/faults/test_deadlines.py`, `tests/faults/test_absence.py`, `tests/cli/test_cli_running.py`
     * `storage/store.py::due` returns the earliest deadline first.
-    - `bot/scheduler.py::Scheduler` runs the periodic jobs.
-    * `bot/jobs.py` carries on after a step fails.
+    - `bot/jobs/scheduler.py::Scheduler` runs the periodic jobs.
+    * `bot/jobs/periodic.py` carries on after a step fails.
     * `bot/delivery/outbox.py::run` survives a failed iteration.
 
 I9. The outcome follows from the terms.
     Tests: `tests/rules/decision/test_decide.py`, `tests/rules/decision/test_stages.py`,
     `tests/rules/decision/test_conditions.py`, `tests/rules/forecast/test_early_close.py`, `tests/rules/proof/`
-    * `bot/rules/decision/sufficiency.py::find_missing_facts` detects a record that cannot be decided.
+    * `bot/rules/decision/outcome.py::find_missing_facts` detects a record that cannot be decided.
     * `bot/rules/decision/outcome.py::_find_obstacle` checks the quorum, unfilled blanks and the limit on recusals.
     * `bot/rules/decision/outcome.py::_decide_by_vote` does not let a decision carry too early.
-    * `bot/rules/facts/comparing.py` rounds thresholds.
+    * `bot/rules/facts/conditions.py` rounds thresholds.
     * `bot/rules/decision/stages.py::apply_approvals` waits for a required signature.
 
 I10. Requests are idempotent, even when repeated or reordered.
@@ -79,12 +79,12 @@ I12. Each message is posted once.
 I13. A reminder is retried until it arrives, but only for someone who still has to act.
     Tests: `tests/faults/test_lost_answers.py`, `tests/faults/test_delivery.py`, `tests/faults/test_replicas.py`,
     `tests/faults/outgoing/test_vote_requests.py`, `tests/outside/test_late_reminders.py`
-    * `bot/services/reminders/late_reminders.py::plan_reminder` drops a reminder that is out of date or has a newer one.
-    - `bot/services/decisions/vote_reminders.py::list_vote_reminders` chooses the recipients.
+    * `bot/services/reminders/reminders.py::plan_reminder` drops a reminder that is out of date or has a newer one.
+    - `bot/services/decisions/reminders.py::list_vote_reminders` chooses the recipients.
 
 I18. No secret appears in a log, in the database or on the terminal.
     Tests: `tests/faults/test_secrets.py`, `tests/cli/test_cli.py`
-    * `bot/settings.py::read_settings` reports errors without their values.
+    * `bot/runtime/settings.py::read_settings` reports errors without their values.
 
 I22. A wrong host clock neither duplicates nor delays a message.
     Tests: `tests/faults/hosts/test_clocks.py`
@@ -108,7 +108,7 @@ Delivery respects Slack's rate limits: one message a second per conversation, an
     Tests: `tests/faults/test_delivery.py`, `tests/faults/outgoing/test_pace.py`, `tests/faults/test_crowd.py`
     * `bot/delivery/outbox.py::_hold_channel` spaces messages out.
     * `bot/delivery/retries.py::_postpone` holds back the recipient.
-    * `bot/delivery/gate.py::record_rate_limit` pauses the workspace.
+    * `bot/delivery/rate_limits.py::record_rate_limit` pauses the workspace.
 
 Replicas share the limits on edits and new messages.
     Tests: `tests/faults/outgoing/test_shared_limits.py`

@@ -8,10 +8,10 @@ from collections import Counter
 import aiohttp
 from aiohttp import web
 
+from bot.demo.simulator import SlackSimulator
 from bot.rules.facts.record import Choice
 from bot.services.consequences import open_store
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from bot.slack_simulator import SlackSimulator
 from storage import tables as t
 from storage.facts import Act
 from tests.bench import SECRET

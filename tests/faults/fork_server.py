@@ -6,8 +6,8 @@ import asyncio
 import tempfile
 
 from bot.app import Quorate
+from bot.runtime.settings import Settings
 from bot.services.consequences import open_store
-from bot.settings import Settings
 from tests.bench import PEOPLE, SECRET, TEAM
 from tests.bench.load import click, lines
 from tests.bench.servers import stand_in

@@ -12,11 +12,11 @@ from typing import Any
 import aiohttp
 
 from bot.app import CALL_SECONDS
-from bot.clock import Clock
 from bot.delivery.outbox import Delivery
 from bot.delivery.slack_client import CountingClient
+from bot.demo.simulator import SlackSimulator
+from bot.runtime.clock import Clock
 from bot.services.consequences import open_store
-from bot.slack_simulator import SlackSimulator
 from storage import tables as t
 from storage.facts import Act
 from storage.store import Store

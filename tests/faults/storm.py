@@ -10,8 +10,8 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from urllib.parse import unquote_plus
 
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.consequences import open_store
-from bot.services.read_models.explanation import VerifyQuery, verify
 from storage import tables as t
 from storage.facts import Act
 from tests.bench import PEOPLE, SECRET, TEAM

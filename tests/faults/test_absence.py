@@ -8,8 +8,8 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from bot.jobs import sweep
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.jobs.periodic import sweep
+from bot.services.briefs.explanation import VerifyQuery, verify
 from storage import tables as t
 from storage.facts import DecisionState
 from tests.support.databases import postgres_url, sqlite_url

@@ -16,7 +16,12 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from storage import tables as t

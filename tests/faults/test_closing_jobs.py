@@ -11,11 +11,12 @@ import aiohttp
 import pytest
 from structlog.testing import capture_logs
 
-from bot import jobs, manifests
 from bot.app import Quorate
-from bot.doctor.workspace import look_at_slack
-from bot.settings import Settings
-from bot.slack_simulator import SlackSimulator
+from bot.cli.doctor.workspace import look_at_slack
+from bot.demo.simulator import SlackSimulator
+from bot.jobs import periodic
+from bot.runtime import manifests
+from bot.runtime.settings import Settings
 from storage.facts import Act
 from tests.support.cluster import open_cluster
 from tests.support.databases import new_database
@@ -71,7 +72,7 @@ def count_refused_tokens(app):
 )
 async def test_two_jobs_never_wait_for_the_same_vote(tmp_path, monkeypatch, database, seconds):
     """PostgreSQL gives up on a lock after two seconds."""
-    attempts, close_due = [], jobs.close_due
+    attempts, close_due = [], periodic.close_due
 
     def close_slowly(tx, command):
         attempts.append(command.decision)
@@ -79,7 +80,7 @@ async def test_two_jobs_never_wait_for_the_same_vote(tmp_path, monkeypatch, data
         time.sleep(seconds)
         return closed
 
-    monkeypatch.setattr(jobs, "close_due", close_slowly)
+    monkeypatch.setattr(periodic, "close_due", close_slowly)
     async with serve(tmp_path, database) as (slack, app):
         decision = await start_vote(slack, app)
         app.clock.move_to(decision.closes_at + timedelta(seconds=1))
@@ -96,7 +97,7 @@ async def test_a_long_sweep_does_not_delay_a_deadline(tmp_path, monkeypatch):
         is_checking.set()
         await may_finish.wait()
 
-    monkeypatch.setattr(jobs, "_check_body", check_slowly)
+    monkeypatch.setattr(periodic, "_check_body", check_slowly)
     async with serve(tmp_path) as (slack, app), asyncio.timeout(TIMEOUT_SECONDS):
         decision = await start_vote(slack, app)
         sweeping = asyncio.create_task(app.sweep())

@@ -8,7 +8,7 @@ import aiohttp
 import pytest
 
 from bot.app import Quorate
-from bot.settings import Settings
+from bot.runtime.settings import Settings
 from storage import tables as t
 from tests.bench import SECRET
 from tests.bench.crowd import crowd, gaps, seat

@@ -7,9 +7,9 @@ from datetime import timedelta
 
 import pytest
 
-import bot.jobs
-from bot.jobs import sweep
-from bot.services.read_models.explanation import VerifyQuery, verify
+import bot.jobs.periodic
+from bot.jobs.periodic import sweep
+from bot.services.briefs.explanation import VerifyQuery, verify
 from storage.facts import DecisionState
 from tests.bench import TEAM
 from tests.bench.servers import stand_in
@@ -62,18 +62,18 @@ async def test_all_that_fell_due_in_an_absence_is_closed_in_the_order_of_the_dea
 @pytest.mark.provokes("sweep")
 async def test_a_deadline_that_cannot_be_dealt_with_holds_up_no_other_and_is_tried_again(world, monkeypatch):
     due = await overdue(world)
-    real = bot.jobs.close_due
+    real = bot.jobs.periodic.close_due
 
     def stumble(tx, command):
         if command.decision == due[0]:
             raise RuntimeError("this one cannot be dealt with")
         return real(tx, command)
 
-    monkeypatch.setattr(bot.jobs, "close_due", stumble)
+    monkeypatch.setattr(bot.jobs.periodic, "close_due", stumble)
     await sweep(world.store)
     states = [(await kept(world, decision)).state for decision in due]
     assert states == [DecisionState.OPEN, DecisionState.CLOSED, DecisionState.CLOSED]
-    monkeypatch.setattr(bot.jobs, "close_due", real)
+    monkeypatch.setattr(bot.jobs.periodic, "close_due", real)
     await sweep(world.store)
     assert (await kept(world, due[0])).state is DecisionState.CLOSED
 

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import pytest
 
 from bot.delivery import outbox as delivery
-from bot.delivery import rate_limit, sending
+from bot.delivery import rate_limits, sending
 from bot.rules.facts.record import Choice
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import Act
@@ -46,7 +46,7 @@ async def test_a_message_is_found_again_though_many_others_have_come_behind_it(d
 
 
 async def test_while_votes_wait_messages_go_one_at_a_time_and_all_go(database_url, monkeypatch):
-    monkeypatch.setattr(rate_limit, "LULL_SECONDS", 0.05)
+    monkeypatch.setattr(rate_limits, "LULL_SECONDS", 0.05)
     async with post_office(database_url) as office:
         since = office.slack.world.clock()
         taken, real = [], office.store.claim
@@ -57,7 +57,7 @@ async def test_while_votes_wait_messages_go_one_at_a_time_and_all_go(database_ur
             return found
 
         monkeypatch.setattr(office.store, "claim", claim)
-        office.store.under_way = rate_limit.BUSY_IN_FLIGHT
+        office.store.under_way = rate_limits.BUSY_IN_FLIGHT
         await office.post(*[(f"k{n}", person) for n, person in enumerate(PEOPLE)])
         await office.idle()
         office.store.under_way = 0
@@ -163,12 +163,12 @@ def _vote(office, who):
 
 def test_a_quiet_moment_between_many_acts_is_no_pause():
     store = SimpleNamespace(acts=0, under_way=0)
-    carrier = rate_limit.RateLimiter(store, lambda: False)
+    carrier = rate_limits.RateLimiter(store, lambda: False)
     at = 100.0
     assert not carrier._busy(at)
     for _ in range(4):
-        at, store.acts = at + rate_limit.LULL_SECONDS, store.acts + 100
+        at, store.acts = at + rate_limits.LULL_SECONDS, store.acts + 100
         assert carrier._busy(at)
         assert carrier._busy(at + 0.001)
-    at += rate_limit.LULL_SECONDS
+    at += rate_limits.LULL_SECONDS
     assert not carrier._busy(at)

@@ -13,8 +13,8 @@ import psycopg
 import pytest
 from aiohttp import web
 
+from bot.runtime.shutdown import GAVE_UP
 from bot.services.consequences import open_store
-from bot.shutdown import GAVE_UP
 from storage import tables as t
 from tests.bench import PEOPLE, SECRET, TEAM
 from tests.bench.load import Line, click

@@ -8,9 +8,9 @@ from datetime import timedelta
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.decisions.closing import Closed, CloseDecision, close_decision
-from bot.services.decisions.money import MoneySaid, SayMoney, say_money
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.decisions.spending_flags import MoneySaid, SayMoney, say_money
 from bot.services.votes.ballots import BallotCast, CastBallot, cast_ballot
 from storage.facts import Act
 from tests.faults.helpers.race import Track, track

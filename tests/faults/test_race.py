@@ -12,8 +12,8 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.decisions.closing import Closed, CloseDecision, NotDue, close_decision
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.ballots import BallotCast, CastBallot, cast_ballot
 from storage.facts import Act
 from storage.store import Store

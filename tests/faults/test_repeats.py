@@ -12,7 +12,7 @@ import aiohttp
 import pytest
 
 from bot.app import Quorate
-from bot.settings import Settings
+from bot.runtime.settings import Settings
 from storage import tables as t
 from tests.bench import SECRET, TEAM
 from tests.bench.servers import stand_in
@@ -141,7 +141,7 @@ async def demo(request, tmp_path):
     bot = Quorate(settings)
     await bot.start()
     await open_cluster(bot.store, TEAM)
-    from bot.services.bodies.known_people import RememberPerson, remember_person
+    from bot.services.bodies.profiles import RememberPerson, remember_person
     from storage.facts import Act, Person
 
     known = Person(team=TEAM, id="U0ALTERNATE1", name="Alternate")

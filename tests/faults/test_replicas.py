@@ -9,10 +9,10 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.jobs import sweep
+from bot.demo.simulator import SlackSimulator
+from bot.jobs.periodic import sweep
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.consequences import open_store
-from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.slack_simulator import SlackSimulator
 from storage import tables as t
 from storage.facts import Act, DecisionState
 from tests.bench import SECRET

@@ -10,10 +10,10 @@ import pytest
 from slack_bolt.async_app import AsyncAck, AsyncApp
 from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.logs import _is_error_or_ours
-from bot.slack_simulator import SlackSimulator
-from bot.slack_simulator import sockets as simulated_sockets
-from bot.slack_simulator.sockets import Sockets
+from bot.demo.simulator import SlackSimulator
+from bot.demo.simulator import sockets as simulated_sockets
+from bot.demo.simulator.sockets import Sockets
+from bot.runtime.logs import _is_error_or_ours
 from bot.web import slack_socket
 from bot.web.slack_socket import SocketConnection
 from tests.support.waiting import until

@@ -7,7 +7,7 @@ import re
 import pytest
 
 from bot.handlers import ACTIONS, VIEWS
-from bot.handlers.core.documented import drop_undocumented
+from bot.handlers.core.interactions import drop_undocumented
 from bot.views.components.blocks import LINK_BUTTONS
 from bot.views.components.form import MORE
 from bot.views.console.write_up import ROW

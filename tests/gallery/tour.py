@@ -8,7 +8,7 @@ from pathlib import Path
 from unittest.mock import patch
 
 from bot.delivery import outbox
-from bot.slack_simulator.errors import DeskError
+from bot.demo.simulator.errors import DeskError
 from bot.views.components.help import GROUPS, UNLISTED
 from tests.gallery.screens import Screen, from_view
 from tests.support.stories.console import Console

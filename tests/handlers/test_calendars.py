@@ -6,13 +6,13 @@ import json
 
 import pytest
 
+from bot.demo.simulator.blocks.surfaces import check_view
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.meetings import dates
+from bot.handlers.meetings import calling
 from bot.handlers.personal import calendars
-from bot.handlers.personal.feed_addresses import digest_of
+from bot.handlers.personal.calendars import digest_of
 from bot.services.reminders.calendars import opens
-from bot.slack_simulator.blocks.surfaces import check_view
 from tests.support.services.settled import settled
 from tests.support.services.world import CHANNEL, PEOPLE, STRANGER
 
@@ -110,7 +110,7 @@ async def test_stopping_redraws_the_page_or_says_so_where_it_was_tapped(world):
 
 @pytest.mark.parametrize("value", ["", "no-body", "no-body ordinary 2027-01-14 14:00", "x y z"])
 async def test_a_value_that_nobody_gave_opens_the_form_without_believing_it(world, value):
-    (view,) = (await pressed(world, dates.choose, person=PEOPLE["lead"], value=value, name="dates.choose")).views
+    (view,) = (await pressed(world, calling.choose, person=PEOPLE["lead"], value=value, name="dates.choose")).views
     check_view(view, kind="modal")
     assert view["callback_id"] == "meeting.call"
     assert view["private_metadata"] == world.body

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.choices import add_suffixes, strip_suffixes
 from bot.handlers.core.context import restore_slack_ids
-from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.interactions import Interaction, add_suffixes, strip_suffixes
 from storage.facts import Act
 
 

@@ -11,11 +11,11 @@ from aiohttp import web
 from aiohttp.test_utils import TestClient, TestServer
 from icalendar import Calendar
 
-from bot.handlers.personal.feed_addresses import PATH, address, digest_of, new_secret
+from bot.handlers.personal.calendars import FEED_PATH, address, digest_of, new_secret
 from bot.services.bodies.languages import ChooseLanguage, Language, choose_language
-from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from bot.services.reminders.calendars import MakeFeed, StopFeed, make_feed, stop_feed
-from bot.web.calendar_feeds import FeedRoutes
+from bot.web.secret_links import FeedRoutes
 from tests.support.services.deciding import adopt
 from tests.support.services.meeting_world import HELD, LEAD, called
 from tests.support.services.meetings.meetings import group
@@ -202,7 +202,7 @@ def test_no_two_secrets_are_alike_and_each_is_long():
     made = {new_secret() for _ in range(50)}
     assert len(made) == 50
     assert min(map(len, made)) >= 43
-    assert PATH.startswith("/calendar/")
+    assert FEED_PATH.startswith("/calendar/")
 
 
 async def test_whatever_somebody_wrote_stays_within_its_own_line(world):

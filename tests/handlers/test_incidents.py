@@ -11,12 +11,12 @@ import structlog
 from aiohttp import web
 
 from bot import handlers
+from bot.demo.simulator.errors import DeskError
 from bot.handlers.core.incidents import describe_for_log, report_incident
 from bot.handlers.core.interactions import Interaction
-from bot.logs import set_up_logs
 from bot.rules.facts.record import Choice
+from bot.runtime.logs import set_up_logs
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from bot.slack_simulator.errors import DeskError
 from bot.web.server import listen, log_incidents
 from storage.facts import Act
 from tests.support.databases import sqlite_url

@@ -19,7 +19,7 @@ from slack_sdk.web.async_client import AsyncWebClient
 from bot import handlers
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.listeners import create_bolt_app
-from bot.tenant import TEAM
+from bot.runtime.tenant import TEAM
 from bot.web.server import listen
 from bot.web.slack_http import SlackRoutes
 from storage.linked_accounts import LinkedAccounts

@@ -13,9 +13,9 @@ from slack_sdk.errors import SlackApiError
 from bot.app import Quorate
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
+from bot.runtime.settings import Settings
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import Opened, open_decision
-from bot.services.decisions.proposal import OpenDecision
-from bot.settings import Settings
 from bot.web.metrics import MAX_CLAUSES, Metrics
 from storage.database.last_backup import record_backup
 from storage.facts import Act

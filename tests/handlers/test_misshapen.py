@@ -6,7 +6,7 @@ import aiohttp
 import pytest
 
 from bot.app import Quorate
-from bot.settings import Settings
+from bot.runtime.settings import Settings
 from tests.bench import SECRET, TEAM
 from tests.bench.servers import stand_in
 from tests.support.databases import sqlite_url

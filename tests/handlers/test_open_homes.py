@@ -5,8 +5,8 @@ from __future__ import annotations
 import asyncio
 from functools import partial
 
-from bot.handlers.core import open_homes
-from bot.handlers.core.open_homes import MAX_WAITING, OpenHomes
+from bot.handlers.core import open_screens
+from bot.handlers.core.open_screens import MAX_WAITING, OpenHomes
 from storage.facts import Act
 
 
@@ -31,5 +31,5 @@ def test_home_counts_as_open_only_for_a_while(monkeypatch):
     homes = OpenHomes()
     homes.record_visit(act("U0"))
     assert (homes.is_open(act("U0")), homes.is_open(act("U1"))) == (True, False)
-    monkeypatch.setattr(open_homes, "OPEN_SECONDS", 0.0)
+    monkeypatch.setattr(open_screens, "OPEN_SECONDS", 0.0)
     assert not homes.is_open(act("U0"))

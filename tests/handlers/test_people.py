@@ -10,11 +10,11 @@ import pytest
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_slack_response import AsyncSlackResponse
 
-from bot.handlers.core import slack_people as people
+from bot.handlers.core import people
 from bot.handlers.core.context import HandlerContext
-from bot.handlers.core.slack_people import fetch_all_people, fetch_person_if_unknown, read_person
-from bot.services.bodies.known_people import PersonQuery, is_known
+from bot.handlers.core.people import fetch_all_people, fetch_person_if_unknown, read_person
 from bot.services.bodies.languages import ChooseLanguage, Language, choose_language
+from bot.services.bodies.profiles import PersonQuery, is_known
 from bot.services.consequences import open_store
 from storage.facts import Act, PersonKind
 from tests.support.databases import sqlite_url

@@ -3,7 +3,7 @@ from __future__ import annotations
 import pytest
 from slack_sdk.errors import SlackApiError
 
-from bot.delivery.slack_answers import Meaning, code_of, is_retryable, meaning_of, seconds_to_wait, status_of
+from bot.delivery.slack_client import Meaning, code_of, is_retryable, meaning_of, seconds_to_wait, status_of
 
 
 class CutOff:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.delivery.slack_answers import _CODES_BY_MEANING, MEANINGS, Meaning
+from bot.delivery.slack_client import _CODES_BY_MEANING, MEANINGS, Meaning
 from bot.services.bodies import channels
 from tests.support.architecture_helpers import CALLED
 

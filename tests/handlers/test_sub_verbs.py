@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.handlers import VERBS
+from bot.handlers.core.commands import make_fallback_handler
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import make_fallback_handler
 from bot.text import words
 from bot.views.components.help import IN_WELSH
 from storage.facts import Act

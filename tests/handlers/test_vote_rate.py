@@ -1,6 +1,6 @@
 import pytest
 
-from bot.handlers.core.vote_rate import VoteRate
+from bot.handlers.core.open_screens import VoteRate
 
 
 @pytest.mark.parametrize(

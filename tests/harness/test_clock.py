@@ -5,9 +5,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.app import Quorate
+from bot.demo.simulator import SlackSimulator
+from bot.runtime.settings import Settings
 from bot.services.consequences import open_store
-from bot.settings import Settings
-from bot.slack_simulator import SlackSimulator
 from tests.bench import SECRET
 from tests.support.clock import PATHS, START, read_now
 from tests.support.commands import ROOT

@@ -76,7 +76,7 @@ def test_output(kind, outcome):
         "fails_logging": "logging.getLogger('bot.text.words').error('a finding lacks a fact')",
         "passes": "structlog.get_logger().warning('no line to Slack', error='incident')",
     }[outcome]
-    code = f"import logging, structlog; from bot.logs import set_up_logs; set_up_logs({kind!r}); {call}"
+    code = f"import logging, structlog; from bot.runtime.logs import set_up_logs; set_up_logs({kind!r}); {call}"
     check_output(subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True).stderr)
 
 @pytest.mark.provokes("incident")

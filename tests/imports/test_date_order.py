@@ -6,16 +6,15 @@ from datetime import date
 
 import pytest
 
-from bot.cli.adopt_checks import list_meeting_times
-from bot.cli.adopt_form import BodyEntry
+from bot.adoption import BodyEntry, list_meeting_times
 from bot.imports.earlier import lines_in
 from bot.rules.parsing.days import DateOrder, day_typed
 from bot.rules.terms.reading import read_terms
-from bot.services.imports.earlier import EarlierReader
-from bot.services.imports.known import KnownPeople
-from bot.services.imports.reading import read_roster
-from bot.services.read_models.search_terms import find_unread_date, parse_search
-from bot.terms.date_order import find_date_order
+from bot.services.briefs.search import find_unread_date, parse_search
+from bot.services.imports.member_lists import read_roster
+from bot.services.imports.name_matching import KnownPeople
+from bot.services.imports.record_workbooks import EarlierReader
+from bot.terms.countries import find_date_order
 from bot.terms.reading import read_terms_data
 from storage.facts import Person
 

@@ -6,8 +6,8 @@ from datetime import date, datetime
 
 import pytest
 
-from bot.imports.days import iso_day, read_day
-from bot.services.imports.reading import read_roster
+from bot.imports.tables import iso_day, read_day
+from bot.services.imports.member_lists import read_roster
 from bot.terms.reading import load_terms
 from storage.facts import Person
 

@@ -7,9 +7,9 @@ from types import SimpleNamespace
 import pytest
 
 from bot.imports.earlier import lines_in
-from bot.services.imports.preview import Preview
+from bot.services.imports.record_imports import Preview
 from bot.text import plainly, words
-from bot.views.bodies.earlier_preview import describe_option, describe_question, list_sections
+from bot.views.bodies.record_imports import describe_option, describe_question, list_sections
 from tests.support.imports.workbooks import read
 
 HEAD, DAY = ["Decision", "Date"], "12 May 2026"

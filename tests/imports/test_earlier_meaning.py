@@ -7,8 +7,8 @@ from datetime import date, datetime
 import pytest
 from openpyxl.styles import Font
 
-from bot.services.imports.earlier import EarlierReader
-from bot.services.imports.known import KnownPeople
+from bot.services.imports.name_matching import KnownPeople
+from bot.services.imports.record_workbooks import EarlierReader
 from tests.support.imports.workbooks import read
 
 MAY = date(2026, 5, 12)

@@ -8,8 +8,8 @@ from datetime import date
 import pytest
 from openpyxl import Workbook
 
-from bot.imports.files import MAX_BYTES, UnreadableError, text_of
-from bot.imports.rows import read_rows
+from bot.imports.files import text_of
+from bot.imports.tables import MAX_BYTES, UnreadableError, read_rows
 
 TEXT = "Swydd;Enw\r\nOptometreg;Siân Maddocks\r\n"
 

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.imports.limits import UnreadableError
-from bot.imports.rows import MAX_ROWS, as_text, read_rows, tidied
+from bot.imports.tables import MAX_ROWS, UnreadableError, as_text, read_rows, tidied
 
 TWO = (("Lead", "Carys Llewellyn"), ("Dental", "Huw Bevan"))
 

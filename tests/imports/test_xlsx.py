@@ -8,11 +8,10 @@ from datetime import date
 
 import pytest
 
-from bot.imports.cells import Cell
-from bot.imports.files import UnreadableError, read_workbook
-from bot.imports.limits import LIMITS
+from bot.imports.files import read_workbook
+from bot.imports.tables import LIMITS, Cell, UnreadableError
 from bot.text import words
-from bot.views.bodies.unreadable import explain_unreadable
+from bot.views.bodies.member_lists import explain_unreadable
 from tests.imports.helpers.xlsx import SHEET, edited, long_text, made, with_rows
 
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.imports.files import UnreadableError, read_workbook, text_of
+from bot.imports.files import read_workbook, text_of
+from bot.imports.tables import UnreadableError
 from tests.imports.helpers.xlsx import SHEET, edited, long_text, with_rows
 
 STRINGS = "xl/sharedStrings.xml"

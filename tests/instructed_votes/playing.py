@@ -9,21 +9,20 @@ from datetime import UTC, datetime, timedelta
 
 from bot.rules.facts.findings import Outcome
 from bot.rules.facts.record import Channel, Choice
-from bot.rules.forecast.ratified import judge_ratification_vote
+from bot.rules.forecast.ratification import judge_ratification_vote
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.briefs.register import BriefQuery, brief
 from bot.services.console.commands import put_with_all_in_favour
 from bot.services.console.starting import StartMeeting, list_expected, start_meeting
 from bot.services.decisions.closing import CloseDecision, close_decision
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
-from bot.services.decisions.proposal import OpenDecision
-from bot.services.meetings.ending_votes import CloseVote, close_vote
+from bot.services.meetings.closing_votes import CloseVote, close_vote
+from bot.services.meetings.motions import PutDecision, put_decision, record_show_of_hands
 from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.meetings.show_of_hands import record_show_of_hands
-from bot.services.meetings.tabling import PutDecision, put_decision
-from bot.services.people.at_meeting import load_meeting
-from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.read_models.register import BriefQuery, brief
+from bot.services.participants.meeting_roles import load_meeting
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.votes.proxies import CastForProxy, cast_for_proxy
 from bot.services.votes.show_of_hands import NO_VOTE, HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from storage.facts import ItemKind
 from tests.cover_routes.committees import ITEM, OTHER_ITEM, PART, RefusedError, get_workspace

@@ -10,23 +10,51 @@ from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, a
 from bot.services.alternates.nominations import AnswerNomination, CancelNomination, answer_nomination, cancel_nomination
 from bot.services.bodies.appointments import EndAppointment
 from bot.services.bodies.handovers import change_places
-from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
-from bot.services.corrections.late_proxies import lodge_and_recount
-from bot.services.corrections.mistaken_ticks import save_attendance
-from bot.services.meetings.absences import DEPUTY, NO_ONE, PROXY, LaterStepRefusedError, ReportAbsence, report_absence
+from bot.services.conflicts.declaring_and_ruling import (
+    AnswerWithdrawal,
+    ChangeRuling,
+    DeclareConflict,
+    DeclareOnItem,
+    RuleOnConflict,
+    RuleOnItem,
+    WithdrawInterest,
+    answer_withdrawal,
+    change_ruling,
+    declare_conflict,
+    declare_on_item,
+    rule_on_conflict,
+    rule_on_item,
+    withdraw_interest,
+)
+from bot.services.corrections.drafts import save_attendance
+from bot.services.corrections.late_entries import lodge_and_recount
+from bot.services.meetings.absences import (
+    DEPUTY,
+    NO_ONE,
+    PROXY,
+    ComeBack,
+    EndUncoveredAbsence,
+    LaterStepRefusedError,
+    NameDeputy,
+    ReportAbsence,
+    come_back,
+    end_uncovered_absence,
+    name_deputy,
+    report_absence,
+)
 from bot.services.meetings.attendance import NoteActing, NoteOthers, NoteSelf, note_acting, note_self
-from bot.services.meetings.coming_back import ComeBack, EndUncoveredAbsence, come_back, end_uncovered_absence
-from bot.services.meetings.moving import MoveMeeting, move_meeting
-from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
-from bot.services.meetings.officer_cover import EndCoverAsOfficer, RecordAbsence, end_cover_as_officer, record_absence
-from bot.services.meetings.recorded_apologies import RecordApologies, record_apologies
-from bot.services.meetings.recorded_proxy_votes import RecordProxyVotes
+from bot.services.meetings.officer_cover import (
+    EndCoverAsOfficer,
+    RecordAbsence,
+    RecordApologies,
+    end_cover_as_officer,
+    record_absence,
+    record_apologies,
+)
+from bot.services.meetings.proxy_votes import RecordProxyVotes
+from bot.services.meetings.rescheduling import MoveMeeting, move_meeting
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
-from bot.services.setup.blanks import FillBlanks, fill_blanks
-from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
+from bot.services.setup.drafts import ChooseTerms, FillBlanks, StartDraft, choose_terms, fill_blanks, start_draft
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import AnswerProxy, RevokeProxy, answer_proxy, revoke_proxy
 from storage.facts import MandateKind, OfferState, PersonKind, PresenceState, ReceivedBy

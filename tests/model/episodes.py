@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import count
 from random import Random
 
-from bot.services.record.chosen_budget import NO_BUDGET
+from bot.services.ledger.spending import NO_BUDGET
 from tests.model.comparing import compare
 from tests.model.counting import ABSTAIN, AGAINST, CLUSTER, FOR, PCPG, PCPG_ORGANISATIONS, PMG
 from tests.model.life import Life

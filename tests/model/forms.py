@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections import defaultdict
 
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.decisions.chairs_action import ActionHeld
-from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
-from bot.services.decisions.opening import Opened
+from bot.services.decisions.opening import AnswerMatterQuestion, Opened, answer_matter_question
 from storage.facts.matter_questions import MatterQuestion
 from tests.model.database import Database
 

@@ -11,18 +11,38 @@ from functools import wraps
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel, Choice, Ruling
-from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
-from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_agenda
+from bot.services.agenda.adding_items import (
+    AddItem,
+    AgreeAgenda,
+    BringToMeeting,
+    add_item,
+    agree_agenda,
+    bring_to_meeting,
+)
 from bot.services.alternates.applied_mandates import BeginMandates, begin_mandates
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
-from bot.services.alternates.vote_stand_ins import NameVoteStandIn, name_vote_stand_in
+from bot.services.alternates.stand_ins import NameVoteStandIn, name_vote_stand_in
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.decisions.budget_moves import MovableQuery, MoveSpending, list_movable, move_spending
-from bot.services.decisions.budgets import EnterBudget, enter_budget
+from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    DeclareOnItem,
+    RuleOnConflict,
+    RuleOnItem,
+    declare_conflict,
+    declare_on_item,
+    rule_on_conflict,
+    rule_on_item,
+)
+from bot.services.decisions.budgets import (
+    EnterBudget,
+    MovableQuery,
+    MoveSpending,
+    enter_budget,
+    list_movable,
+    move_spending,
+)
 from bot.services.decisions.casting_vote import (
     DeclineCastingVote,
     GiveCastingVote,
@@ -30,29 +50,26 @@ from bot.services.decisions.casting_vote import (
     give_casting_vote,
 )
 from bot.services.decisions.closing import CloseDecision, close_decision
-from bot.services.decisions.committed import RecordCommitted, record_committed
-from bot.services.decisions.entry_answers import AnswerEntries, answer_entries
-from bot.services.decisions.money import SayMoney, say_money
+from bot.services.decisions.confirming import AnswerEntries, answer_entries
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.decisions.opening import WithdrawDecision, open_decision, withdraw_decision
-from bot.services.decisions.proposal import OpenDecision
 from bot.services.decisions.signature import Sign, sign
-from bot.services.meetings.absences import ReportAbsence, report_absence
+from bot.services.decisions.spending_flags import SayMoney, say_money
+from bot.services.decisions.spending_notices import RecordCommitted, record_committed
+from bot.services.ledger.spending import NO_BUDGET
+from bot.services.meetings.absences import ComeBack, ReportAbsence, come_back, report_absence
 from bot.services.meetings.attendance import NoteActing, NoteOthers, NoteSelf, note_acting, note_others, note_self
-from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.services.meetings.coming_back import ComeBack, come_back
-from bot.services.meetings.ending_votes import CloseVote, close_vote
+from bot.services.meetings.chairing import Begin, Preside, begin, preside
+from bot.services.meetings.closing_votes import CloseVote, close_vote
+from bot.services.meetings.motions import PutDecision, put_decision, record_show_of_hands
 from bot.services.meetings.officer_cover import EndCoverAsOfficer, end_cover_as_officer
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
-from bot.services.meetings.show_of_hands import record_show_of_hands
-from bot.services.meetings.tabling import PutDecision, put_decision
-from bot.services.record.chosen_budget import NO_BUDGET
-from bot.services.record.matter_questions import list_possible_matters
+from bot.services.shared_writes.matter_questions import list_possible_matters
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from bot.services.votes.calling import CallVote, call_vote
-from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.votes.full_votes import CallVote, call_vote
+from bot.services.votes.proxies import AnswerProxy, CastForProxy, GiveProxy, answer_proxy, cast_for_proxy, give_proxy
 from bot.services.votes.show_of_hands import RecordHands
 from bot.services.votes.statements import LackAuthority, lack_authority
 from storage.facts import ItemKind, ItemState, PresenceState

@@ -7,18 +7,17 @@ from functools import cache
 from typing import NamedTuple
 
 from bot.services.bodies.adoption import AdoptBody, adopt_body
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.bodies.outside_addresses import give_address
+from bot.services.bodies.profiles import RememberPerson, give_address, remember_person
+from bot.services.briefs.items import items_of
 from bot.services.decisions.budgets import EnterBudget, enter_budget
-from bot.services.duties.owed import to_do
-from bot.services.people.at_meeting import load_meeting
-from bot.services.read_models.items import items_of
-from bot.services.record.budgets import budgets_of
-from bot.services.record.confirmers import list_confirmers
-from bot.services.record.outcomes import outcome_now
-from bot.services.record.rules_input import load_facts
-from bot.services.registers.asked import Asked
+from bot.services.duties.tasks import to_do
+from bot.services.ledger.budgets import budgets_of
+from bot.services.participants.meeting_roles import load_meeting
 from bot.services.registers.financial_log import LogLine, financial_log
+from bot.services.registers.scope import Asked
+from bot.services.results.outcomes import outcome_now
+from bot.services.results.rules_input import load_facts
+from bot.services.results.second_person import list_confirmers
 from bot.services.votes.show_of_hands import ANSWERS, Hand, HandsEntered, HandsQuery, ShowOfHands, find_show_of_hands
 from storage.facts import AgendaItem, ItemKind, ItemState, Person, PersonKind
 from tests.model.counting import CLUSTER, COMMITTEES, PCPG_QUORUM

@@ -5,8 +5,8 @@ from __future__ import annotations
 import aiohttp
 from yarl import URL
 
-from bot.oauth.vault import Tokens
-from bot.settings import Settings
+from bot.oauth.accounts import Tokens
+from bot.runtime.settings import Settings
 from storage.facts.installed import Installed
 from tests.bench import SECRET
 

@@ -9,7 +9,7 @@ import pytest
 from pydantic import SecretStr
 
 from bot.app import Quorate
-from bot.oauth.vault import Tokens, Vault
+from bot.oauth.accounts import Tokens, Vault
 from tests.oauth.installing import KEY, install, store_installation, team
 
 pytestmark = pytest.mark.e2e

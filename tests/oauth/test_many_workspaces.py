@@ -11,8 +11,7 @@ import pytest
 from sqlalchemy import select
 
 from bot.app import Quorate
-from bot.oauth.accounts import AbsentError
-from bot.oauth.vault import Tokens, Vault, WrongKeyError
+from bot.oauth.accounts import AbsentError, Tokens, Vault, WrongKeyError
 from storage import tables as t
 from tests.oauth.installing import cards, install, team
 from tests.support.cluster import open_cluster

@@ -8,13 +8,13 @@ from datetime import timedelta
 import pytest
 from structlog.testing import capture_logs
 
-from bot import slack_connection
-from bot.handlers.core import slack_people
+from bot.demo.simulator.errors import DeskError
+from bot.handlers.core import people
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.uploaded_files import NotHandedOverError, read_file
 from bot.oauth.accounts import AbsentError
-from bot.slack_simulator.errors import DeskError
-from bot.tenant import TEAM
+from bot.runtime.tenant import TEAM
+from bot.web import slack_connection
 from tests.oauth.installing import cards, install, list_installed, store_installation, team
 from tests.support.cluster import open_cluster
 from tests.support.storage.raw import count
@@ -60,7 +60,7 @@ async def test_a_workspace_that_was_refused_is_listed_later(bot, slacks, monkeyp
 
 
 async def test_workspaces_that_leave_while_they_are_listed_do_not_stop_the_listing(bot, slacks, monkeypatch):
-    monkeypatch.setattr(slack_people, "RETRY_SECONDS", 0.05)
+    monkeypatch.setattr(people, "RETRY_SECONDS", 0.05)
     slacks.dead_token_error = "service_unavailable"
     for workspace in GONE:
         await store_installation(bot, workspace, "xoxb-dead")

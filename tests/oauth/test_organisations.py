@@ -5,9 +5,9 @@ from __future__ import annotations
 import aiohttp
 import pytest
 
+from bot.demo.simulator.deliveries import Payloads
+from bot.demo.simulator.workspace.world import Person
 from bot.oauth.accounts import AbsentError
-from bot.slack_simulator.payloads import Payloads
-from bot.slack_simulator.workspace.state import Person
 from tests.oauth.installing import GRID, WHOLE_ORGANISATION, cards, install, list_installed, store_installation, team
 from tests.support.cluster import open_cluster
 from tests.support.storage.raw import execute

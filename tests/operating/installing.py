@@ -27,7 +27,7 @@ def add_leftovers(source):
     """Add what finished and interrupted builds leave, including a file that looks newer than its source."""
     leftovers = {
         "build/lib/bot/text/en/removed.ftl": "removed = Removed\n",
-        "build/lib/bot/clock.py": "raise SystemExit\n",
+        "build/lib/bot/runtime/clock.py": "raise SystemExit\n",
         f"build/bdist.{sysconfig.get_platform()}/wheel/storage/removed.py": "",
         "quorate.egg-info/SOURCES.txt": "bot/notes.private\n",
         "bot/notes.private": "",

@@ -19,10 +19,10 @@ from unittest.mock import AsyncMock, PropertyMock, patch
 import psycopg
 
 from bot.cli.command import main
-from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.runtime.shutdown import ShutdownSignal
+from bot.services.bodies.profiles import RememberPerson, remember_person
 from bot.services.bodies.publishing import SetPublic, set_public
 from bot.services.consequences import open_store
-from bot.shutdown import ShutdownSignal
 from storage.facts import Person, PersonKind
 from tests.support.databases import copy_of, new_database, run_folder
 from tests.support.faults.bot_process import CONTEXT

@@ -10,10 +10,10 @@ from unittest.mock import AsyncMock, Mock
 
 import pytest
 
-from bot import manifests
 from bot.cli import records
-from bot.delivery.trouble import in_plain_words
+from bot.delivery.slack_client import in_plain_words
 from bot.evidence import bundle
+from bot.runtime import manifests
 from storage.database.failures import NotStoredError
 from tests.operating.states import filled_database, read_files, read_rows, run_command
 from tests.support.commands import ROOT
@@ -71,7 +71,7 @@ def test_a_site_can_be_published_into_the_current_folder(run, tmp_path):
 
 def test_a_stored_letterhead_is_not_reported_as_a_failure_when_its_sample_is_not_saved(run, tmp_path, monkeypatch):
     (tmp_path / "own.docx").write_bytes(letterhead("Cwm Taf Health Board", "{{paper}}"))
-    monkeypatch.setattr("bot.cli.letterhead.write_for", Mock(side_effect=OSError(errno.ENOSPC, "No space")))
+    monkeypatch.setattr("bot.cli.documents.write_for", Mock(side_effect=OSError(errno.ENOSPC, "No space")))
     status, out, err = run("letterhead own.docx --body cluster")
     assert (status, "now use" in out) == (0, True)
     assert err.startswith("No sample was saved. The disk is full.")
@@ -79,7 +79,7 @@ def test_a_stored_letterhead_is_not_reported_as_a_failure_when_its_sample_is_not
 
 def test_migrate_says_in_one_line_that_it_could_not_store_earlier_minutes(run, monkeypatch):
     monkeypatch.setattr("storage.store.Store.pending_upgrades", AsyncMock(return_value=[("T", "minutes", "B")]))
-    monkeypatch.setattr("bot.upgrades.minutes.list_unstored", lambda *_: ["meeting"])
+    monkeypatch.setattr("bot.upgrades.steps.list_unstored", lambda *_: ["meeting"])
     monkeypatch.setattr("storage.store.Store.run", Mock(side_effect=NotStoredError("no room")))
     assert run("migrate") == (2, "", "The database cannot be used: no room\n")
 

@@ -14,7 +14,7 @@ from bot.cli.copy import copy_database
 from bot.services.consequences import open_store
 from storage import copying
 from storage.copying import DatabaseCopy
-from storage.tables import METADATA
+from storage.facts.base import METADATA
 from tests.operating.states import filled_database, read_rows, run_command
 from tests.storage.released.kept import RELEASES, opened, upgraded
 from tests.support.databases import postgres_url, sqlite_url

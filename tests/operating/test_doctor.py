@@ -9,12 +9,12 @@ from types import SimpleNamespace
 import pytest
 import yaml
 
-from bot import manifests
 from bot.app import Quorate
-from bot.doctor import database, workspace
-from bot.doctor.site import look_at_site
+from bot.cli.doctor import storage, workspace
+from bot.cli.doctor.site import look_at_site
+from bot.runtime import manifests
+from bot.runtime.settings import Settings
 from bot.services.consequences import open_store
-from bot.settings import Settings
 from storage.database.care import network_drive
 from storage.database.last_backup import record_backup
 from tests.operating.helpers.doctor import said, slack
@@ -95,7 +95,7 @@ async def test_what_the_app_lacks_is_named(slack, tmp_path, monkeypatch):
     await store.stop()
     manifest = yaml.safe_load(manifests.manifest_text())
     manifest["oauth_config"]["scopes"]["bot"] = ["chat:write", "commands", "files:read", "channels:read", "groups:read"]
-    from bot.slack_simulator.workspace.manifest import read_manifest
+    from bot.demo.simulator.workspace.manifest import read_manifest
 
     slack.stage.manifest = read_manifest(manifest)
     slack.world.channels["C0CLUSTER"].members.pop(slack.world.app.bot_user)
@@ -161,7 +161,7 @@ def test_a_database_on_a_network_drive_is_known_by_its_mount(tmp_path):
 def test_a_server_that_may_lose_votes_is_named(changes, words):
     from storage.database.care import DatabaseHealth
 
-    found = list(database._of_server(DatabaseHealth(**{"current": True, "clock": database.Clock().now(), **changes})))
+    found = list(storage._of_server(DatabaseHealth(**{"current": True, "clock": storage.Clock().now(), **changes})))
     assert words in found[0].said
     assert found[0].mend
     assert len(found) == 2

@@ -12,16 +12,17 @@ from pathlib import Path
 import pytest
 import yaml
 
-from bot import manifests, text
+from bot import text
+from bot.cli.doctor.live import checks
+from bot.cli.doctor.live.run import list_manual_checks
 from bot.delivery import uploading
-from bot.doctor.live import checks, samples
-from bot.doctor.live.checklist import list_manual_checks
-from bot.settings import Settings
-from bot.slack_simulator import SlackSimulator
-from bot.slack_simulator.api.methods import METHODS
-from bot.slack_simulator.errors import SlackError
-from bot.slack_simulator.workspace.files import SharedFile
-from bot.slack_simulator.workspace.manifest import read_manifest
+from bot.demo.simulator import SlackSimulator
+from bot.demo.simulator.api.methods import METHODS
+from bot.demo.simulator.errors import SlackError
+from bot.demo.simulator.workspace.manifest import read_manifest
+from bot.demo.simulator.workspace.world import SharedFile
+from bot.runtime import manifests
+from bot.runtime.settings import Settings
 from bot.views.components import blocks
 from tests.bench import SECRET
 from tests.operating.helpers.doctor import slack
@@ -343,7 +344,7 @@ async def test_an_interrupted_command_removes_even_the_message_that_was_on_its_w
 
 
 def test_the_longest_samples_reach_the_limits_that_the_app_keeps_to():
-    card, listing = samples.build_longest_card(1), samples.build_longest_list(1)
+    card, listing = checks.build_longest_card(1), checks.build_longest_list(1)
     assert len(card.blocks) == blocks.BLOCKS_IN_MESSAGE
     for message in (card, listing):
         assert 0.97 * blocks.TEXT_IN_MESSAGE <= sum(map(blocks.weight, message.blocks)) <= blocks.TEXT_IN_MESSAGE

@@ -11,11 +11,10 @@ from unittest.mock import AsyncMock
 import aiohttp
 import pytest
 
-from bot.doctor.live import screens
-from bot.doctor.live.client import SelfTestClient, StoppedError
-from bot.doctor.live.screens import Screen, check_screens
-from bot.doctor.remark import Grade
-from bot.slack_simulator import SlackSimulator
+from bot.cli.doctor.live import checks
+from bot.cli.doctor.live.checks import Screen, SelfTestClient, StoppedError, check_screens
+from bot.cli.doctor.remarks import Grade
+from bot.demo.simulator import SlackSimulator
 from tests.operating.helpers.doctor_live import change_method
 from tests.support.waiting import until
 
@@ -36,7 +35,7 @@ async def slack():
 
 @pytest.fixture
 async def client(slack, monkeypatch):
-    monkeypatch.setattr(screens, "VALIDATE_SECONDS", 0)
+    monkeypatch.setattr(checks, "VALIDATE_SECONDS", 0)
     async with aiohttp.ClientSession() as session:
         yield SelfTestClient(token=slack.world.app.bot_token, base_url=slack.api_url, session=session)
 
@@ -44,7 +43,7 @@ async def client(slack, monkeypatch):
 @pytest.fixture
 def check(client, monkeypatch):
     def run(*samples):
-        monkeypatch.setattr(screens, "collect_screens", AsyncMock(return_value=samples))
+        monkeypatch.setattr(checks, "collect_screens", AsyncMock(return_value=samples))
         return check_screens(client)
 
     return run
@@ -105,7 +104,7 @@ async def test_a_refusal_is_still_reported_if_the_validator_then_fails(slack, ch
 
 
 async def test_calls_are_spaced_and_a_rate_limit_is_waited_out(slack, check, monkeypatch):
-    monkeypatch.setattr(screens, "VALIDATE_SECONDS", 0.2)
+    monkeypatch.setattr(checks, "VALIDATE_SECONDS", 0.2)
     slack.weather.add(method="blocks.validate", kind="rate_limited", seconds=1, count=1)
     started = time.time()
     assert (await check(GOOD, GOOD)).grade is Grade.WELL
@@ -115,7 +114,7 @@ async def test_calls_are_spaced_and_a_rate_limit_is_waited_out(slack, check, mon
 
 
 async def test_a_demo_that_fails_is_not_taken_for_success(client, monkeypatch):
-    monkeypatch.setattr(screens, "COLLECTOR", "bot.no_such_module")
+    monkeypatch.setattr(checks, "COLLECTOR", "bot.no_such_module")
     remark = await check_screens(client)
     assert remark.grade is Grade.NOTE
     assert remark.said == "Not run, because the demo that provides the samples stopped with status 1."

@@ -13,10 +13,10 @@ import pytest
 from structlog.testing import capture_logs
 
 from bot.cli.command import main
-from bot.doctor.run import doctor
-from bot.oauth.vault import Tokens, Vault
+from bot.cli.doctor.run import doctor
+from bot.oauth.accounts import Tokens, Vault
+from bot.runtime.settings import Settings
 from bot.services.consequences import open_store
-from bot.settings import Settings
 from storage.facts.installed import Installed
 from tests.bench import SECRET
 from tests.operating.helpers.doctor import said, slack

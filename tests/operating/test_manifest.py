@@ -7,8 +7,8 @@ import re
 import pytest
 import yaml
 
-from bot import manifests
 from bot.cli.command import main
+from bot.runtime import manifests
 from tests.support.commands import ROOT
 
 URL = ["--url", "https://quorate.example.org"]

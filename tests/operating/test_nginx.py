@@ -8,9 +8,9 @@ import aiohttp
 import pytest
 from playwright.async_api import expect
 
-from bot.cli import demo as demo_command
-from bot.doctor.remark import Grade
-from bot.doctor.site import look_at_site
+from bot.cli.doctor.remarks import Grade
+from bot.cli.doctor.site import look_at_site
+from bot.demo import app as demo_command
 from tests.operating.nginx import SHIPPED, Nginx
 from tests.support.browsers import NARROW, TIMEOUT_SECONDS, browser
 from tests.support.outside.phone import HUW, list_codes

@@ -14,11 +14,11 @@ from sqlalchemy import select
 from bot.cli.command import main
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
+from bot.runtime.settings import Settings, SettingsError, build_settings, read_settings
 from bot.services.consequences import open_store
-from bot.services.record.restored import AcceptLoss, LossAccepted
 from bot.services.restore.acceptance import accept_loss
+from bot.services.shared_writes.restored_bodies import AcceptLoss, LossAccepted
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from bot.settings import Settings, SettingsError, build_settings, read_settings
 from storage import tables as t
 from storage.database.failures import FrozenError
 from storage.facts import Act

@@ -6,9 +6,9 @@ from itertools import count
 
 import pytest
 
-from bot.services.alternates.vote_stand_ins import NameVoteStandIn, name_vote_stand_in
-from bot.services.record.restored import AcceptLoss
+from bot.services.alternates.stand_ins import NameVoteStandIn, name_vote_stand_in
 from bot.services.restore.acceptance import accept_loss
+from bot.services.shared_writes.restored_bodies import AcceptLoss
 from tests.operating.helpers.restore_changes import open_world, read_notices
 from tests.support.databases import new_database
 from tests.support.operating.restoring import Database

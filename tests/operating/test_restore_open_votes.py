@@ -6,10 +6,9 @@ import pytest
 
 from bot.delivery import outbox
 from bot.rules.facts.record import Choice
-from bot.services.bodies.paper_erasure import ErasePaper, erase_paper
-from bot.services.record.changed_papers import list_changed_papers
-from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.bodies.erasure import ErasePaper, erase_paper
+from bot.services.results.how_reached import list_changed_papers
+from bot.services.votes.proxies import AnswerProxy, CastForProxy, GiveProxy, answer_proxy, cast_for_proxy, give_proxy
 from tests.operating.helpers.restore_changes import open_world, read_notices
 from tests.support.databases import new_database
 from tests.support.operating.restoring import Database

@@ -9,29 +9,29 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.agenda.agenda import AddItem, add_item
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.agenda.invitations import Invite, TakeBack, invite, take_back
-from bot.services.agenda.uploads import UploadPaper, upload_paper
+from bot.services.agenda.adding_items import AddItem, add_item
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.agenda.guests import Invite, TakeBack, invite, take_back
+from bot.services.agenda.papers import UploadPaper, upload_paper
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
-from bot.services.bodies.contacts import KeepContact, keep_contact
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.bodies.paper_erasure import ErasePaper, erase_paper, list_erasable
+from bot.services.bodies.erasure import ErasePaper, erase_paper, list_erasable
+from bot.services.bodies.members import KeepContact, keep_contact
+from bot.services.bodies.profiles import RememberPerson, remember_person
 from bot.services.bodies.publishing import SetPublic, set_public
+from bot.services.briefs.papers import UploadQuery, upload_data
 from bot.services.interests.declarations import ChangeInterest, DeclareInterest, change_interest, declare_interest
-from bot.services.interests.publication_notices import WithholdInterest, withhold_interest
+from bot.services.interests.publication import WithholdInterest, withhold_interest
 from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.read_models.uploads import UploadQuery, upload_data
 from bot.services.reminders.calendars import MakeFeed, StopFeed, make_feed, stop_feed
 from bot.services.restore import comparison
-from bot.services.restore.erasures import recover_words
+from bot.services.restore.protections import recover_words
 from bot.text import words
-from bot.views.bodies.restored import render_redo_list
+from bot.views.bodies.restore import render_redo_list
 from storage.database.failures import FrozenError, NotStoredError
 from storage.facts import Person, PersonKind
+from storage.facts.base import METADATA
 from storage.facts.installed import Installed
 from storage.snapshot import open_snapshot
-from storage.tables import METADATA
 from tests.storage.released import kept
 from tests.support.clock import read_now
 from tests.support.cluster import open_cluster

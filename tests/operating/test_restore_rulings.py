@@ -5,10 +5,16 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.bodies.appointments import EndAppointment, end_appointment
-from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
-from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
+from bot.services.conflicts.declaring_and_ruling import (
+    AnswerWithdrawal,
+    ChangeRuling,
+    WithdrawInterest,
+    answer_withdrawal,
+    change_ruling,
+    withdraw_interest,
+)
 from bot.text import words
 from bot.views.messages import render
 from bot.views.notifications import guard_notification

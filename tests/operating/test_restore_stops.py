@@ -12,18 +12,22 @@ import pytest
 from bot.evidence.bundle import BundleQuery, bundled
 from bot.evidence.verifier.main import verify
 from bot.rules.facts.record import Channel, Choice, Ruling
-from bot.services.alternates.vote_stand_ins import NameVoteStandIn, name_vote_stand_in
-from bot.services.common.fields import FieldErrors
-from bot.services.common.write_ups import SPENDING_NOTICE
+from bot.services.alternates.stand_ins import NameVoteStandIn, name_vote_stand_in
+from bot.services.checks.fields import FieldErrors
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
-from bot.services.people.confidence import can_read_decision, can_read_item
-from bot.services.record.decision_status import State
-from bot.services.record.restored import AcceptLoss, LossAnswers
-from bot.services.restore.acceptance import accept_loss
-from bot.services.restore.doubts import ConfirmRestored, confirm_restored
-from bot.services.restore.questions import read_questions
-from bot.services.restore.restarting import RestartVote, restart_vote
+from bot.services.participants.confidentiality import can_read_decision, can_read_item
+from bot.services.restore.acceptance import (
+    ConfirmRestored,
+    RestartVote,
+    accept_loss,
+    confirm_restored,
+    read_questions,
+    restart_vote,
+)
+from bot.services.results.status import State
+from bot.services.results.write_ups import SPENDING_NOTICE
+from bot.services.shared_writes.restored_bodies import AcceptLoss, LossAnswers
 from tests.operating.helpers.restore_changes import open_world
 from tests.support.databases import new_database
 from tests.support.operating.restoring import Database

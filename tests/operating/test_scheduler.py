@@ -11,10 +11,10 @@ from functools import partial
 import pytest
 from structlog.testing import capture_logs
 
-from bot import jobs
 from bot.app import Quorate
-from bot.scheduler import Job, Scheduler, list_jobs
-from bot.settings import Settings
+from bot.jobs import periodic
+from bot.jobs.scheduler import Job, Scheduler, list_jobs
+from bot.runtime.settings import Settings
 from bot.upgrades.runner import upgrade_data
 from tests.bench import SECRET
 from tests.bench.servers import stand_in
@@ -79,7 +79,7 @@ async def test_a_slow_job_neither_overlaps_itself_nor_holds_up_another(start):
 
 @pytest.mark.parametrize("interval", [TICK, NEVER], ids=["frequent", "daily"])
 async def test_a_failed_job_is_logged_without_its_message_and_soon_runs_again(start, monkeypatch, interval):
-    monkeypatch.setattr("bot.scheduler.RETRY_DELAY", 2 * TICK)
+    monkeypatch.setattr("bot.jobs.scheduler.RETRY_DELAY", 2 * TICK)
     failures, successes = [OSError("canary")], []
 
     async def flaky():
@@ -133,17 +133,17 @@ async def test_a_stop_straight_after_the_start_logs_no_error(start, caplog):
 
 
 def test_the_table_holds_all_periodic_work():
-    table = list_jobs(None, timedelta(seconds=5), jobs.sweep)
+    table = list_jobs(None, timedelta(seconds=5), periodic.sweep)
     assert [(job.run.func, job.interval, job.is_housekeeping) for job in table] == [
-        (jobs.close_due_votes, timedelta(seconds=5), False),
-        (jobs.sweep, timedelta(seconds=5), False),
-        (jobs.clean_up, timedelta(days=1), True),
-        (jobs.offer_new_terms, timedelta(days=1), True),
-        (jobs.report_signatory_contacts, timedelta(days=1), True),
-        (jobs.review_address_requests, timedelta(days=1), True),
+        (periodic.close_due_votes, timedelta(seconds=5), False),
+        (periodic.sweep, timedelta(seconds=5), False),
+        (periodic.clean_up, timedelta(days=1), True),
+        (periodic.offer_new_terms, timedelta(days=1), True),
+        (periodic.report_signatory_contacts, timedelta(days=1), True),
+        (periodic.review_address_requests, timedelta(days=1), True),
         (upgrade_data, timedelta(minutes=1), True),
-        (jobs.prepare_homes, timedelta(minutes=1), True),
-        (jobs.record_heartbeat, timedelta(minutes=1), True),
+        (periodic.prepare_homes, timedelta(minutes=1), True),
+        (periodic.record_heartbeat, timedelta(minutes=1), True),
     ]
 
 
@@ -161,7 +161,7 @@ async def test_a_vote_closes_at_its_deadline_and_not_before(tmp_path, start, row
         await run()
         runs.append(1)
 
-    table = list_jobs(world.store, TICK, partial(jobs.sweep, world.store))[rows]
+    table = list_jobs(world.store, TICK, partial(periodic.sweep, world.store))[rows]
     scheduler = start(*(replace(job, run=partial(count, job.run)) for job in table))
     await until(lambda: len(runs) > 6, "several runs")
     assert len(await list_open_decisions(world.store)) == 1

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.settings import SettingsError, read_database_url, read_settings
+from bot.runtime.settings import SettingsError, read_database_url, read_settings
 
 SECRET = "0" * 32
 GIVEN = {"SLACK_BOT_TOKEN": "xoxb-1234", "SLACK_SIGNING_SECRET": SECRET, "QUORATE_SWEEP_SECONDS": "7"}

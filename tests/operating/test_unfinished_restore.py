@@ -10,7 +10,7 @@ import psycopg
 import pytest
 
 from bot.app import Quorate
-from bot.settings import Settings
+from bot.runtime.settings import Settings
 from storage.database.failures import UnfinishedRestoreError
 from tests.support.commands import SECRET, slack
 from tests.support.databases import postgres_url

@@ -12,10 +12,11 @@ from types import SimpleNamespace
 import psycopg
 import pytest
 
-from bot.cli.demo import MANIFEST, SIGNING_SECRET
+from bot.demo.app import SIGNING_SECRET
+from bot.demo.simulator import SlackSimulator
+from bot.demo.simulator.workspace import triggers
+from bot.runtime.manifests import SOURCE as MANIFEST
 from bot.services.consequences import open_store
-from bot.slack_simulator import SlackSimulator
-from bot.slack_simulator.workspace import passes
 from storage import tables
 from tests.operating.installing import add_leftovers, copy_source, find_packages, hash_files
 from tests.operating.machine import Machine, find_service_user, read_blocks, read_commands
@@ -70,15 +71,15 @@ async def main():
 asyncio.run(main())
 """
 SERVE_WITH_MOVABLE_CLOCK = """
-import functools, bot.app, bot.cli.command, bot.cli.demo
-bot.app.Quorate = functools.partial(bot.app.Quorate, demo_routes=bot.cli.demo.list_demo_routes)
+import functools, bot.app, bot.cli.command, bot.demo.app
+bot.app.Quorate = functools.partial(bot.app.Quorate, demo_routes=bot.demo.app.list_demo_routes)
 raise SystemExit(bot.cli.command.main(["serve"]))
 """
 
 
 @pytest.fixture
 async def slack(monkeypatch):
-    monkeypatch.setattr(passes, "TRIGGER_SECONDS", TIMEOUT_SECONDS)
+    monkeypatch.setattr(triggers, "TRIGGER_SECONDS", TIMEOUT_SECONDS)
     simulator = SlackSimulator(manifest=MANIFEST, port=0, signing_secret=SIGNING_SECRET)
     await simulator.start()
     simulator.deliveries.deadline_seconds = TIMEOUT_SECONDS

@@ -12,8 +12,8 @@ from structlog.testing import capture_logs
 from bot.cli.command import main
 from bot.services.consequences import open_store
 from bot.upgrades import runner
-from bot.upgrades.pending import complete
 from bot.upgrades.runner import STEPS, Step, upgrade_data
+from bot.upgrades.steps import complete
 from storage.database.failures import NotStoredError
 from storage.facts import Act
 from tests.storage.released.kept import opened, upgraded

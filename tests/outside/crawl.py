@@ -7,9 +7,8 @@ import re
 from collections import deque
 from dataclasses import asdict, dataclass, field
 
-from bot.portal.page import Page, list_controls
-from bot.portal.presses import CONFIRM, CONTINUE, SUBMIT
-from bot.portal.screen import WebContext
+from bot.web.portal.page import Page, list_controls
+from bot.web.portal.presses import CONFIRM, CONTINUE, SUBMIT, WebContext
 from tests.support.outside.phone import Item, Phone, Shown
 from tests.support.waiting import LoopLimit
 

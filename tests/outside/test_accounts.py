@@ -10,30 +10,26 @@ import pytest
 
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.linked_accounts import replace_accounts
-from bot.handlers.core.outside_names import name_outside_people
+from bot.handlers.core.private_answers import name_outside_people, replace_accounts
 from bot.handlers.personal.access import give_web_code
-from bot.services.bodies.appointments import Appoint
+from bot.services.bodies.appointments import Appoint, welcome_members
 from bot.services.bodies.erasure import Erase, WordsErased, erase
 from bot.services.bodies.handovers import AnswerHandover, answer_handover, change_places
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.bodies.newcomers import welcome_members
-from bot.services.bodies.outside_addresses import add_outside_person, store_invitee
-from bot.services.common import crowds
-from bot.services.interests.publication_notices import announce_publishing
-from bot.services.people.addresses import are_independent
-from bot.services.people.by_email import check_invitees
+from bot.services.bodies.profiles import RememberPerson, add_outside_person, remember_person, store_invitee
+from bot.services.interests.publication import announce_publishing
+from bot.services.participants import contacts
+from bot.services.participants.contacts import are_independent, check_invitees
 from bot.services.reminders import calendars
 from bot.services.web import address_changes as changes
-from bot.services.web import browsers, slack_accounts
+from bot.services.web import sign_in as sign_in_services
 from bot.services.web.sign_in import AskForCode, BrowserQuery, SignIn, ask_for_code, find_visitor, sign_in
 from bot.text import tongues
 from bot.views.messages import render
 from storage import linked_accounts
 from storage.facts import Person, PersonKind
 from storage.facts.addresses import Browser, CodePurpose
+from storage.facts.base import METADATA
 from storage.snapshot import open_snapshot
-from storage.tables import METADATA
 from tests.support.databases import new_database
 from tests.support.operating.restoring import Database, quorate
 from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, TEAM, Query, World, refused
@@ -79,9 +75,12 @@ class Cluster(World):
 
     async def link(self, account: Person = ACCOUNT, person: str = ""):
         code = secrets.token_hex(8)
-        assert await self.on_page(slack_accounts.issue_link_code, slack_accounts.IssueCode, person, digest=code) is None
+        assert (
+            await self.on_page(sign_in_services.issue_link_code, sign_in_services.IssueCode, person, digest=code)
+            is None
+        )
         facts = {"digest": code, "account": account}
-        return await self.do(slack_accounts.link_account, slack_accounts.LinkAccount, account.id, **facts)
+        return await self.do(sign_in_services.link_account, sign_in_services.LinkAccount, account.id, **facts)
 
     async def sync(self, profile: Person, person: str = "") -> Person:
         await self.do(remember_person, RememberPerson, "", "", person=profile)
@@ -135,13 +134,25 @@ async def test_rule_13_only_the_owner_and_those_in_charge_end_browsers(world):
     cookie = await world.sign_in()
     (browser,) = await world.look(lambda tx: tx.all(Browser, person=world.nia))
     other = await add_committee(world, COLLEAGUE, OTHER, dental=GP)
-    await world.do(browsers.end_own_browser, browsers.EndOwnBrowser, GP, browser=browser.id)
+    await world.do(sign_in_services.end_own_browser, sign_in_services.EndOwnBrowser, GP, browser=browser.id)
     for by, body, code in ((GP, world.body, "not-in-charge"), (OTHER, other, "address-not-changeable")):
-        refused(await world.do(browsers.end_browsers_of, browsers.AboutPerson, by, body=body, person=world.nia), code)
-        refused(await world.ask(browsers.list_access, browsers.AboutPerson, by, body=body, person=world.nia), code)
-    assert await world.ask(browsers.list_access, browsers.AboutPerson, OTHER, body=other) == []
+        refused(
+            await world.do(
+                sign_in_services.end_browsers_of, sign_in_services.AboutPerson, by, body=body, person=world.nia
+            ),
+            code,
+        )
+        refused(
+            await world.ask(
+                sign_in_services.list_access, sign_in_services.AboutPerson, by, body=body, person=world.nia
+            ),
+            code,
+        )
+    assert await world.ask(sign_in_services.list_access, sign_in_services.AboutPerson, OTHER, body=other) == []
     assert await world.is_signed_in(cookie)
-    await world.do(browsers.end_browsers_of, browsers.AboutPerson, CHAIR, body=world.body, person=world.nia)
+    await world.do(
+        sign_in_services.end_browsers_of, sign_in_services.AboutPerson, CHAIR, body=world.body, person=world.nia
+    )
     assert not await world.is_signed_in(cookie)
 
 
@@ -149,7 +160,7 @@ async def test_rule_13_that_was_not_me_ends_everything_and_tells_each_committee(
     await add_committee(world, COLLEAGUE, OTHER)
     cookies = [await world.sign_in(), await world.sign_in()]
     await world.on_page(changes.change_own_address, changes.ChangeOwnAddress, email=NEW)
-    await world.do(browsers.disown_browser, browsers.EndOwnBrowser, world.nia, browser="W1")
+    await world.do(sign_in_services.disown_browser, sign_in_services.EndOwnBrowser, world.nia, browser="W1")
     assert [await world.is_signed_in(cookie) for cookie in cookies] == [False, False]
     assert await world.sign_in(NEW) is None
     assert await world.told("browser-disowned") == [SECRETARY, OTHER]
@@ -244,7 +255,7 @@ async def test_a_move_to_slack_names_the_person_and_two_officers_can_undo_it(wor
     await world.link(intruder := replace(ACCOUNT, name="Someone Else"))
     assert (await world.read("address-changed")).startswith("Nia Rees now takes part in Slack")
     assert (await world.sync(intruder, world.nia)).name == "Someone Else"
-    (entry,) = await world.ask(browsers.list_access, browsers.AboutPerson, SECRETARY, body=world.body)
+    (entry,) = await world.ask(sign_in_services.list_access, sign_in_services.AboutPerson, SECRETARY, body=world.body)
     assert entry.can_change
     world.now += timedelta(hours=1)
     await world.answer(await world.request(email=OLD), CHAIR)
@@ -263,7 +274,7 @@ async def test_the_officer_who_asked_for_a_change_reads_its_outcome_once(world):
 
 
 async def test_in_a_very_large_committee_only_members_by_email_are_told_one_by_one(world, monkeypatch):
-    monkeypatch.setattr(crowds, "MAX_TOLD", 3)
+    monkeypatch.setattr(contacts, "MAX_TOLD", 3)
     await world.write(lambda tx: welcome_members(tx, body := tx.body(world.body), tx.terms(body.terms)))
     await world.write(lambda tx: announce_publishing(tx, tx.body(world.body)))
     assert await world.told("body-joined") == await world.told("publication-notice") == [world.nia]
@@ -273,7 +284,7 @@ async def test_rule_13_that_was_not_me_ends_calendar_links(world):
     for body in ("", world.body):
         await world.do(calendars.make_feed, calendars.MakeFeed, world.nia, body=body, digest=f"d{body}")
     assert await world.look(lambda tx: tx.feeds_of(world.nia))
-    await world.do(browsers.disown_browser, browsers.EndOwnBrowser, world.nia, browser="W1")
+    await world.do(sign_in_services.disown_browser, sign_in_services.EndOwnBrowser, world.nia, browser="W1")
     assert await world.look(lambda tx: tx.feeds_of(world.nia)) == ()
 
 
@@ -319,13 +330,14 @@ async def test_a_code_for_the_page_needs_a_page_and_a_part(world):
 
 
 async def test_a_link_needs_the_right_code_and_an_account_with_no_record(world):
-    await world.on_page(slack_accounts.issue_link_code, slack_accounts.IssueCode, digest="late")
-    await world.do(slack_accounts.issue_web_code, slack_accounts.IssueCode, world.nia, digest="for the page")
+    await world.on_page(sign_in_services.issue_link_code, sign_in_services.IssueCode, digest="late")
+    await world.do(sign_in_services.issue_web_code, sign_in_services.IssueCode, world.nia, digest="for the page")
     for digest, minutes in (("wrong", 0), ("for the page", 0), ("late", 10)):
         world.now += timedelta(minutes=minutes)
         facts = {"digest": digest, "account": ACCOUNT}
         refused(
-            await world.do(slack_accounts.link_account, slack_accounts.LinkAccount, "U77", **facts), "link-code-wrong"
+            await world.do(sign_in_services.link_account, sign_in_services.LinkAccount, "U77", **facts),
+            "link-code-wrong",
         )
     await world.vote(await world.opened(), GP)
     await world.write(lambda tx: tx.appoint(world.body, "gp", None))

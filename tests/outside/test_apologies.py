@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.sitting_changes import store_presence
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.shared_writes.sittings import store_presence
 from storage.facts import PresenceState
 from tests.support.outside.pages import find_huw, run
 from tests.support.outside.phone import Phone

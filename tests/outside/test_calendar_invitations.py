@@ -7,12 +7,12 @@ from datetime import timedelta
 import pytest
 from icalendar import Calendar
 
-from bot.delivery import mail_rate_limit, outbox
-from bot.jobs import sweep
-from bot.services.agenda.agenda import LeaveOut, leave_out
-from bot.services.agenda.invitations import Invite, TakeBack, invite, take_back
+from bot.delivery import mail_server, outbox
+from bot.jobs.periodic import sweep
+from bot.services.agenda.adding_items import LeaveOut, leave_out
+from bot.services.agenda.guests import Invite, TakeBack, invite, take_back
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
-from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from tests.support.outside.post_room import NIA, open_post_room, text_of
 from tests.support.services.alternates import naming
 from tests.support.services.meeting_world import DEVELOPMENT_MANAGER, LEAD, agree, called, matters
@@ -25,7 +25,7 @@ from tests.support.services.world import COLLEAGUE, SECRETARY, Query
 @pytest.fixture
 async def room(tmp_path, monkeypatch):
     monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
-    monkeypatch.setattr(mail_rate_limit, "WINDOW_SECONDS", 0)
+    monkeypatch.setattr(mail_server, "WINDOW_SECONDS", 0)
     async with open_post_room(tmp_path) as opened:
         yield opened
 

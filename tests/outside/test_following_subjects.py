@@ -6,18 +6,24 @@ from datetime import timedelta
 
 import pytest
 
-from bot.delivery import mail_rate_limit, outbox
+from bot.delivery import mail_server, outbox
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.bodies.erasure import Erase, erase
-from bot.services.bodies.matters import MarkMatter, mark_matter
-from bot.services.bodies.outside_addresses import end_address
-from bot.services.conflicts.abstaining import AskToAbstain, ask_to_abstain
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.bodies.profiles import end_address
+from bot.services.bodies.risks import MarkMatter, mark_matter
+from bot.services.conflicts.declaring_and_ruling import (
+    AskToAbstain,
+    DeclareConflict,
+    RuleOnConflict,
+    ask_to_abstain,
+    declare_conflict,
+    rule_on_conflict,
+)
+from bot.services.decisions.editing import EditTitle, edit_title
 from bot.services.decisions.signature import Sign, sign
-from bot.services.decisions.titles import EditTitle, edit_title
-from bot.services.meetings.moving import MoveMeeting, move_meeting
+from bot.services.meetings.rescheduling import MoveMeeting, move_meeting
 from bot.views.messages import AT_MEETINGS, RENDER
 from storage.message_kinds import list_kinds
 from storage.message_traits import Edits
@@ -34,7 +40,7 @@ GP = PEOPLE["gp"]
 @pytest.fixture(params=SERVICE_DATABASES)
 async def room(request, tmp_path, monkeypatch):
     monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
-    monkeypatch.setattr(mail_rate_limit, "WINDOW_SECONDS", 0)
+    monkeypatch.setattr(mail_server, "WINDOW_SECONDS", 0)
     async with open_post_room(tmp_path, request.param) as room:
         yield room
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.delivery import mail_rate_limit, outbox
-from bot.services.common.write_ups import MAX_HOLD
+from bot.delivery import mail_server, outbox
+from bot.services.results.write_ups import MAX_HOLD
 from tests.support.outside.post_room import NIA, open_post_room
 from tests.support.services.corrections.correcting import draft
 from tests.support.services.corrections.slips import never_put
@@ -15,7 +15,7 @@ from tests.support.services.write_up_world import enter_motion, finish_meeting, 
 @pytest.mark.parametrize(("ending", "emails"), [("removed", 0), ("closed", 1), ("abandoned", 1)])
 async def test_a_replacement_is_emailed_only_once_it_is_announced(tmp_path, monkeypatch, ending, emails):
     monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
-    monkeypatch.setattr(mail_rate_limit, "WINDOW_SECONDS", 0)
+    monkeypatch.setattr(mail_server, "WINDOW_SECONDS", 0)
     async with open_post_room(tmp_path) as room:
         world = room.world
         await room.move_outside(NIA)

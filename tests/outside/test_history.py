@@ -12,14 +12,13 @@ import pytest
 from playwright.async_api import expect
 
 from bot.handlers import ACTIONS
-from bot.portal import screen, visit
-from bot.portal.addresses import Address, name_step
-from bot.portal.kept_pages import KeptPages
-from bot.portal.page import Control
-from bot.portal.reading import Reader
 from bot.services.alternates.nominations import NominateAlternate, nominate_alternate
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.views.components.blocks import button
+from bot.web.portal import presses, visit
+from bot.web.portal.addresses import Address, name_step
+from bot.web.portal.page import Control, KeptPages
+from bot.web.portal.reading import Reader
 from bot.web.slack_http import MAX_BYTES
 from storage.database.failures import NotStoredError
 from tests.support.browsers import TIMEOUT_SECONDS, browser
@@ -125,7 +124,7 @@ async def test_a_change_that_adds_a_question_is_shown_before_anything_is_recorde
 
 async def test_a_form_that_was_open_before_forms_had_pages_can_still_be_updated_and_sent(demo, phone, monkeypatch):
     with monkeypatch.context() as earlier:
-        earlier.setattr(screen, "ANSWERED", "unused")
+        earlier.setattr(presses, "ANSWERED", "unused")
         form = await phone.press("Declare an interest")
     about = form.options("What is it about?")[0].attributes["name"]
     update = replace(form.button("Declare"), attributes={"value": about})

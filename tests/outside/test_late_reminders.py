@@ -9,18 +9,22 @@ from zoneinfo import ZoneInfo
 import pytest
 from sqlalchemy import literal_column, update
 
-from bot import jobs
-from bot.delivery import mail_rate_limit, outbox
+from bot.delivery import mail_server, outbox
+from bot.jobs import periodic
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from bot.services.decisions.reminding import RemindNow, remind_now
+from bot.services.decisions.reminders import Remind, RemindNow, remind, remind_now
 from bot.services.decisions.signature import Sign, sign
-from bot.services.decisions.vote_reminders import Remind, remind
-from bot.services.duties.single_task import RemindOwners, remind_owners
-from bot.services.meetings.moving import MoveMeeting, move_meeting
+from bot.services.duties.lists import RemindOwners, remind_owners
+from bot.services.meetings.rescheduling import MoveMeeting, move_meeting
+from bot.services.reminders.meeting_reminders import TellOfMeetings, tell_of_meetings
 from bot.services.reminders.reminders import digest_key, not_gone
-from bot.services.reminders.tomorrow import TellOfMeetings, tell_of_meetings
 from storage.queries.outbox import TABLE
 from tests.support.outside.post_room import NIA, open_post_room
 from tests.support.services.meeting_world import HELD, LEAD, called
@@ -36,7 +40,7 @@ SECOND = timedelta(seconds=1)
 @pytest.fixture(params=["sqlite", *in_long_tier(["postgresql"])])
 async def room(request, tmp_path, monkeypatch):
     monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
-    monkeypatch.setattr(mail_rate_limit, "WINDOW_SECONDS", 0)
+    monkeypatch.setattr(mail_server, "WINDOW_SECONDS", 0)
     async with open_post_room(tmp_path, request.param) as room:
         await room.move_outside(NIA)
         await room.welcome()
@@ -158,11 +162,11 @@ async def test_a_signatory_is_chased_once_in_the_morning_unless_they_have_signed
     decision = await world.opened(**URGENT)
     await world.votes(decision, SEATS)
     world.now = november(24, 12)
-    await jobs.sweep(world.store)
+    await periodic.sweep(world.store)
     await room.deliver()
     for hour in (14, 16):
         world.now = november(24, hour, 5)
-        await jobs.sweep(world.store)
+        await periodic.sweep(world.store)
         await fail_to_deliver(room)
     assert len(await list_sent(room, november(24, 20), "signature-request", [SIGNATORY])) == 1
     if is_signed:

@@ -6,11 +6,11 @@ import re
 from dataclasses import replace
 
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.corrections.confirming import fingerprint, get_preview
 from bot.services.corrections.drafts import DraftChange, SaveCorrections, draft_change, list_drafts, save_corrections
-from bot.services.corrections.waiting import fingerprint, get_preview
 from bot.services.matters.interests import list_ruled_out
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from storage.facts import PersonKind
 from tests.support.outside.pages import act_of, demo, run, sign_in_as
 from tests.support.outside.post_room import open_post_room, text_of

@@ -16,33 +16,32 @@ from icalendar import Calendar
 from pypdf import PdfReader
 from slack_sdk.errors import SlackApiError
 
-from bot.delivery import mail_rate_limit, outbox
-from bot.delivery.mail_rate_limit import MailRateLimit
-from bot.delivery.mail_server import PausedError
-from bot.doctor.mail import check_members_by_email, check_waiting_emails
-from bot.portal.signing_in import SignInPages
-from bot.rules.days.ladder import RungKind
+from bot.cli.doctor.mail import check_members_by_email, check_waiting_emails
+from bot.delivery import mail_server, outbox
+from bot.delivery.mail_server import MailRateLimit, PausedError
+from bot.rules.days.reminders import RungKind
 from bot.rules.facts.record import Channel, Choice
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
-from bot.services.bodies.contacts import REPLIES, KeepContact, keep_contact
-from bot.services.bodies.outside_addresses import end_address
-from bot.services.common import crowds
-from bot.services.common.files import Wanted, send_file
+from bot.services.bodies.members import REPLIES, KeepContact, keep_contact
+from bot.services.bodies.profiles import end_address
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.proposals import DeclineProposal, Propose, decline, propose
+from bot.services.decisions.reminders import Asked, queue_vote_reminder
 from bot.services.decisions.signature import Sign, sign
-from bot.services.decisions.vote_reminders import Asked, queue_vote_reminder
 from bot.services.meetings.absences import DEPUTY, ReportAbsence, report_absence
-from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.reminders.calendar_entries import entries_of
+from bot.services.meetings.rescheduling import StandDown, stand_down
+from bot.services.participants import contacts
+from bot.services.reminders.calendars import entries_of
 from bot.services.reminders.digests import DigestBrief, DigestLine
-from bot.services.reminders.notices import ChooseNotices, choose_notices
+from bot.services.reminders.preferences import ChooseNotices, choose_notices
 from bot.services.reminders.reminders import owed_now
+from bot.services.shared_writes.files import Wanted, send_file
 from bot.services.web import address_changes as changes
 from bot.text import BOTH, tongues
 from bot.views import email_subjects, emails
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
+from bot.web.portal.signing_in import SignInPages
 from storage.facts import Body, Notices, PersonKind
 from storage.message_kinds import KINDS, list_kinds
 from storage.message_traits import Mail
@@ -213,7 +212,7 @@ async def test_a_message_that_takes_the_place_of_an_email_is_not_lost(room, move
 
 
 async def test_a_very_large_committee_still_emails_those_who_cannot_read_its_channel(room, monkeypatch):
-    monkeypatch.setattr(crowds, "MAX_TOLD", 5)
+    monkeypatch.setattr(contacts, "MAX_TOLD", 5)
     await room.world.opened()
     await called(room.world)
     assert len(await room.subjects()) == 2
@@ -803,7 +802,7 @@ async def test_when_a_vote_opens_the_officers_hear_who_has_never_signed_in(room)
 
 
 async def test_emails_go_one_at_a_time_within_the_limit_and_codes_go_first(monkeypatch):
-    monkeypatch.setattr(mail_rate_limit, "WINDOW_SECONDS", 3600)
+    monkeypatch.setattr(mail_server, "WINDOW_SECONDS", 3600)
     limit, events = MailRateLimit(), []
 
     async def send(name, *, first=False):

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from datetime import datetime
 
-from bot.handlers.meetings import own_minutes
+from bot.handlers.meetings import minutes
 from tests.support.outside.phone import HUW, Phone
 from tests.support.stories.meetings.running import SECRETARY
 from tests.support.stories.papers.own_minutes import WORD, hold_meeting, submit
@@ -13,7 +13,7 @@ from tests.support.stories.workspace import open_prepared_workspace, text_of
 
 
 async def test_the_file_and_its_note_are_downloads_on_the_page_and_are_not_emailed(tmp_path, monkeypatch):
-    monkeypatch.setattr(own_minutes, "WAIT_SECONDS", 30)
+    monkeypatch.setattr(minutes, "WAIT_SECONDS", 30)
     async with open_prepared_workspace(tmp_path, with_email=True) as workspace:
         workspace.now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
         await hold_meeting(workspace)

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from bot.cli import demo as demo_command
+from bot.demo import app as demo_command
 from bot.handlers import ACTIONS
-from bot.page_links import can_serve_pages
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
+from bot.views.components.page_links import can_serve_pages
 from storage.facts.addresses import Browser
 from tests.support.outside.pages import act_of, count_rows, demo, find_decision, find_huw, phone, run, sign_in_as
 from tests.support.outside.phone import Phone

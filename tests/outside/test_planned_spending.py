@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot import jobs
+from bot.jobs import periodic
 from storage.facts import DecisionState
 from tests.outside.helpers.mail import bare, no_waiting  # noqa: F401  fixtures
 from tests.support.outside.post_room import NIA, text_of
@@ -20,7 +20,7 @@ async def test_it_passes_only_once_the_sender_has_delivered_it(bare, is_sent, st
         (email,) = await bare.deliver()
         assert "Any member can call a vote until Tue 1 Dec, 5pm" in text_of(email)
     world.now = DEADLINE
-    await jobs.close_due_votes(world.store)
+    await periodic.close_due_votes(world.store)
     assert (await world.look(lambda tx: tx.decision(decision))).state is state
     if not is_sent:
         assert any("did not reach every member in time" in text_of(email) for email in await bare.deliver())

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.services.agenda.items import set_title
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.meeting_messages import tell_at
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.shared_writes.meeting_messages import tell_at
 from bot.services.votes.proxies import GiveProxy, give_proxy
 from bot.text import words
 from storage.facts.acting import ProxyInstruction

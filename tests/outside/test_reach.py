@@ -12,12 +12,12 @@ from bot.handlers.core import incidents
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.alternates.nominations import NominateAlternate, nominate_alternate
-from bot.services.common.permissions import PERMISSIONS
-from bot.services.common.roles import Role
-from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
+from bot.services.checks.permissions import PERMISSIONS, Role
+from bot.services.conflicts.declaring_and_ruling import DeclareConflict, declare_conflict
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import GiveProxy, give_proxy
-from bot.services.votes.recorded_votes import ReceivedBy, RecordVote, record_vote
+from bot.services.votes.recorded_votes import RecordVote, record_vote
+from storage.facts import ReceivedBy
 from tests.outside.crawl import Crawl, Watch, fill_in
 from tests.support.databases import sqlite_url
 from tests.support.outside.phone import HUW, Phone

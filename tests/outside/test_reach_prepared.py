@@ -11,25 +11,26 @@ from datetime import timedelta
 import pytest
 
 from bot.delivery import outbox as delivery
-from bot.portal.page import list_controls
-from bot.portal.presses import CONFIRM, CONTINUE, SUBMIT
 from bot.rules.facts.record import Channel, Choice
-from bot.services.agenda.agenda import AddItem, add_item
-from bot.services.agenda.invitations import Invite, invite
+from bot.services.agenda.adding_items import AddItem, add_item
+from bot.services.agenda.guests import Invite, invite
+from bot.services.alternates.chairs_deputy import ProposeDeputy, propose_deputy
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
-from bot.services.alternates.members_choice import ProposeDeputy, propose_deputy
 from bot.services.bodies.adoption import AdoptBody, adopt_body
-from bot.services.decisions.opening import OpenDecision, open_decision
+from bot.services.decisions.form_data import OpenDecision
+from bot.services.decisions.opening import open_decision
 from bot.services.interests.declarations import DeclareInterest, declare_interest
 from bot.services.meetings.attendance import NoteActing, NoteSelf, note_acting, note_self
-from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.officer_cover import RecordAbsence, record_absence
 from bot.services.petitions.meeting_requests import AskForMeeting, ask_for_meeting
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from bot.services.votes.recorded_votes import ReceivedBy, RecordVote, record_vote
-from storage.facts import PresenceState
+from bot.services.votes.recorded_votes import RecordVote, record_vote
+from bot.web.portal.page import list_controls
+from bot.web.portal.presses import CONFIRM, CONTINUE, SUBMIT
+from storage.facts import PresenceState, ReceivedBy
 from tests.outside.crawl import Watch, fill_in
 from tests.support.outside.phone import Item, Phone, Shown
 from tests.support.outside.reach import (

@@ -11,21 +11,26 @@ import pytest
 from bot.delivery import outbox
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
-from bot.services.common.messages import notify, send_confidential_copies
-from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
-from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
-from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
+from bot.services.conflicts.declaring_and_ruling import (
+    AnswerWithdrawal,
+    DeclareOnItem,
+    RuleOnConflict,
+    WithdrawInterest,
+    answer_withdrawal,
+    declare_on_item,
+    rule_on_conflict,
+    withdraw_interest,
+)
+from bot.services.decisions.reminders import Remind, remind, reminder_times, repeat_requests
 from bot.services.decisions.signature import Sign, sign
-from bot.services.decisions.vote_reminders import Remind, remind, reminder_times, repeat_requests
-from bot.services.duties.single_task import RemindOwners, remind_owners
-from bot.services.meetings.absences import ReportAbsence, report_absence
+from bot.services.duties.lists import RemindOwners, remind_owners
+from bot.services.meetings.absences import NameDeputy, ReportAbsence, name_deputy, report_absence
 from bot.services.meetings.agenda_editing import AddItems, add_items
-from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.meeting_messages import tell_at
-from bot.services.record.confirmation_requests import REQUEST, request_confirmations
-from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.shared_writes.confirmations import REQUEST, request_confirmations
+from bot.services.shared_writes.meeting_messages import tell_at
+from bot.services.shared_writes.messages import notify, send_confidential_copies
+from bot.services.votes.proxies import AnswerProxy, CastForProxy, GiveProxy, answer_proxy, cast_for_proxy, give_proxy
 from storage.facts import PresenceState
 from storage.facts.acts import REPEATED
 from storage.facts.record_corrections import HowDecided, ResultChange

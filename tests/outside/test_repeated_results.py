@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from bot.delivery import mail_rate_limit, outbox
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.common.messages import refresh_result
-from bot.services.corrections.notices import tell_result
+from bot.delivery import mail_server, outbox
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.corrections.confirming import tell_result
+from bot.services.shared_writes.messages import refresh_result
 from storage.facts.record_corrections import Hold
 from tests.simulation.status_words import Standing
 from tests.simulation.surfaces import read_correction_email
@@ -25,7 +25,7 @@ from tests.support.services.write_up_world import SPENDING, enter_motion, finish
 @pytest.fixture
 async def room(tmp_path, monkeypatch):
     monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
-    monkeypatch.setattr(mail_rate_limit, "WINDOW_SECONDS", 0)
+    monkeypatch.setattr(mail_server, "WINDOW_SECONDS", 0)
     async with open_post_room(tmp_path) as room:
         await room.move_outside(NIA)
         yield room

@@ -7,10 +7,10 @@ import re
 from datetime import datetime
 
 from bot.rules.facts.record import Channel
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
-from bot.services.decisions.proposal import OpenDecision
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.meeting_messages import tell_at
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.shared_writes.meeting_messages import tell_at
 from tests.support.outside.pages import act_of, count_rows, demo, find_huw, phone, run
 from tests.support.outside.phone import HUW, Phone, list_codes
 from tests.support.services.world import Query

@@ -9,13 +9,12 @@ from types import SimpleNamespace
 import pytest
 from slack_sdk.errors import SlackApiError
 
-from bot.handlers.core.outside_names import replace_outside_ids
-from bot.handlers.core.pickers import add_second_lists, fold_second_lists
-from bot.services.bodies.new_people import ForNewPerson, check_new_person
-from bot.services.bodies.outside_addresses import add_outside_person, end_address, give_address
-from bot.slack_simulator.api.chat import compose
-from bot.slack_simulator.blocks.surfaces import check_view
-from bot.slack_simulator.errors import SlackError
+from bot.demo.simulator.api.chat import compose
+from bot.demo.simulator.blocks.surfaces import check_view
+from bot.demo.simulator.errors import SlackError
+from bot.handlers.core.interactions import add_second_lists, fold_second_lists
+from bot.handlers.core.private_answers import replace_outside_ids
+from bot.services.bodies.profiles import ForNewPerson, add_outside_person, check_new_person, end_address, give_address
 from bot.text import person
 from bot.views.components import form
 from bot.views.components.blocks import paragraph, rich, section

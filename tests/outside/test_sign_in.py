@@ -12,10 +12,10 @@ from unittest.mock import AsyncMock
 import pytest
 from structlog.testing import capture_logs
 
-from bot.cli import demo as demo_command
-from bot.portal.screen import StaleSignInError, WebContext
+from bot.demo import app as demo_command
 from bot.services.decisions.casting_vote import decline_casting_vote, give_casting_vote
 from bot.services.web.sign_in import AskForCode, ask_for_code
+from bot.web.portal.presses import StaleSignInError, WebContext
 from storage.facts import Act
 from tests.support.outside.pages import act_of, count_rows, demo, find_huw, frozen, phone, run, sign_in_as, vote
 from tests.support.outside.phone import HUW, Phone, list_codes

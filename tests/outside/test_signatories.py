@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from bot.jobs import report_signatory_contacts
+from bot.jobs.periodic import report_signatory_contacts
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.bodies.outside_addresses import store_invitee
-from bot.services.bodies.terms_versions import add_contact
+from bot.services.bodies.profiles import store_invitee
+from bot.services.bodies.terms import add_contact
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.decisions.signature import Sign, Signed, sign
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.people import NameOfficers, SeatPeople, name_officers, seat_people
 from tests.outside.helpers.mail import bare, do, no_waiting  # noqa: F401  fixtures

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.decisions.budget_moves import MoveSpending, move_spending
-from bot.services.decisions.budgets import EnterBudget, enter_budget
+from bot.services.decisions.budgets import EnterBudget, MoveSpending, enter_budget, move_spending
 from tests.support.outside.pages import act_of, demo, sign_in_as, vote
 from tests.support.stories.forms import read_store
 

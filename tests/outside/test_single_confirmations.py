@@ -11,16 +11,13 @@ from bot.delivery import outbox
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
-from bot.services.duties.single_task import TaskQuery, find_task
-from bot.services.meetings.absences import ReportAbsence, report_absence
+from bot.services.duties.lists import TaskQuery, find_task
+from bot.services.meetings.absences import ComeBack, NameDeputy, ReportAbsence, come_back, name_deputy, report_absence
 from bot.services.meetings.attendance import NoteSelf, note_self
-from bot.services.meetings.coming_back import ComeBack, come_back
-from bot.services.meetings.moving import MoveMeeting, move_meeting
-from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
 from bot.services.meetings.officer_cover import RecordAbsence, record_absence
+from bot.services.meetings.rescheduling import MoveMeeting, move_meeting
 from bot.services.minutes.actions import FinishAction, ReopenAction, finish_action, reopen_action
-from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.votes.proxies import AnswerProxy, CastForProxy, GiveProxy, answer_proxy, cast_for_proxy, give_proxy
 from bot.text import words
 from bot.views.votes.receipts import render_own_vote
 from storage.facts import PresenceState
@@ -253,7 +250,7 @@ async def test_one_answer_ends_both_requests_about_late_items_while_the_other_of
 
 
 async def test_a_late_item_does_not_stop_a_new_agenda_being_sent_for_agreement(room, monkeypatch):
-    monkeypatch.setattr("bot.services.agenda.agenda.is_late_from", lambda *_: True)
+    monkeypatch.setattr("bot.services.agenda.adding_items.is_late_from", lambda *_: True)
     meeting = await called(room.world)
     assert (await add(room.world, meeting)).late
     await send(room.world, meeting)

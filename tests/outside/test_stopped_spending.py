@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.delivery import mail_rate_limit, outbox
+from bot.delivery import mail_server, outbox
 from bot.services.decisions.objections import WithdrawObjection, withdraw_objection
 from tests.services.conflicts.helpers.disputes import closed
 from tests.support.outside.post_room import NIA, open_post_room
@@ -17,7 +17,7 @@ from tests.support.services.world import PEOPLE, SEATS
 @pytest.fixture
 async def room(tmp_path, monkeypatch):
     monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
-    monkeypatch.setattr(mail_rate_limit, "WINDOW_SECONDS", 0)
+    monkeypatch.setattr(mail_server, "WINDOW_SECONDS", 0)
     async with open_post_room(tmp_path) as room:
         await room.move_outside(NIA)
         yield room

@@ -18,9 +18,9 @@ from aiohttp import web
 from playwright.async_api import Page, expect
 
 from bot.app import Quorate
-from bot.cli import demo as demo_command
-from bot.cli.demo import list_demo_routes
 from bot.delivery import outbox
+from bot.demo import app as demo_command
+from bot.demo.app import list_demo_routes
 from bot.text import Words, words
 from bot.web.server import listen
 from tests.support.browsers import TIMEOUT_SECONDS, browser

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.delivery import mail_rate_limit, outbox
-from bot.services.bodies.newcomers import welcome_members
+from bot.delivery import mail_server, outbox
+from bot.services.bodies.appointments import welcome_members
 from bot.services.decisions.signature import Sign, sign
 from tests.support.outside.post_room import NIA, open_post_room, text_of
 from tests.support.services.meetings.proxy_world import write
@@ -15,7 +15,7 @@ from tests.support.services.world import PEOPLE, SEATS, SIGNATORY
 @pytest.fixture
 async def room(tmp_path, monkeypatch):
     monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
-    monkeypatch.setattr(mail_rate_limit, "WINDOW_SECONDS", 0)
+    monkeypatch.setattr(mail_server, "WINDOW_SECONDS", 0)
     async with open_post_room(tmp_path) as room:
         yield room
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
 
-from bot.cases.outcomes import local, record_of
-from bot.rules.decision.missed import Missed, find_lapses
+from bot.rules.decision.participation import Missed, find_lapses
 from bot.rules.facts.record import Capacity, Channel, Choice, Ruling
-from bot.services.people.room import Room
-from bot.services.record.facts import DecisionFacts
+from bot.services.participants.decision_roles import Room
+from bot.services.results.facts import DecisionFacts
+from bot.terms.cases.answers import local, record_of
 from storage.facts import (
     CastBallotFact,
     Conflict,

@@ -24,8 +24,6 @@ PROVED_BY = {
     "tie": ("tie",),
     "notice": (),
     "rights": ("franchise", "tie"),
-    "lodged": ("franchise",),
-    "comparing": ("quorum", "majority"),
     "conditions": ("quorum", "majority"),
 }
 """For each rules module, the kinds of primitive to check against the brute-force implementation."""
@@ -133,7 +131,7 @@ def _list_other_tests(module: str) -> Iterator[str]:
 
 def _run_quick_checks(kinds: tuple[str, ...]) -> int:
     """Run the written cases and the brute-force check of small bodies, which detect most mutations."""
-    from bot.cases.run import check
+    from bot.terms.cases.run import check
     from tests.rules.proof.helpers.exhaustive import CASTINGS, LEAST, all_agree
     from tests.support.rules.proof.primitives import FRANCHISES
     from tests.support.rules.proof.small import RICH, body, every, plain, rich
@@ -154,7 +152,7 @@ def _run_quick_checks(kinds: tuple[str, ...]) -> int:
 def survivors(module: str, line: int = 0, out=sys.stdout) -> tuple[int, list[Change]]:
     """Try each mutation of a module, or of one line, and return the number tried and those undetected."""
     tried, left = 0, []
-    for file in ("bot/cases/run.py", "tests/rules/proof/test_exhaustive.py", *FIRST, *_list_other_tests(module)):
+    for file in ("bot/terms/cases/run.py", "tests/rules/proof/test_exhaustive.py", *FIRST, *_list_other_tests(module)):
         importlib.import_module(_get_module_name(Path(file)))  # once, and not in every child
     source = file_of(module).read_text(encoding="utf-8").splitlines()
     if noticed(unchanged(module)):

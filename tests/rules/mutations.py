@@ -31,8 +31,9 @@ class Change:
 
 
 def file_of(module: str) -> Path:
-    """Return the path of a rules module, whichever subpackage it is in."""
-    (path,) = (ROOT / "bot/rules").rglob(f"{module}.py")
+    """Return the path of a rules module, whichever of the engine's packages it is in."""
+    paths = (ROOT / "bot/rules" / package / f"{module}.py" for package in ("decision", "calendar", "facts", "engine"))
+    (path,) = filter(Path.exists, paths)
     return path
 
 

@@ -5,17 +5,17 @@ from dataclasses import asdict, replace
 
 import pytest
 
-from bot.cases.form import DecisionCase
-from bot.cases.outcomes import outcome_of, record_of
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms as AuditedTerms
 from bot.rules.decision.money import find_money_class, reclassify_as_money
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Channel, Choice, MeetingVote, Record, UnnamedCount
-from bot.rules.forecast.ratified import ratified_there
-from bot.rules.parsing.cost_lines import read_cost_line
+from bot.rules.forecast.ratification import ratified_there
+from bot.rules.parsing.money import read_cost_line
 from bot.rules.terms.bands import find_class_for_cost
 from bot.rules.terms.reading import TermsError, read_terms
+from bot.terms.cases.answers import outcome_of, record_of
+from bot.terms.cases.form import DecisionCase
 from tests.support.services.cost_world import banded_terms
 from tests.support.services.world import FILL, SEATS, terms_data
 

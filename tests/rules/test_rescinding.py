@@ -5,12 +5,12 @@ from dataclasses import asdict
 
 import pytest
 
-from bot.cases.form import DecisionCase
-from bot.cases.outcomes import record_of
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms as AuditedTerms
 from bot.rules.engine.decide import decide
 from bot.rules.terms.reading import read_terms
+from bot.terms.cases.answers import record_of
+from bot.terms.cases.form import DecisionCase
 from tests.support.services.world import FILL, SEATS, terms_data
 
 TERMS = read_terms(terms_data(), FILL)

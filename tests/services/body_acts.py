@@ -4,24 +4,24 @@ from __future__ import annotations
 
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.bodies.channels import MoveBody, move_body
-from bot.services.bodies.contacts import KeepContact, keep_contact
 from bot.services.bodies.erasure import Erase, erase
-from bot.services.bodies.guidance import EnterGuidance, enter_guidance
 from bot.services.bodies.languages import ChannelLanguage, SetChannelLanguage, set_channel_language
-from bot.services.bodies.matters import CloseMatter, MarkMatter, close_matter, mark_matter
-from bot.services.bodies.parent_naming import NameParent, name_parent
+from bot.services.bodies.members import KeepContact, keep_contact
+from bot.services.bodies.parents import NameParent, name_parent
 from bot.services.bodies.publishing import SetPublic, set_public
+from bot.services.bodies.risks import CloseMatter, MarkMatter, close_matter, mark_matter
 from bot.services.bodies.sub_groups import KeepSubGroup, keep_sub_group
+from bot.services.bodies.terms import EnterGuidance, enter_guidance
 from bot.services.decisions.budgets import EnterBudget, enter_budget
 from bot.services.decisions.proposals import Propose, propose
-from bot.services.duties.sending_up import SendUp, send_up
-from bot.services.imports.taking_in import TakeEarlier, take_earlier
-from bot.services.petitions.joining import Join, join
+from bot.services.documents.letterheads import KeepLetterhead, keep_letterhead
+from bot.services.duties.parent_reports import SendUp, send_up
+from bot.services.imports.record_imports import TakeEarlier, take_earlier
 from bot.services.petitions.meeting_requests import AskForMeeting, ask_for_meeting
-from bot.services.read_models.letterheads import KeepLetterhead, keep_letterhead
+from bot.services.petitions.supporting import Join, join
 from bot.services.reminders.calendars import MakeFeed, make_feed
 from bot.services.setup.drafts import StartDraft, start_draft
-from bot.services.web.browsers import AboutPerson, end_browsers_of
+from bot.services.web.sign_in import AboutPerson, end_browsers_of
 from tests.support.services.world import ATTENDING, GUEST, OTHER, PEOPLE, SECRETARY, SIGNATORY, terms_data
 
 CONTACT = {"office": "signatory", "name": "Ann Lee", "email": "ann@example.org", "agreed": "Minute 3"}

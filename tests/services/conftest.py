@@ -3,7 +3,7 @@ from __future__ import annotations
 import pytest
 
 from bot.evidence.verifier import log as verifier_log
-from bot.services.duties import owed
+from bot.services.duties import tasks
 from storage.proof import phrases
 from tests.support.beside_neighbour import beside_neighbour
 from tests.support.databases import skip_disk_flushes
@@ -35,14 +35,14 @@ def held_to_the_log(monkeypatch):
 @pytest.fixture(autouse=True)
 def held_to_the_list_of_duties(monkeypatch):
     """Fail on a duty that is missing from `SETTLED_BY`, which the view tests use to check every duty's wording."""
-    missing, in_order = set(), owed._in_order
+    missing, in_order = set(), tasks._in_order
 
     def watched(context, ways):
         duties = in_order(context, ways)
         missing.update((duty.name, duty.act) for duty in duties if duty.act not in SETTLED_BY.get(duty.name, ()))
         return duties
 
-    monkeypatch.setattr(owed, "_in_order", watched)
+    monkeypatch.setattr(tasks, "_in_order", watched)
     yield
     assert missing == set()
 

@@ -6,23 +6,25 @@ from copy import deepcopy
 from datetime import UTC, datetime
 
 from bot.rules.facts.record import Choice
-from bot.services.decision_corrections import CorrectDecision, correct_decision
 from bot.services.decisions.casting_vote import ConfirmResult, GiveCastingVote, confirm_result, give_casting_vote
-from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
+from bot.services.decisions.editing import CorrectDecision, correct_decision
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from bot.services.decisions.proposal import OpenDecision
-from bot.services.decisions.reminding import RemindNow, remind_now
-from bot.services.votes.approvals import NeedApproval, need_approval
-from bot.services.votes.calling import CallVote, call_vote
-from bot.services.votes.comments import AddComment, add_comment
+from bot.services.decisions.reminders import RemindNow, remind_now
+from bot.services.decisions.spending_flags import SayMoney, TakeMoneyBack, say_money, take_money_back
 from bot.services.votes.consensus import AnswerConsensus, MoveToVote, answer_consensus, move_to_vote
+from bot.services.votes.full_votes import CallVote, call_vote
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.services.votes.statements import (
+    AddComment,
     LackAuthority,
+    NeedApproval,
     ShareViews,
     StatePosition,
+    add_comment,
     lack_authority,
+    need_approval,
     share_views,
     state_position,
 )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.services.duties.settled import SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
+from bot.services.duties.marking_done import SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
 from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY
 
 PLAN, REVIEW = "spending-plan:2027-03-31", "terms-review:2027-02-10"

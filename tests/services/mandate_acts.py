@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
-from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
-from bot.services.alternates.members_choice import (
+from bot.services.alternates.at_meetings import AnswerReturn, AskToReturn, answer_return, ask_to_return
+from bot.services.alternates.chairs_deputy import (
     AnswerProposedDeputy,
     ProposeDeputy,
     answer_proposed_deputy,
     propose_deputy,
 )
-from bot.services.alternates.returns import AnswerReturn, AskToReturn, answer_return, ask_to_return
-from bot.services.corrections.sending_answers import answer_sending_and_release
+from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
+from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
+from bot.services.corrections.late_entries import answer_sending_and_release
 from bot.services.meetings.alternate_confirmations import AnswerSending
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.meetings.officer_cover import EndCoverAsOfficer, RecordAbsence, end_cover_as_officer, record_absence

@@ -6,8 +6,8 @@ import pytest
 
 from bot.rules.facts.record import Channel
 from bot.services.alternates.mandates import NameAlternate, name_alternate
-from bot.services.decision_corrections import CorrectDecision, correct_decision
-from bot.services.decisions.proposal import OpenDecision
+from bot.services.decisions.editing import CorrectDecision, correct_decision
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.minutes.actions import FinishAction, ReopenAction, finish_action, reopen_action
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from storage.facts import PresenceState

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.alternates.settling_cover import has_unsettled_cover
+from bot.services.alternates.cover import has_unsettled_cover
 from storage.facts import PresenceState
 from tests.services.agenda.helpers.next_agenda import list_items
 from tests.support.services.meeting_world import called, here

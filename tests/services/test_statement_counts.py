@@ -15,10 +15,9 @@ from bot.services.alternates.nominations import (
     nominate_alternate,
 )
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.record.rules_input import load_facts
+from bot.services.results.rules_input import load_facts
 from bot.services.votes.ballots import BallotCast
-from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.votes.proxies import AnswerProxy, CastForProxy, GiveProxy, answer_proxy, cast_for_proxy, give_proxy
 from storage.database import connection
 from storage.database.connection import DbConnection
 from tests.bench.large_meeting import open_story

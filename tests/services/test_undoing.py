@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.handlers.core.stored_minutes import confirm_and_store
+from bot.handlers.core.meeting_answers import confirm_and_store
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.alternates.mandate_answers import EndMandate, end_mandate
 from bot.services.alternates.nominations import (
@@ -18,7 +18,7 @@ from bot.services.alternates.nominations import (
 from bot.services.bodies.appointments import Appoint, EndAppointment
 from bot.services.bodies.channels import MoveBody, move_body
 from bot.services.bodies.handovers import AnswerHandover, answer_handover, change_places
-from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
+from bot.services.conflicts.declaring_and_ruling import ChangeRuling, change_ruling
 from bot.services.console.commands import (
     ConfirmAndFinish,
     SetProgress,
@@ -33,16 +33,14 @@ from bot.services.console.commands import (
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.console.steps import Stage
 from bot.services.decisions.casting_vote import ConfirmResult, confirm_result
-from bot.services.decisions.entry_answers import AnswerEntries
+from bot.services.decisions.confirming import AnswerEntries
 from bot.services.matters.interests import list_ruled_out
-from bot.services.meetings.absences import ReportAbsence, report_absence
+from bot.services.meetings.absences import ComeBack, NameDeputy, ReportAbsence, come_back, name_deputy, report_absence
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
-from bot.services.meetings.coming_back import ComeBack, come_back
-from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
+from bot.services.meetings.motions import PutDecision, put_decision
 from bot.services.meetings.ratification_outcomes import Answer, ItemOutcome
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.tabling import PutDecision, put_decision
-from bot.services.petitions.joining import Join, join
+from bot.services.petitions.supporting import Join, join
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
 from bot.services.votes.proxies import RevokeProxy, revoke_proxy

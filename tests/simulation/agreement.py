@@ -11,8 +11,8 @@ from dataclasses import dataclass, field
 from email.message import EmailMessage
 from typing import Any
 
+from bot.demo.simulator import SlackSimulator
 from bot.services.decisions.budgets import BudgetsQuery
-from bot.slack_simulator import SlackSimulator
 from storage import tables
 from storage.facts import Act, Body, Decision, DecisionState
 from storage.store import Store

@@ -20,16 +20,17 @@ from unittest.mock import AsyncMock, Mock, patch
 
 from structlog.testing import capture_logs
 
-from bot import app, jobs
-from bot.cli.demo import Demo
-from bot.delivery import outbox, rate_limit
+from bot import app
+from bot.delivery import outbox, rate_limits
+from bot.demo.app import Demo
+from bot.demo.simulator.errors import DeskError
 from bot.handlers import listeners
 from bot.handlers.core.context import HandlerContext
+from bot.jobs import periodic
 from bot.rules.facts.findings import Refusal
 from bot.rules.terms.reading import read_terms
-from bot.services.common.fields import FieldErrors
-from bot.services.common.permissions import PERMISSIONS
-from bot.slack_simulator.errors import DeskError
+from bot.services.checks.fields import FieldErrors
+from bot.services.checks.permissions import PERMISSIONS
 from bot.views.components import pages
 from storage.database import sqlite_file
 from storage.store import Store
@@ -146,7 +147,7 @@ class CheckedSteps:
         async def skip() -> None:
             asyncio.get_running_loop().skip(period.total_seconds())
             await self.workspace.demo.bot.sweep()
-            await jobs.clean_up(self.desk.store)
+            await periodic.clean_up(self.desk.store)
 
         await self.take("", f"Time passes until {self.now() + period:%a %d %b %Y, %H:%M}", skip())
 
@@ -366,7 +367,7 @@ async def open_checked_workspace(
 def _remove_waits(stack: ExitStack) -> None:
     """Lift the limits on the rate of messages, and don't wait for the disk. The steps run the scheduled jobs."""
     limits = ("MESSAGES_PER_SECOND", "MAX_BURST", "MAX_UPDATES", "BUSY_COMMANDS_PER_SECOND")
-    stack.enter_context(patch.multiple(rate_limit, **dict.fromkeys(limits, 10**6)))
+    stack.enter_context(patch.multiple(rate_limits, **dict.fromkeys(limits, 10**6)))
     stack.enter_context(patch.object(outbox, "CHANNEL_PACE_SECONDS", 0.0))
     stack.enter_context(
         patch.object(sqlite_file, "_PRAGMAS", (*sqlite_file._PRAGMAS, "synchronous = OFF", "mmap_size = 100000000"))

@@ -17,7 +17,7 @@ from pathlib import Path
 from random import Random
 from unittest.mock import patch
 
-from bot.cli import adopting
+from bot import adoption
 from bot.handlers import ACTIONS, VIEWS
 from tests.simulation.checked_steps import CheckedSteps, open_checked_workspace
 from tests.simulation.curious_users import CuriousUsers
@@ -57,7 +57,7 @@ async def explore(seed: int, committee: str, length: int, memory: Memory, folder
     """Take at least `length` steps in a new workspace, and then finish what is waiting."""
     dice = Random(seed)
     added = describe_committee(committee, choose_answers(dice, committee)) if committee in MODELS else None
-    with patch.object(adopting, "read_terms_data", vary_terms(dice, committee)):
+    with patch.object(adoption, "read_terms_data", vary_terms(dice, committee)):
         async with open_checked_workspace(folder, with_email=dice.random() < 0.5, added=added) as steps:
             users = CuriousUsers(steps, dice, committee, memory)
             try:

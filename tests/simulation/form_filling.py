@@ -9,7 +9,7 @@ from functools import cache
 from random import Random
 from typing import Any
 
-from bot.slack_simulator.blocks.elements import options_of
+from bot.demo.simulator.blocks.elements import options_of
 from tests.simulation.checked_steps import CheckedSteps
 from tests.simulation.memory import Memory
 from tests.simulation.random_users import NONSENSE, WORDS

@@ -10,14 +10,13 @@ from typing import TYPE_CHECKING, Any
 from unittest.mock import patch
 
 from bot.delivery import outbox
-from bot.delivery.audiences import Audiences
-from bot.delivery.sending import Sender
+from bot.delivery.sending import Audiences, Sender
 from bot.message_loading import load_message_data
-from bot.services.people.seated import SeatedQuery
+from bot.services.participants.viewers import SeatedQuery
 from bot.text import tongues
 from bot.views.components.blocks import Message
 from bot.views.confidential_messages import render_to_keep
-from bot.views.decisions.withheld import render_withheld
+from bot.views.decisions.layout import render_withheld
 from bot.views.messages import render
 from bot.views.notifications import finish_message
 from storage.facts import Act, OutboxMessage

@@ -7,9 +7,9 @@ from copy import deepcopy
 from functools import cache
 from random import Random
 
-from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_agenda
+from bot.services.agenda.adding_items import AddItem, AgreeAgenda, add_item, agree_agenda
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.terms.reading import read_terms_data
 from storage.facts import Act
 from tests.simulation.random_users import LEAD

@@ -13,8 +13,8 @@ from pathlib import Path
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import AGREES, CANNOT_TELL
 from bot.evidence.verifier.main import verify as judge
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.decisions.budgets import BudgetsQuery
-from bot.services.read_models.explanation import VerifyQuery, verify
 from storage import tables as t
 from storage.facts import Act, DecisionState
 from storage.transaction import Transaction

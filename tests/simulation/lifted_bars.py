@@ -10,8 +10,8 @@ from typing import Any
 
 from bot.services.conflicts.subjects import load_subject
 from bot.services.matters.interests import list_interests
-from bot.services.people.presiding import list_rulers
-from bot.services.people.seated import SeatedQuery
+from bot.services.participants.presiding import list_rulers
+from bot.services.participants.viewers import SeatedQuery
 from storage.facts import Act
 from storage.store import Store
 from storage.transaction import Transaction

@@ -6,7 +6,7 @@ from contextlib import AbstractContextManager
 from typing import Any
 from unittest.mock import patch
 
-from bot.cli.demo import Demo
+from bot.demo.app import Demo
 
 CHANNEL = "C0BOARD"
 _PEOPLE = ("U0LEAD", "U0GP", "U0PHARMACY", "U0OPTOMETRY", "U0NURSING", "U0AHP", "U0MEDICINES")

@@ -22,11 +22,11 @@ import aiohttp
 from slack_sdk.errors import SlackClientError
 from structlog.testing import capture_logs
 
+from bot import adoption
 from bot.app import Quorate
-from bot.cli import adopting
-from bot.cli.demo import list_demo_routes
-from bot.delivery import outbox, rate_limit
-from bot.web.demo_clock import PATH
+from bot.delivery import outbox, rate_limits
+from bot.demo.app import list_demo_routes
+from bot.demo.controls import CLOCK_PATH
 from tests.simulation.initial_states import sit_down, terms_drawn
 from tests.simulation.invariants import SECRET, broken, recorded
 from tests.simulation.random_users import RandomUsers
@@ -83,11 +83,11 @@ async def live(seed: int, database: str, folder: Path) -> Told:
     The seed fixes the random choices, but not the order of concurrent actions.
     """
     result, dice = Told(), Random(seed)
-    unpaced = patch.multiple(rate_limit, MESSAGES_PER_SECOND=1e6, MAX_BURST=1e6, MAX_UPDATES=10**6)
+    unpaced = patch.multiple(rate_limits, MESSAGES_PER_SECOND=1e6, MAX_BURST=1e6, MAX_UPDATES=10**6)
     text_errors = patch.object(
         logging.getLogger("bot.text.words"), "handle", lambda record: result.wrong.append(record.getMessage())
     )
-    own_terms = patch.object(adopting, "read_terms_data", terms_drawn(dice, result.did))
+    own_terms = patch.object(adoption, "read_terms_data", terms_drawn(dice, result.did))
     with capture_logs() as logs, text_errors, unpaced, own_terms, patch.object(outbox, "CHANNEL_PACE_SECONDS", 0.0):
         async with open_workspace(database, socket=seed % SOCKETS == 0) as workspace, AsyncExitStack() as stack:
             workspace.slack.weather.seed = seed
@@ -163,7 +163,7 @@ async def _restart(workspace: Workspace, stack: AsyncExitStack) -> None:
     stack.push_async_callback(workspace.demo.bot.stop)
     if not workspace.demo.socket:
         workspace.slack.events_url = workspace.demo.bot.url + "/slack/events"
-    workspace.slack.clock_url = workspace.demo.bot.url + PATH
+    workspace.slack.clock_url = workspace.demo.bot.url + CLOCK_PATH
 
 
 async def _wind_down(workspace: Workspace) -> None:

@@ -9,8 +9,8 @@ from datetime import datetime, timedelta
 from random import Random
 from typing import Any, NamedTuple
 
-from bot.slack_simulator.blocks.elements import elements_of, options_of
-from bot.slack_simulator.errors import DeskError
+from bot.demo.simulator.blocks.elements import elements_of, options_of
+from bot.demo.simulator.errors import DeskError
 from bot.views.components.blocks import MENU
 from bot.views.components.help import GROUPS
 from bot.views.console.screen import read_step

@@ -20,7 +20,7 @@ from unittest.mock import patch
 
 from aiohttp.client_proto import ResponseHandler
 
-from bot.slack_simulator import SlackSimulator
+from bot.demo.simulator import SlackSimulator
 from tests.support.databases import empty_template
 from tests.support.stories.years import START
 
@@ -147,7 +147,12 @@ def _replace_host(loop: SimulatedLoop) -> Iterator[None]:
         "aiohttp.connector.monotonic": loop.time,
         "aiohttp.TCPConnector._create_connection": loop.connect,
     }
-    for module in ("bot.clock", "bot.slack_simulator.workspace.state", "storage.store", "storage.database.sqlite"):
+    for module in (
+        "bot.runtime.clock",
+        "bot.demo.simulator.workspace.world",
+        "storage.store",
+        "storage.database.sqlite",
+    ):
         replacements[f"{module}.datetime"] = SimulatedDatetime
     with ExitStack() as stack:
         for name, replacement in replacements.items():

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from functools import lru_cache
 from typing import Any, NamedTuple
 
-from bot.slack_simulator.blocks.elements import elements_of, options_of
+from bot.demo.simulator.blocks.elements import elements_of, options_of
 from bot.views.components.blocks import MENU
 
 HOME, MODAL = "Home", "modal"

@@ -10,15 +10,21 @@ from random import Random
 from typing import Any
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.agenda import AddItem, add_item
+from bot.services.agenda.adding_items import AddItem, add_item
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    DeclareOnItem,
+    RuleOnItem,
+    declare_conflict,
+    declare_on_item,
+    rule_on_item,
+)
 from bot.services.decisions.budgets import EnterBudget, enter_budget
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
-from bot.services.decisions.proposal import OpenDecision
 from bot.terms.reading import read_terms_data
 from storage.facts import Act
 from tests.simulation.checked_steps import CheckedSteps

@@ -9,30 +9,30 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from bot.papers import Bullets, Paper, Para, Table
-from bot.papers.kept import said_in
-from bot.papers.paper import Runs
+from bot.documents.model import Bullets, Paper, Para, Table
+from bot.documents.model.kept import said_in
+from bot.documents.model.paper import Runs
 from bot.rules.facts.findings import Refusal
+from bot.services.briefs.decision_for_reader import brief_of
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.briefs.editions import list_awaited_under
+from bot.services.briefs.meeting import MeetingBrief, meeting_brief
+from bot.services.briefs.search import LogQuery, Search, search_log
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.duties.committee_page import CommitteeQuery, load_committee_page
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.as_recorded import list_awaited_under
-from bot.services.read_models.decision_for_reader import brief_of
-from bot.services.read_models.decision_log import LogQuery, Search, search_log
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.read_models.meeting import MeetingBrief, meeting_brief
-from bot.services.registers.published import SiteQuery, site
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.registers.public_site import SiteQuery, site
 from bot.text import own, words
 from bot.views import emails
 from bot.views.bodies.budgets import budgets
-from bot.views.decisions import log_search
-from bot.views.duties import committees
+from bot.views.decisions import log
+from bot.views.duties import committee_page
 from bot.views.messages import render
 from bot.views.notifications import HEADING
-from bot.views.papers import in_short, site_pages
-from bot.views.papers.documents import drawn
+from bot.views.papers import minute_summaries, public_site
+from bot.views.papers.downloads import drawn
 from bot.views.papers.financial_log import financial_log
-from bot.views.votes.decided import render_modal
+from bot.views.votes.explanation import render_modal
 from storage.facts import Body, Decision, MinutesState, SittingState
 from storage.facts.decision_search import LogOutcome
 from storage.transaction import Transaction
@@ -77,7 +77,7 @@ def read_message(surface: str, blocks: Sequence[Any]) -> Statement:
 
 def read_summary(surface: str, lines: Iterable[str], decision: Decision, number: int) -> Iterator[Statement]:
     """Find the label under which a meeting's summary lists a decision. It has only titles, so namesakes are skipped."""
-    title = re.escape(own(decision.title, in_short.TITLE)[:60].strip())
+    title = re.escape(own(decision.title, minute_summaries.TITLE)[:60].strip())
     entry = re.compile(rf"(?:: |; ){title}[^;]*?(, signature declined)? \(item {number}\)")
     found = [(line, match) for line in lines for match in entry.finditer(line)]
     if len(found) == 1:
@@ -128,8 +128,8 @@ class Surfaces:
         if page is None:
             return {}
         return {
-            "the committee's page": "\n".join(read(committees.render_page(page, ENGLISH)["blocks"])),
-            "Your committees": "\n".join(read(committees.render_committees([page.summary], ENGLISH))),
+            "the committee's page": "\n".join(read(committee_page.render_page(page, ENGLISH)["blocks"])),
+            "Your committees": "\n".join(read(committee_page.render_committees([page.summary], ENGLISH))),
         }
 
     def find_item(self, decision: Decision, meeting: str) -> int | None:
@@ -156,7 +156,7 @@ class Surfaces:
     def _read_search(self, decision: Decision) -> Iterator[Statement]:
         def search(outcome: LogOutcome | None) -> list[str]:
             query = LogQuery(act=self.tx.act, search=Search(body=self.body.id, words=decision.ref, outcome=outcome))
-            rows = (read([block]) for block in log_search.render_modal(search_log(self.tx, query), ENGLISH)["blocks"])
+            rows = (read([block]) for block in log.render_modal(search_log(self.tx, query), ENGLISH)["blocks"])
             return [row[-2] for row in rows if len(row) > 2 and row[-1].split(" · ")[-1] == decision.ref]
 
         if rows := search(None):
@@ -244,10 +244,10 @@ class Surfaces:
     def _site(self) -> dict[str, Paper]:
         public = site(self.tx, SiteQuery(act=replace(self.tx.act, person=""), body=self.body.key))
         assert public is not None
-        money = document(self.tx, site_pages.list_documents(public, self.tx.act)["money"])
+        money = document(self.tx, public_site.list_documents(public, self.tx.act)["money"])
         assert not isinstance(money, Refusal)
-        pages = site_pages.render_lists(public, ENGLISH)
-        return pages | {"money": site_pages.render_document(public, "money", money, ENGLISH)}
+        pages = public_site.render_lists(public, ENGLISH)
+        return pages | {"money": public_site.render_document(public, "money", money, ENGLISH)}
 
     @cached_property
     def _meetings(self) -> list[MeetingBrief]:

@@ -10,23 +10,22 @@ from unittest.mock import AsyncMock, patch
 import pytest
 
 from bot.handlers import ACTIONS
-from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_agenda
-from bot.services.common.rehearsal import make_rehearsal
+from bot.services.agenda.adding_items import AddItem, AgreeAgenda, add_item, agree_agenda
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
 from bot.services.console.commands import FinishItem, finish_item
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections import applying
 from bot.services.corrections.drafts import DraftChange, SaveCorrections, draft_change, save_corrections
 from bot.services.decisions.budgets import BudgetsQuery
 from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.meetings.show_of_hands import record_show_of_hands
-from bot.services.meetings.tabling import PutDecision, put_decision
-from bot.services.people.seated import SeatedQuery
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
-from bot.services.record import entries
+from bot.services.meetings.motions import PutDecision, put_decision, record_show_of_hands
+from bot.services.participants.viewers import SeatedQuery
 from bot.services.registers.financial_log import LogLine
+from bot.services.shared_writes import confirmations
+from bot.services.shared_writes.rehearsal import make_rehearsal
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from bot.views.components.blocks import actions, button
-from bot.views.decisions import register
+from bot.views.decisions import log
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.papers import codes
 from storage.facts import Act, ItemKind
@@ -199,7 +198,7 @@ async def test_a_screen_or_file_that_disagrees_with_the_card_is_reported(steps):
     assert take_faults(steps) == []
 
     (request,) = (offered.screen for offered in steps.screens.list_sent_buttons() if offered.name == "signature.sign")
-    with patch.object(register, "state", return_value="Carried."):
+    with patch.object(log, "state", return_value="Carried."):
         await press(steps, "U0SIGNATORY", "signature.sign")
     assert "disagrees with the card: the Decision log, final instead of not yet final" in take_faults(steps)
 
@@ -241,7 +240,7 @@ async def test_spending_that_starts_on_one_persons_acts_is_reported(steps):
         return [problem.partition(" (")[0] for problem in await check_money(steps.workspace)]
 
     assert await agree(items[0]) == []
-    with patch.object(entries, "find_motion_doubt", return_value=None):
+    with patch.object(confirmations, "find_motion_doubt", return_value=None):
         assert await agree(items[1]) == ["spending starts on one person's acts"]
 
 

@@ -7,9 +7,9 @@ from datetime import timedelta
 
 import pytest
 
+from bot.demo.simulator.blocks.elements import options_of
 from bot.rules.facts.record import Channel
 from bot.services.interests.declarations import DeclareInterest, declare_interest
-from bot.slack_simulator.blocks.elements import options_of
 from tests.simulation.invariants import broken
 from tests.support.databases import sqlite_url
 from tests.support.services.running.own_terms import stored, verified, where

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from unittest.mock import patch
 
-from bot.services.decisions.titles import EditTitle, edit_title
+from bot.services.decisions.editing import EditTitle, edit_title
 from storage.facts import Act
 from storage.queries import redraws
 from tests.simulation.checked_steps import open_checked_workspace

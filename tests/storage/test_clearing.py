@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from bot.jobs import clean_up
+from bot.jobs.periodic import clean_up
 from bot.rules.facts.record import Choice
 from storage.cleanup import ANSWERS_KEPT, BATCH_SIZE, MESSAGES_KEPT, Cleanup
 from storage.queries.inbox import today

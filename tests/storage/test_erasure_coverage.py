@@ -8,8 +8,8 @@ from sqlalchemy import String
 from sqlalchemy.types import TypeDecorator
 
 from storage.columns import Instant, Words
+from storage.facts.base import METADATA
 from storage.proof.text_columns import NOT_PERSONAL, NOT_SEARCHED, PERSONAL, SEARCHED, SHORT_TEXT, SUBJECT_COLUMNS
-from storage.tables import METADATA
 
 ADVICE = "cover or excuse these columns in storage/proof/text_columns.py"
 NOT_TYPED_BY_NAME = {

@@ -6,7 +6,7 @@ from __future__ import annotations
 import pytest
 
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
-from bot.services.agenda.invitations import Invite, TakeBack, invite, take_back
+from bot.services.agenda.guests import Invite, TakeBack, invite, take_back
 from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.corrections import Correct, correct

@@ -10,9 +10,9 @@ from alembic.operations import Operations
 from sqlalchemy import create_engine, text
 
 from bot.app import start_store
-from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.services.bodies.profiles import RememberPerson, remember_person
 from bot.services.consequences import open_store
-from bot.services.reminders.notices import ChooseNotices, choose_notices
+from bot.services.reminders.preferences import ChooseNotices, choose_notices
 from storage.facts import Act, Notices, Person
 from storage.migrations import migrate
 from storage.migrations.versions import r0119_chosen_notices as chosen_notices

@@ -6,9 +6,9 @@ import pytest
 from alembic.autogenerate import compare_metadata
 from alembic.migration import MigrationContext
 
+from storage.facts.base import METADATA
 from storage.migrations import migrate, schema_is_current
 from storage.queries.audit import verify_chain
-from storage.tables import METADATA
 from tests.storage.helpers.migrations import LATER, empty, later, load_first, revisions
 from tests.support.databases import open_bare_store
 from tests.support.storage.acting import BODY, DECISION, Cast, Do, act, cast, found_body, open_decision

@@ -13,8 +13,8 @@ import pytest
 from bot.cli.command import main
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
-from bot.services.matters.labels import label_items
-from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
+from bot.services.matters.headings import label_items
+from bot.services.meetings.absences import NameDeputy, name_deputy
 from bot.services.meetings.officer_cover import RecordAbsence, record_absence
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import OfferState

@@ -14,10 +14,10 @@ from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify as verify_file
 from bot.rules.parsing.agendas import SUB_ITEM
 from bot.services.bodies.erasure import Erase, WordsErased, erase
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.briefs.explanation import VerifyQuery, verify
+from storage.facts.base import METADATA
 from storage.proof.erasing import OF_TEAM, TYPED
 from storage.proof.text_columns import is_json
-from storage.tables import METADATA
 from tests.storage.released.kept import since, upgraded
 from tests.support.services.logged import find_free_text
 from tests.support.services.world import TEAM, World

@@ -14,20 +14,20 @@ from pydantic import TypeAdapter
 from sqlalchemy import select
 from structlog.testing import capture_logs
 
-from bot import jobs
 from bot.delivery.files import make_file
-from bot.delivery.guests import GUEST_KINDS
+from bot.delivery.sending import GUEST_KINDS
+from bot.documents.model import Paper
+from bot.documents.model.kept import unpacked
+from bot.documents.writers import written
+from bot.jobs import periodic
 from bot.message_loading import load_message_data
-from bot.oauth.accounts import AbsentError
-from bot.oauth.sdk_stores import KeptStates
-from bot.oauth.vault import Tokens
-from bot.papers import Paper
-from bot.papers.kept import unpacked
+from bot.oauth.accounts import AbsentError, Tokens
+from bot.oauth.routes import KeptStates
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.nominations import AnswerNomination, answer_nomination
-from bot.services.common.files import FILE
-from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.conflicts.declaring_and_ruling import RuleOnConflict, rule_on_conflict
 from bot.services.decisions.casting_vote import (
     DeclineCastingVote,
     GiveCastingVote,
@@ -35,21 +35,20 @@ from bot.services.decisions.casting_vote import (
     give_casting_vote,
 )
 from bot.services.decisions.signature import Sign, sign
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.documents.downloads import owed_file
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.corrections import AnswerCorrection, Correct, answer_correction, correct
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
-from bot.services.petitions.joining import Join, join
-from bot.services.read_models.asking import owed_file
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.record.confirmers import is_answerable
-from bot.services.record.meeting_entries import list_entries
+from bot.services.petitions.supporting import Join, join
+from bot.services.results.meeting_records import list_entries
+from bot.services.results.second_person import is_answerable
 from bot.services.setup.activation import AnswerDraft, answer_draft
+from bot.services.shared_writes.files import FILE
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import AnswerProxy, answer_proxy
 from bot.text import tongues
 from bot.views.messages import render
-from bot.writers import written
 from storage import tables as t
 from storage.facts import DraftState, MinutesState, OfferState, SittingState
 from storage.facts.meeting_entries import MeetingEntry
@@ -216,7 +215,7 @@ async def test_a_tie_that_was_waiting_does_not_lapse_and_can_be_declined(world):
     world.body = await body(world, "valley")
     tie = await any_decision(world, TIED)
     world.now += timedelta(days=60)
-    await jobs.sweep(world.store)
+    await periodic.sweep(world.store)
     assert await state(world, tie) == ("tied", {"casting-vote"})
 
     await world.do(decline_casting_vote, DeclineCastingVote, LEAD, decision=tie)
@@ -229,7 +228,7 @@ async def test_a_tie_that_was_given_a_deadline_lapses(world):
     tie = await any_decision(world, TIED)
     assert await state(world, tie) == ("tied", {"casting-vote"})
     world.now += timedelta(days=60)
-    await jobs.sweep(world.store)
+    await periodic.sweep(world.store)
     assert await state(world, tie) == ("lost", set())
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.doctor.rulings import check_rulings
+from bot.cli.doctor.records import check_rulings
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.matters.interests import list_interests
 from bot.services.votes.ballots import CastBallot, cast_ballot

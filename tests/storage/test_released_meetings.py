@@ -10,9 +10,9 @@ import asyncio
 import pytest
 
 from bot.cli.command import main
-from bot.services.corrections.sending_answers import answer_sending_and_release
+from bot.services.corrections.late_entries import answer_sending_and_release
 from bot.services.decisions.signature import Sign, sign
-from bot.services.matters.labels import label_items
+from bot.services.matters.headings import label_items
 from bot.services.meetings.alternate_confirmations import AnswerSending
 from tests.storage.helpers.released_go_on import any_decision, body, resume
 from tests.storage.released import coast

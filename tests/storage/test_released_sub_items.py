@@ -16,7 +16,7 @@ from bot.rules.facts.record import Choice
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.decisions.signature import Sign, sign
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from tests.storage.helpers.released_go_on import any_decision, body, resume
 from tests.storage.released import moor

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from bot import handlers
 from bot.handlers import listeners
-from bot.portal import presses
+from bot.web.portal import presses
 
 if TYPE_CHECKING:
     from collections.abc import Iterator

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.slack_simulator.workspace import passes
-from bot.slack_simulator.workspace.state import Channel
+from bot.demo.simulator.workspace import triggers
+from bot.demo.simulator.workspace.world import Channel
 from tests.support.stories.acting import card_of, opens_another
 from tests.support.stories.workspace import CHANNEL
 
@@ -53,7 +53,7 @@ async def test_change_vote_on_a_message_that_others_can_read_leaves_it_alone(dem
 async def test_if_the_response_url_is_expired_or_used_up_the_answer_is_a_new_message(demo, monkeypatch, limit, value):
     await demo.tap(MEMBER, "vote.for")
     receipt = await demo.shown_privately(MEMBER, "You voted For")
-    monkeypatch.setattr(passes, limit, value)
+    monkeypatch.setattr(triggers, limit, value)
     await demo.slack.press(MEMBER, CHANNEL, receipt["ts"], "vote.change")
     assert ["vote.against" in demo.slack.actions(message) for message in list_private(demo)] == [False, True]
 
@@ -69,7 +69,7 @@ async def test_quorate_does_not_answer_a_file_that_it_shared(demo, monkeypatch):
     async def answer(_desk, tap):
         answered.append(tap.act.person)
 
-    monkeypatch.setattr("bot.handlers.votes.typing_votes.answer_direct_message", answer)
+    monkeypatch.setattr("bot.handlers.votes.voting.answer_direct_message", answer)
     world = demo.slack.world
     world.post(world.direct_message(MEMBER), world.app.bot_user, "The minutes", files=[{"id": "F0MINUTES"}])
     await demo.slack.say(MEMBER, demo.slack.dm_channel(MEMBER), "Thank you")

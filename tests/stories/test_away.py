@@ -7,7 +7,7 @@ from datetime import date, timedelta
 import pytest
 
 from bot.rules.facts.findings import Finding
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.meetings.absences import LaterStepRefusedError, ReportAbsence, report_absence
 from storage.facts import Act
 from tests.stories.helpers.away import CHAIR, DEPUTY, HOLDER, MEMBER, TASKS, away
@@ -103,7 +103,7 @@ async def test_a_deputy_for_a_period_gets_the_open_vote_on_accepting(away):
 async def test_a_standing_deputy_is_preset_and_not_asked_twice(away, monkeypatch):
     """An earlier version's form, left open with no last day, still names one."""
     with monkeypatch.context() as patch:
-        patch.setattr("bot.views.people.away.UNTIL_BACK", "last")
+        patch.setattr("bot.views.people.absences.UNTIL_BACK", "last")
         await away.enter(MEMBER, "/away on leave")
     later = (date.fromisoformat(away.last_day) + timedelta(days=1)).isoformat()
     assert set((await away.send(MEMBER, person=DEPUTY, first=later)).errors) == {"last"}

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from storage.facts.acts import Outbox
 from storage.store import Store
-from storage.tables import Outbox
 from tests.support.faults.slack_requests import rows
 from tests.support.holding import hold, hold_calls, hold_deliveries
 from tests.support.simulated import list_dms, remove_message

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from bot.interview.cases import find_broken_cases, list_checks
 from bot.rules.editing.edit import list_unset
-from bot.services.bodies.interviews import list_cases
+from bot.services.bodies.terms import list_cases
 from bot.services.setup.activation import SubmitDraft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
+from bot.terms.interview.terms import find_broken_cases, list_checks
 from bot.terms.reading import read_terms_data
 from tests.stories.helpers.second_person import answer_examples
 from tests.support.interview import secretary

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.services.agenda.agenda import AddItem, add_item
+from bot.services.agenda.adding_items import AddItem, add_item
 from bot.services.bodies.appointments import Appoint, EndAppointment
 from bot.services.bodies.handovers import change_places
 from tests.support.outside.reach import act, find_subjects, sign_in_without_slack

@@ -5,10 +5,10 @@ from __future__ import annotations
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 
+from bot.cli.doctor.live.run import list_manual_checks
 from bot.delivery import outbox
-from bot.doctor.live.checklist import list_manual_checks
-from bot.handlers.decisions import vote_papers
-from bot.settings import Settings
+from bot.handlers.decisions import proposals
+from bot.runtime.settings import Settings
 from tests.support.databases import sqlite_url
 from tests.support.simulated import hand_in, list_dms
 from tests.support.stories.body_set_up import GENERAL, send_for_activation, start_setup
@@ -195,7 +195,7 @@ async def erase_a_word(workspace, lead):
 
 async def test_the_checklist_leads_from_an_empty_workspace_to_a_ratified_decision(tmp_path, monkeypatch):
     monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0.0)
-    monkeypatch.setattr(vote_papers, "WAIT_SECONDS", TIMEOUT_SECONDS)
+    monkeypatch.setattr(proposals, "WAIT_SECONDS", TIMEOUT_SECONDS)
     async with open_workspace(sqlite_url(tmp_path), story=False) as workspace:
         lead, secretary, signatory = (Person(workspace, user) for user in (LEAD, SECRETARY, SIGNATORY))
         await set_up(workspace, lead, secretary)

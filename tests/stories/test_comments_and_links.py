@@ -8,7 +8,7 @@ from unittest.mock import patch
 
 from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from storage.facts import Act
 from tests.stories.helpers.one_status import (
     CLINIC,

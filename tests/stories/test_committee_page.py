@@ -7,8 +7,8 @@ import re
 import pytest
 from playwright.async_api import expect
 
-from bot.services.imports.taking_in import TakeEarlier, take_earlier
-from bot.services.read_models import decision_log
+from bot.services.briefs import search
+from bot.services.imports.record_imports import TakeEarlier, take_earlier
 from storage.facts import Act
 from tests.stories.acts import HOME, OPEN, Step, play
 from tests.stories.deciding.talks import MATTER, opens
@@ -104,7 +104,7 @@ async def test_the_secretary_brings_yearly_business_forward(visit, demo):
 
 
 async def test_the_decision_log_is_searched_and_paged(visit, demo, monkeypatch):
-    monkeypatch.setattr(decision_log, "PAGE", 1)
+    monkeypatch.setattr(search, "PAGE", 1)
     await opens(demo, CHANNEL)
     steps = (
         Step(who=MAIR, types="/quorate decisions", on=(MATTER["title"],), taps="decisions.search", keeps=True),

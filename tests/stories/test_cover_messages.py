@@ -6,7 +6,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from bot.handlers.votes import own_vote
+from bot.handlers.votes import voting
 from bot.views.votes.receipts import render_own_vote
 from tests.stories.deciding.talks import opens
 from tests.stories.helpers.away import CHAIR, DEPUTY, HOLDER, MEMBER, TASKS, away
@@ -397,7 +397,7 @@ async def test_an_older_receipt_casts_the_proxy_and_shows_both_votes_until_the_m
         return next((message for message in messages if "You voted For" in shown(message)), None)
 
     # Earlier versions gave a temporary receipt the buttons of a lasting one.
-    monkeypatch.setattr(own_vote, "render_own_vote", lambda brief, words, **_: render_own_vote(brief, words))
+    monkeypatch.setattr(voting, "render_own_vote", lambda brief, words, **_: render_own_vote(brief, words))
     both = "You voted Against as Siân Maddocks’s proxy."
     await ask(away, "vote", "proxy", instruction="free")
     await answer(away, HOLDER)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.services.decisions.budgets import EnterBudget, enter_budget
-from bot.services.setup.checks import terms_of
+from bot.services.setup.activation import terms_of
 from storage.facts import Act
 from tests.stories.helpers.your_rules import finish, start
 from tests.support.services.bodies.budgets import YEAR

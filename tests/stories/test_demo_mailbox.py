@@ -10,8 +10,8 @@ import aiohttp
 from aiohttp import web
 from aiohttp.test_utils import TestClient, TestServer
 
-from bot.web.demo_mailbox import PATH, Mailbox
-from bot.writers.letter import File, write
+from bot.demo.mailbox import PATH, Mailbox
+from bot.documents.writers.letter import File, write
 from storage.facts import Act, PersonKind
 from tests.support.databases import sqlite_url
 from tests.support.outside.phone import Phone
@@ -49,7 +49,7 @@ async def test_the_mailbox_shows_an_email_with_its_links_and_attachments_and_no_
 
 
 def test_a_live_installation_does_not_load_the_mailbox():
-    check = "import sys, bot.app, bot.cli.serve; assert 'bot.web.demo_mailbox' not in sys.modules"
+    check = "import sys, bot.app, bot.cli.serve; assert 'bot.demo.mailbox' not in sys.modules"
     subprocess.run([sys.executable, "-c", check], check=True)
 
 

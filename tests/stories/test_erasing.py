@@ -7,7 +7,7 @@ import json
 
 import pytest
 
-from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
+from bot.services.conflicts.declaring_and_ruling import DeclareConflict, declare_conflict
 from storage.facts import Act
 from tests.stories.over_time.helpers.year import played
 from tests.support.databases import new_database

@@ -11,7 +11,7 @@ from datetime import timedelta
 import pytest
 
 from bot.delivery import outbox
-from bot.slack_simulator.workspace.state import Person
+from bot.demo.simulator.workspace.world import Person
 from tests.stories.health_committees import CHAIR, COMMITTEES, OUTSIDER
 from tests.support.databases import sqlite_url
 from tests.support.imports.ticks import answer_list, tick

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.agenda.agenda import LeaveOut, leave_out
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.adding_items import LeaveOut, leave_out
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.bodies.erasure import Erase, WordsErased, erase
 from storage.facts import Act
 from tests.support.simulated import list_dms

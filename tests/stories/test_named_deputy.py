@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.services.meetings.attendance import guest_key
-from bot.services.people.attendance import load_attendance_list
+from bot.services.participants.attendance import load_attendance_list
 from tests.stories.helpers.away import CHAIR, DEPUTY, HOLDER, MEMBER, away
 from tests.support.databases import sqlite_url
 from tests.support.outside.phone import Phone

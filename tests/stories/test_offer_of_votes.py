@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.services.bodies.terms_versions import NewVersion, add_version
-from bot.services.setup.offers import OfferTerms, offer_terms
+from bot.services.bodies.terms import NewVersion, add_version
+from bot.services.setup.terms_updates import OfferTerms, offer_terms
 from tests.support.rules.editing.editing import change, load
 from tests.support.rules.editing.head_counts import as_released
 from tests.support.services.world import Query

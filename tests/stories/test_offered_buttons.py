@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.services.people.seats import signing_office
-from bot.services.read_models.meetings import MeetingsQuery, meetings_listed
+from bot.services.briefs.meeting_lists import MeetingsQuery, meetings_listed
+from bot.services.participants.seats import signing_office
 from bot.text import words
 from bot.views.meetings.pages import meetings
 from tests.stories.helpers.new_decision import follow, workspace

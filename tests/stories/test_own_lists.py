@@ -6,8 +6,8 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.setup.offers import list_unadopted_changes
-from bot.slack_simulator.workspace.state import Person
+from bot.demo.simulator.workspace.world import Person
+from bot.services.setup.terms_updates import list_unadopted_changes
 from tests.support.databases import sqlite_url
 from tests.support.imports import member_lists as lists
 from tests.support.imports.ticks import answer_list, tick

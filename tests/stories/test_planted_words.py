@@ -14,8 +14,8 @@ from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.cli.publish import publish
 from bot.delivery import outbox
-from bot.handlers.core import lost_buttons
-from bot.handlers.decisions import vote_papers
+from bot.handlers.core import guards
+from bot.handlers.decisions import proposals
 from bot.services.bodies.publishing import SetPublic, set_public
 from bot.views.messages import render
 from storage.facts import Act
@@ -98,7 +98,7 @@ async def room(tmp_path, monkeypatch):
 
     monkeypatch.setattr(AsyncWebClient, "api_call", remember)
     monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0.0)
-    monkeypatch.setattr(vote_papers, "WAIT_SECONDS", TIMEOUT_SECONDS)
+    monkeypatch.setattr(proposals, "WAIT_SECONDS", TIMEOUT_SECONDS)
     async with open_prepared_workspace(tmp_path, with_email=True) as workspace:
         watched = Watched(workspace, CHANNEL, datetime.fromisoformat((await workspace.move(seconds=1))["now"]))
         watched.calls = calls
@@ -310,6 +310,6 @@ async def test_a_window_shows_each_tap_and_checks_its_reader_again(room):
 
 
 async def test_a_restore_that_lost_something_else_leaves_the_button_working(room, monkeypatch):
-    monkeypatch.setattr(lost_buttons, "was_restored", lambda _tx, _query: True)
+    monkeypatch.setattr(guards, "was_restored", lambda _tx, _query: True)
     await start_vote(room)
     assert "ZebraMotion" in await room.reads("GP", "ZebraTitle")

@@ -3,7 +3,7 @@
 import pytest
 
 from bot.rules.editing.members import LISTS
-from bot.services.setup.checks import terms_of
+from bot.services.setup.activation import terms_of
 from tests.support.rules.editing.renaming import describe, rename_everything
 from tests.support.stories.body_set_up import workspace
 from tests.support.stories.forms import list_fields, read_page

@@ -10,16 +10,21 @@ from datetime import timedelta
 import pytest
 
 from bot.app import Quorate
-from bot.cli.demo import list_demo_routes
+from bot.demo.app import list_demo_routes
 from bot.handlers import VERBS
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel, Choice, Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.bodies.adoption import AdoptBody, adopt_body
-from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import WithdrawDecision, open_decision, withdraw_decision
-from bot.services.decisions.proposal import OpenDecision
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.calling import CallMeeting, call_meeting
 from bot.services.votes.ballots import CastBallot, cast_ballot

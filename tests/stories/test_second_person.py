@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import json
 
-from bot.interview.cases import list_checks
-from bot.services.bodies.outside_addresses import give_address
+from bot.services.bodies.profiles import give_address
 from bot.services.setup.activation import AnswerDraft, answer_draft
+from bot.terms.interview.terms import list_checks
 from tests.stories.helpers.second_person import answer_examples
 from tests.support.interview.secretary import EN
 from tests.support.outside.phone import Phone

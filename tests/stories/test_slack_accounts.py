@@ -6,9 +6,9 @@ from dataclasses import replace
 
 import pytest
 
-from bot.slack_simulator.errors import DeskError
-from bot.slack_simulator.workspace.manifest import read_manifest
-from bot.slack_simulator.workspace.state import Person
+from bot.demo.simulator.errors import DeskError
+from bot.demo.simulator.workspace.manifest import read_manifest
+from bot.demo.simulator.workspace.world import Person
 from tests.stories.helpers.setup_pages import DATES, USER
 from tests.support.simulated import add_account
 from tests.support.stories.body_set_up import shown, start_setup, workspace

@@ -8,9 +8,8 @@ from unittest.mock import AsyncMock, Mock
 import pytest
 import yaml
 
-from bot.cli.demo import GUIDE, TOURS
-from bot.slack_simulator.frontend.guide import OFF_COURSE, Guide, read_steps
-from bot.slack_simulator.frontend.tours import read_tours
+from bot.demo.app import GUIDE, TOURS
+from bot.demo.simulator.frontend.guide import OFF_COURSE, Guide, read_steps, read_tours
 
 
 def find_step(title, /, **facts):

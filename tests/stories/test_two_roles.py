@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import asyncio
 
-from bot.rules.terms.counting_seats import list_own_seats
-from bot.services.setup.offers import list_unadopted_changes
+from bot.rules.terms.offices import list_own_seats
+from bot.services.setup.terms_updates import list_unadopted_changes
 from storage.facts import Act, Draft
 from tests.support.services.planning import FILL
 from tests.support.services.world import Query

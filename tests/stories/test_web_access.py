@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.slack_simulator.workspace.state import Person
+from bot.demo.simulator.workspace.world import Person
 from tests.stories.acts import HOME, MESSAGES, OPEN, Step, play
 from tests.support.databases import sqlite_url
 from tests.support.outside.phone import HUW, Phone

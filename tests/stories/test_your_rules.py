@@ -6,18 +6,18 @@ from datetime import timedelta
 
 import pytest
 
-from bot.rules.editing.between_meetings import is_agreement_rule
 from bot.rules.editing.edit import TOPICS
+from bot.rules.editing.procedure import is_agreement_rule
 from bot.rules.facts.record import Channel
 from bot.rules.terms.differences import changes
-from bot.services.bodies.terms_versions import NewVersion, add_version
+from bot.services.bodies.terms import NewVersion, add_version
+from bot.services.decisions.confirming import AnswerRules, answer_rules
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
-from bot.services.decisions.proposal import OpenDecision
-from bot.services.decisions.rule_answers import AnswerRules, answer_rules
-from bot.services.record.unchecked_rules import list_awaited_rules
-from bot.services.setup.checks import terms_of, wanting
+from bot.services.setup.activation import terms_of, wanting
+from bot.services.shared_writes.confirmations import list_awaited_rules
 from bot.terms.reading import MODELS
-from bot.views.bodies.review import is_looking
+from bot.views.bodies.activation import is_looking
 from storage.facts import Draft
 from storage.facts.stating import Verdict
 from tests.stories.helpers.second_person import answer_examples

@@ -10,8 +10,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.app import Quorate
-from bot.clock import Clock
-from bot.slack_simulator import SlackSimulator
+from bot.demo.simulator import SlackSimulator
+from bot.runtime.clock import Clock
 from storage.store import Store
 
 START = datetime(2026, 12, 15, 12, tzinfo=UTC)

@@ -5,12 +5,12 @@ from __future__ import annotations
 from datetime import timedelta
 from pathlib import Path
 
-from bot.cli import demo
-from bot.cli.adopting import adopt, read_bodies
+from bot.adoption import adopt, read_bodies
+from bot.demo import app
 from bot.rules.facts.record import Channel
 from bot.services.bodies.adoption import Adopted
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import Opened, open_decision
-from bot.services.decisions.proposal import OpenDecision
 from bot.terms.strict_yaml import read_yaml
 from storage.facts import Act
 from storage.store import Store
@@ -22,7 +22,7 @@ async def open_cluster(store: Store, team: str) -> str:
 
     It closes at noon, so that its reminders are outside quiet hours even if the clocks change that night.
     """
-    story = read_yaml(demo.STORY.read_text(encoding="utf-8"), "demo.yaml").data
+    story = read_yaml(app.STORY.read_text(encoding="utf-8"), "demo.yaml").data
     bodies = [body | {"meetings": []} for body in story["bodies"] if body["key"] == "cluster"]
     (adopted,) = await adopt(store, team, read_bodies({"bodies": bodies}), Path("bot"))
     assert isinstance(adopted, Adopted), adopted

@@ -2,8 +2,7 @@
 
 from sqlalchemy import or_, select, update
 
-from bot.services.deadlines.due_votes import close_due
-from bot.services.deadlines.vetoes import end_veto
+from bot.services.deadlines.decisions import close_due, end_veto
 from bot.services.decisions.closing import close_decision
 from storage import tables as t
 from storage.queries.deliveries import REQUEST_KINDS

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.console.starting import list_expected
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.chair_order import has_equal_chairs, rank_chairs
-from bot.services.record.matter_links import DIFFERENT, FIELD_PREFIX, REPLACES, SAME
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.participants.presiding import has_equal_chairs, rank_chairs
+from bot.services.results.earlier_matters import DIFFERENT, FIELD_PREFIX, REPLACES, SAME
 
 
 def build_command(command_class: Any, /, *, can_ask: bool = True, **fields: Any) -> Any:

@@ -6,7 +6,7 @@ import json
 import time
 from urllib.request import Request, urlopen
 
-from bot.slack_simulator.blocks.elements import elements_of
+from bot.demo.simulator.blocks.elements import elements_of
 from tests.support.waiting import STEP_SECONDS, TIMEOUT_SECONDS
 
 

@@ -6,13 +6,13 @@ import asyncio
 from contextlib import contextmanager
 from unittest.mock import patch
 
-from bot.slack_simulator.api import front_desk
-from bot.slack_simulator.deliveries import Deliveries
+from bot.demo.simulator.api import dispatch
+from bot.demo.simulator.deliveries import Deliveries
 
 
 def hold_calls(method, count=1):
     """Hold the bot's next `count` calls of an API method until the `with` block ends. Yield the list of those held."""
-    return hold(front_desk, "through_weather", lambda _stage, _request, name, _accept: name == method, count)
+    return hold(dispatch, "through_weather", lambda _stage, _request, name, _accept: name == method, count)
 
 
 def hold_deliveries(kind, count=1):

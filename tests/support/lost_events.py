@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.services.restore.lost_events import find_line, is_announced, is_excused
+from bot.services.restore.lost_changes import find_line, is_announced, is_excused
 
-ADVICE = "say how a restore reports this event, or why it need not, in bot/services/restore/lost_events.py"
+ADVICE = "say how a restore reports this event, or why it need not, in bot/services/restore/lost_changes.py"
 OF_WORKSPACE = {
     "Every browser is signed out.": ("browser:disowned", "browser:ended", "browser:signed-in"),
     "An address that had ended stays ended.": ("address:ended",),

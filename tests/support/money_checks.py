@@ -17,22 +17,22 @@ from datetime import date, timedelta
 from decimal import Decimal
 from itertools import accumulate
 
-from bot.papers.sheets import Book
+from bot.documents.model.sheets import Book
+from bot.documents.writers import tables
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel
+from bot.services.briefs.decision_for_reader import brief_of
+from bot.services.briefs.papers import report
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
-from bot.services.read_models.decision_for_reader import brief_of
-from bot.services.read_models.report import report
-from bot.services.record.budgets import budgets_of
-from bot.services.record.disputes import is_disputed
-from bot.services.record.outcomes import find_rescinded, get_closing_order, list_versions, outcome_now
-from bot.services.record.rules_input import load_facts
-from bot.services.registers.asked import Asked
+from bot.services.ledger.budgets import budgets_of
 from bot.services.registers.financial_log import FinancialLog, financial_log
+from bot.services.registers.scope import Asked
+from bot.services.results.disputes import is_disputed
+from bot.services.results.outcomes import find_rescinded, get_closing_order, list_versions, outcome_now
+from bot.services.results.rules_input import load_facts
 from bot.text.words import words
 from bot.views.decisions.result import result
 from bot.views.papers.financial_log import financial_log as render_log
-from bot.writers import tables
 from storage.facts import Body, Decision, DecisionState
 from storage.facts.record_corrections import RecordCorrection
 from storage.facts.stating import CONSENSUS_ANSWERS

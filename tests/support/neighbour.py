@@ -16,7 +16,7 @@ import psycopg
 from sqlalchemy import Boolean, Table
 
 from storage import tables as t
-from storage.tables import METADATA
+from storage.facts.base import METADATA
 from tests.support.storage.acting import BODY, DECISION
 
 NEIGHBOUR = "T0NEIGHBOUR"

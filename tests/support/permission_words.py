@@ -1,6 +1,6 @@
 """The manual's words for the roles, stages and acts in the permission table. `tests.authority` builds the page from them."""
 
-from bot.services.common.roles import Phase, Role, When
+from bot.services.checks.permissions import Phase, Role, When
 
 ROLES = {
     Role.HOLDER: "member",

@@ -1,7 +1,7 @@
 """Things that tests do in the simulated Slack, and that the demo never does."""
 
-from bot.slack_simulator.signed import encode, sign
-from bot.slack_simulator.workspace.files import handed_in
+from bot.demo.simulator.deliveries import encode, sign
+from bot.demo.simulator.workspace.world import handed_in
 
 
 def list_dms(slack, user):

@@ -8,8 +8,8 @@ from pathlib import Path
 
 from sqlalchemy import make_url, select
 
-from bot.papers.kept import said_in, unpacked
-from storage.tables import METADATA
+from bot.documents.model.kept import said_in, unpacked
+from storage.facts.base import METADATA
 
 
 def _readable(value):

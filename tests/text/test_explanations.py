@@ -9,12 +9,12 @@ from pathlib import Path
 
 import pytest
 
-from bot.cases.form import DecisionCase
-from bot.cases.outcomes import outcome_of, record_of
-from bot.cases.reading import read_case_file
 from bot.cli.explained import outcome_lines
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import THIRD_EDITION, Choice
+from bot.terms.cases.answers import outcome_of, record_of
+from bot.terms.cases.form import DecisionCase
+from bot.terms.cases.run import read_case_file
 from bot.text import words
 from bot.text.catalogue import languages
 from bot.views.decisions.tallies import with_needed

@@ -9,7 +9,7 @@ import pytest
 
 import bot
 from bot.rules.facts.findings import Finding
-from bot.services.common.fields import check_words
+from bot.services.checks.fields import check_words
 from bot.services.decisions.form import BESIDES
 from bot.text import words
 

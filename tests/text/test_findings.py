@@ -8,12 +8,12 @@ from pathlib import Path
 import pytest
 from fluent.syntax.visitor import Visitor
 
-from bot.cases.answers import record_of
-from bot.cases.form import DecisionCase
-from bot.cases.reading import read_case_file
-from bot.rules.decision.who_counts import DEFAULT_WHO_COUNTS
+from bot.rules.decision.participation import DEFAULT_WHO_COUNTS
 from bot.rules.engine.decide import decide
-from bot.rules.forecast.standing import outlook
+from bot.rules.forecast.progress import outlook
+from bot.terms.cases.answers import record_of
+from bot.terms.cases.form import DecisionCase
+from bot.terms.cases.run import read_case_file
 from bot.text import words
 from bot.text.catalogue import catalogue
 from bot.text.readings import Basis, find_explanation_basis

@@ -9,8 +9,8 @@ from bot.services.setup.drafts import unreadable_text
 from bot.terms.reading import terms_of
 from bot.terms.strict_yaml import ReadingError, read_yaml
 from bot.text.catalogue import source
+from bot.text.language import problem_in_words
 from bot.text.naming import facts_in_words
-from bot.text.problems import problem_in_words
 from bot.text.words import words
 from bot.views.bodies import setup as founding
 from tests.text.problem_messages import messages

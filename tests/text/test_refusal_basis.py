@@ -17,7 +17,7 @@ from bot.rules.conduct.actors import SECRETARIAT
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
 from bot.rules.terms.reading import TermsError, read_terms
-from bot.services.common.permissions import TERMS_SECTIONS, not_met
+from bot.services.checks.permissions import TERMS_SECTIONS, not_met
 from bot.terms.reading import MODELS, load_terms
 from bot.text import readings, words
 from bot.text.catalogue import catalogue

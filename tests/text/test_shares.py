@@ -7,10 +7,10 @@ from math import ceil
 
 import pytest
 
-from bot.rules.facts.comparing import JUST_OVER_HALF, Count, Op
+from bot.rules.facts.conditions import JUST_OVER_HALF, Count, Op
 from bot.text import words
+from bot.text.language import simplify_share
 from bot.text.naming import sum_in_words
-from bot.text.shares import simplify_share
 
 MAX_MEMBERS = 5000
 

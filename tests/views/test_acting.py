@@ -6,13 +6,13 @@ import dataclasses
 
 import pytest
 
+from bot.demo.simulator.blocks.surfaces import check_message, check_view
 from bot.rules.facts.record import Choice
-from bot.services.alternates.overview import MandateLine
-from bot.slack_simulator.blocks.surfaces import check_message, check_view
+from bot.services.alternates.cover_list import MandateLine
 from bot.text import words
-from bot.views.duties.buttons import duty_buttons
+from bot.views.duties.tasks import duty_buttons
 from bot.views.messages import RENDER, RENDER_EXPIRED
-from bot.views.people import overview as acting
+from bot.views.people import cover_list as acting
 from storage.facts import OfferState
 from tests.support.views import acting_briefs as a
 from tests.support.views import away_briefs

@@ -10,8 +10,8 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
 from bot.services.meetings.absences import AbsenceRecorded
 from bot.text import words
-from bot.views.people.away import render_confirmation, render_form
-from bot.views.people.names import name_both_ways
+from bot.views.people.absences import render_confirmation, render_form
+from bot.views.people.mandates import name_both_ways
 from tests.support.views import briefs as b
 from tests.support.views.away_briefs import MEETING, PERIOD, for_span, for_vote
 from tests.support.views.reading import buttons, read

@@ -6,8 +6,7 @@ import pytest
 
 from bot.handlers.core.interactions import from_action, from_view
 from bot.text import width, words
-from bot.views.components.boxes import join_boxes, read_boxes, render_boxes
-from bot.views.components.form import Field
+from bot.views.components.form import Field, join_boxes, read_boxes, render_boxes
 from bot.views.console.forms import list_unsaved_messages
 from tests.support.views.reading import read
 

@@ -8,14 +8,12 @@ from datetime import date
 import pytest
 from icalendar import Calendar
 
-from bot.services.reminders.calendar_entries import EntryKind
-from bot.services.reminders.calendars import FeedBrief
-from bot.slack_simulator.blocks.surfaces import check_message, check_view
+from bot.demo.simulator.blocks.surfaces import check_message, check_view
+from bot.services.reminders.calendars import EntryKind, FeedBrief
 from bot.text import words
-from bot.views.components import home_pages
-from bot.views.duties import icalendar
-from bot.views.duties.calendar_lines import called
-from bot.views.duties.calendars import address, calendar
+from bot.views.components import pages
+from bot.views.duties import calendars
+from bot.views.duties.calendars import address, calendar, called
 from tests.support.views import briefs as b
 from tests.support.views.reading import buttons
 from tests.support.views.safe import HOSTILE, _no_harm
@@ -105,7 +103,7 @@ def test_slack_takes_all_of_it_in_both_languages_and_people_cannot_write_markup(
     made = brief(*everything(own), bodies=(b.body(name=own),), here=None, alive=frozenset({"", "B0"}))
     message = calendar(made, say, site=SITE, first=say.say("feed-stopped"))
     check_message(message.blocks)
-    view = home_pages.page("calendar", message.blocks, say)
+    view = pages.render_reply_page("calendar", message.blocks, say)
     check_view(view, kind="modal")
     _no_harm("calendar", message.blocks, message.text)
     for one in everything(own):
@@ -113,7 +111,7 @@ def test_slack_takes_all_of_it_in_both_languages_and_people_cannot_write_markup(
 
 
 def test_a_calendar_in_which_nothing_stands_has_a_component_as_every_calendar_must_and_no_event():
-    raw = icalendar.calendar(FeedBrief(body=None, language="en", entries=()), SAY)
+    raw = calendars.render_feed(FeedBrief(body=None, language="en", entries=()), SAY)
     read = Calendar.from_ical(raw)
     assert [part.name for part in read.subcomponents] == ["VTIMEZONE"]
-    assert raw == icalendar.calendar(FeedBrief(body=None, language="en", entries=()), SAY)
+    assert raw == calendars.render_feed(FeedBrief(body=None, language="en", entries=()), SAY)

@@ -7,15 +7,14 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from bot.rules.days.ladder import RungKind
-from bot.services.duties.around_meetings import HELD
+from bot.demo.simulator.blocks.surfaces import check_message
+from bot.rules.days.reminders import RungKind
 from bot.services.duties.duty import TO_RATIFY, line_of, once_owed
-from bot.services.reminders.became import Became, Ended
-from bot.services.reminders.digests import DigestBrief, SettledLine
-from bot.services.reminders.reasons import occasion
-from bot.slack_simulator.blocks.surfaces import check_message
+from bot.services.duties.meeting_duties import HELD
+from bot.services.reminders.digests import Became, DigestBrief, Ended, SettledLine
+from bot.services.reminders.message_reasons import occasion
 from bot.text import tongues, words
-from bot.views.duties.digest import digest
+from bot.views.duties.digests import digest
 from bot.views.messages import render
 from storage.facts import OutboxMessage
 from tests.support.views import briefs as b

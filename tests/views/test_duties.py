@@ -8,14 +8,13 @@ from datetime import UTC, date, datetime
 
 import pytest
 
+from bot.demo.simulator.blocks.surfaces import check_message, check_view
 from bot.handlers import ACTIONS
 from bot.services.duties.lists import SaidLine
-from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import words
 from bot.text.catalogue import catalogue
-from bot.views.duties import pages as duty_pages
-from bot.views.duties.buttons import duty_buttons
-from bot.views.duties.naming import duty_line
+from bot.views.duties import lists as duty_pages
+from bot.views.duties.tasks import duty_buttons, duty_line
 from bot.views.messages import RENDER
 from tests.support.services.duties.names import SETTLED_BY
 from tests.support.views import duty_briefs as d

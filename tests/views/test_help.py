@@ -6,7 +6,7 @@ from collections import Counter
 import pytest
 
 from bot.handlers import VERBS
-from bot.services.people.in_body import Standing
+from bot.services.participants.body_roles import Standing
 from bot.text import words
 from bot.views.components.help import ALIASES, GROUPS, IN_WELSH, MEANT, UNLISTED, first, page
 from tests.support.text.written import parsed

@@ -7,10 +7,10 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from bot.services.duties.awaited import Awaited
-from bot.services.duties.home_sections import Deputising
+from bot.services.duties.decision_duties import Awaited
+from bot.services.duties.home import Deputising
 from bot.text import words
-from bot.views.duties import task
+from bot.views.duties import lists
 from bot.views.duties.home import home
 from tests.support.views import briefs as b
 from tests.support.views import duty_briefs as d
@@ -154,7 +154,7 @@ def test_only_someone_on_several_committees_reads_which_one_a_task_is_for():
 @pytest.mark.parametrize(("final", "rulings"), [(False, 4), (True, 2)])
 def test_an_opened_ruling_has_the_declared_words_and_the_rulings(final, rulings):
     asked = replace(b.to_rule(), final=final)
-    blocks = task.render_task(d.waiting("rule-on-conflict", subject="C1", text=b.TEXT, to_rule=asked), SAY)
+    blocks = lists.render_task(d.waiting("rule-on-conflict", subject="C1", text=b.TEXT, to_rule=asked), SAY)
     assert read(blocks)[-1] == "> My practice would rent the room to the clinic."
     assert [button["value"] for button in buttons(blocks)] == ["C1"] * rulings
 

@@ -7,15 +7,14 @@ from datetime import date
 
 import pytest
 
+from bot.demo.simulator.blocks.surfaces import check_message
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import Confirms
 from bot.services.interests.register import Outstanding
-from bot.slack_simulator.blocks.surfaces import check_message
 from bot.text import words
 from bot.views.messages import RENDER, render
 from bot.views.people import interests
-from bot.views.people import yearly as confirming
-from bot.views.people.declaration_form import prefill, render_form
+from bot.views.people.interests import prefill, render_form
 from tests.support.views import briefs as b
 from tests.support.views import interest_briefs as i
 from tests.support.views.reading import buttons, read
@@ -261,12 +260,12 @@ def test_the_chair_is_told_who_is_silent_and_that_they_stay():
 
 def test_the_yearly_form_asks_for_membership_only_where_the_terms_do():
     both = i.register(asks_membership=True, owed=tuple(map(i.asked, Confirms)))
-    view = confirming.confirming(both, SAY)
+    view = interests.confirming(both, SAY)
     assert [(block["block_id"], block["optional"]) for block in view["blocks"] if block["type"] == "input"] == [
         ("membership", False),
         ("declarations", False),
     ]
-    assert _names(confirming.confirming(i.register(), SAY)) == ["declarations"]
+    assert _names(interests.confirming(i.register(), SAY)) == ["declarations"]
 
 
 @pytest.mark.parametrize(("began", "late"), [(date(2026, 10, 27), False), (date(2026, 10, 26), True), (None, False)])

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from bot.services.read_models.stored_words import has_stored_words
-from bot.views.components.message_data import VIEW_BY_KIND, SecondViewError, renders
+from bot.services.briefs.messages import has_stored_words
+from bot.views.components.message_parts import VIEW_BY_KIND, SecondViewError, renders
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY
 from storage.facts import OutboxMessage
 from storage.message_kinds import KINDS, TABLE, get_weight, has_trait, list_kinds

@@ -6,15 +6,15 @@ import dataclasses
 
 import pytest
 
+from bot.demo.simulator.blocks.surfaces import check_message, check_view
 from bot.services.bodies.languages import LanguagesBrief
-from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.text import tongues, width, words
 from bot.views.components import languages
 from bot.views.components.blocks import Message, actions, asking_first, button, header, message, note, paragraph, rich
-from bot.views.components.both import both
 from bot.views.components.form import modal
+from bot.views.components.languages import both
 from bot.views.duties.calendars import calendar
-from bot.views.meetings.meeting import notice
+from bot.views.meetings.notice import notice
 from bot.views.messages import render
 from bot.views.votes import explanation as pages
 from tests.support.views import briefs as b

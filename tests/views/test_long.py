@@ -7,11 +7,10 @@ import re
 
 import pytest
 
-from bot.slack_simulator.blocks.surfaces import check_message, check_view
+from bot.demo.simulator.blocks.surfaces import check_message, check_view
 from bot.text import width, words
 from bot.views.components import blocks
-from bot.views.components.blocks import PIECE, Message, bullets, characters, paragraph, quote, rich
-from bot.views.components.shortened import in_pieces, shorter
+from bot.views.components.blocks import PIECE, Message, bullets, characters, in_pieces, paragraph, quote, rich, shorter
 from bot.views.decisions.card import card
 from bot.views.votes import explanation as pages
 from tests.support.views import briefs as b

@@ -7,14 +7,14 @@ from dataclasses import replace
 
 import pytest
 
+from bot.demo.simulator.blocks.surfaces import check_message
 from bot.rules.facts.record import Choice
-from bot.services.common.redaction import redact
-from bot.services.read_models.write_up_receipt import OwnEntry
-from bot.slack_simulator.blocks.surfaces import check_message
+from bot.services.briefs.meeting import OwnEntry
+from bot.services.checks.visibility import redact
 from bot.text import words
 from bot.text.marks import live_date, person, stress, strong
 from bot.views.components.blocks import Message, button, header, menu, message, section
-from bot.views.components.message_window import OPEN_MESSAGE
+from bot.views.components.message_parts import OPEN_MESSAGE
 from bot.views.confidential_messages import render_to_keep
 from bot.views.messages import AT_MEETINGS, RENDER, RENDER_DAILY, render
 from bot.views.notifications import as_rich_text, guard_notification

@@ -7,7 +7,7 @@ import unicodedata
 import pytest
 from hypothesis import strategies as st
 
-from bot.slack_simulator.blocks.surfaces import check_message, check_view
+from bot.demo.simulator.blocks.surfaces import check_message, check_view
 from bot.text import width
 from tests.support.examples import tried
 from tests.support.views import every

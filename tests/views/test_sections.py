@@ -7,7 +7,7 @@ import pytest
 from bot.handlers.core.interactions import from_action
 from bot.text import own, person, stress, strong, width, words
 from bot.views.components.blocks import PARAGRAPH, actions, button, menu, message, section
-from bot.views.components.both import both
+from bot.views.components.languages import both
 
 
 def markup(*lines):

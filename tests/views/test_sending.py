@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.duties.sending_up import SendingBrief, WentUp
-from bot.services.people.parents import Above
+from bot.services.duties.parent_reports import SendingBrief, WentUp
+from bot.services.participants.parents import Above
 from bot.text import words
-from bot.views.duties import sending
+from bot.views.duties import parent_reports
 from tests.support.views import briefs as b
 from tests.support.views.reading import read
 
@@ -25,7 +25,9 @@ def went(**changes):
         "title": "Update",
         "words": "No fault.",
     }
-    return read(sending.went(WentUp(**{**facts, "held_at": HELD, "zone": "Europe/London", **changes}), SAY)["blocks"])
+    return read(
+        parent_reports.went(WentUp(**{**facts, "held_at": HELD, "zone": "Europe/London", **changes}), SAY)["blocks"]
+    )
 
 
 def test_whoever_sends_it_reads_on_which_agenda_it_is():
@@ -49,7 +51,7 @@ def test_those_who_get_it_read_what_is_asked(asks):
         "held_at": HELD,
         "zone": "Europe/London",
     }
-    message = sending.came(None, data, SAY)
+    message = parent_reports.came(None, data, SAY)
     assert ("25 Feb" in message.text) is (asks != "nothing")
     assert message.text.startswith(f"For {PURPOSES[asks]}, from North: Update")
 
@@ -64,13 +66,13 @@ def test_what_became_of_it_is_one_sentence_for_each_end(became):
         "zone": "Europe/London",
         "note": "With thanks.",
     }
-    assert "With thanks." in sending.answered(None, data, SAY).text
+    assert "With thanks." in parent_reports.answered(None, data, SAY).text
 
 
 def test_without_a_body_above_the_form_says_how_to_name_one():
     brief = SendingBrief(body=b.body(), to=None, owed=(), chosen=None, decided=(), budgets=(), refusal=None)
-    assert "under Admin, Reports" in "\n".join(read(sending.sending(brief, SAY)["blocks"]))
+    assert "under Admin, Reports" in "\n".join(read(parent_reports.sending(brief, SAY)["blocks"]))
     outside = SendingBrief(
         body=b.body(), to=Above(name="Board"), owed=(), chosen=None, decided=(), budgets=(), refusal=None
     )
-    assert "isn’t in this workspace" in "\n".join(read(sending.sending(outside, SAY)["blocks"]))
+    assert "isn’t in this workspace" in "\n".join(read(parent_reports.sending(outside, SAY)["blocks"]))

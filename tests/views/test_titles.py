@@ -7,12 +7,12 @@ import re
 import pytest
 
 from bot.rules.facts.findings import Finding
-from bot.services.duties.home_sections import HomeRole
+from bot.services.duties.home import HomeRole
 from bot.text import tongues, words
 from bot.views.components import pages as pages_views
 from bot.views.duties.home import render_roles
 from bot.views.messages import render
-from bot.views.people.away import render_form
+from bot.views.people.absences import render_form
 from bot.views.votes import explanation as pages
 from tests.support.views import away_briefs, every
 from tests.support.views import briefs as b

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.views.components.blocks import top_text
-from bot.views.components.shortened import half
+from bot.views.components.blocks import half, top_text
 
 
 @pytest.mark.parametrize(("shorten", "limit"), [(lambda text: top_text([text]), 3_500), (half, 1_750)])

@@ -11,10 +11,10 @@ from collections.abc import Callable, Iterator
 from functools import cache, partial
 from types import CodeType, FunctionType, ModuleType
 
-import bot.portal.routes  # noqa: F401  its modules are searched
+import bot.web.portal.routes  # noqa: F401  its modules are searched
 from bot.handlers import ACTIONS, VERBS, VIEWS
 
-PACKAGES = ("bot.handlers.", "bot.portal.")
+PACKAGES = ("bot.handlers.", "bot.web.portal.")
 
 
 @cache
@@ -32,8 +32,23 @@ def list_services(module: ModuleType, source: str) -> list[Callable]:
     nodes = list(ast.walk(ast.parse(source)))
     reads = (node for node in nodes if isinstance(node, ast.Call) and getattr(node.func, "attr", "") == "read")
     queries = {part for node in reads for argument in node.args[:1] for part in ast.walk(argument)}
-    values = (_resolve(module, node) for node in nodes if node not in queries)
+    variables = {
+        name
+        for node in nodes
+        if isinstance(node, ast.AsyncFunctionDef | ast.FunctionDef)
+        for name in _list_variables(node)
+    }
+    values = (_resolve(module, node) for node in nodes if node not in queries and node not in variables)
     return [value for value in values if _is_service(value)]
+
+
+def _list_variables(function: ast.AST) -> list[ast.Name]:
+    """Return the uses of a function's own variables, which can have the same name as a service."""
+    parts = list(ast.walk(function))
+    names = [part for part in parts if isinstance(part, ast.Name)]
+    own = {name.id for name in names if isinstance(name.ctx, ast.Store)}
+    own |= {part.arg for part in parts if isinstance(part, ast.arg)}
+    return [name for name in names if name.id in own]
 
 
 def _resolve(module: ModuleType, node: ast.AST) -> object:

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from bot.text import words
-from bot.views.decisions.in_error import render_answer_buttons
+from bot.views.decisions.interests import render_answer_buttons
 from tests.gallery.screens import list_samples
 from tests.support.views.reading import controls, read
 from tests.ways_back.acts import CONFIRMED, HARMLESS, OTHERS, UNDONE

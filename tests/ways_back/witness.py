@@ -9,9 +9,9 @@ from unittest.mock import patch
 
 import pytest
 
+from bot.demo.simulator.deliveries import Deliveries
 from bot.rules.facts.findings import Refusal
-from bot.services.common.fields import FieldErrors
-from bot.slack_simulator.deliveries import Deliveries
+from bot.services.checks.fields import FieldErrors
 from storage.store import Store
 from tests.support.views.reading import read
 from tests.ways_back.acts import CONFIRMED, UNDONE, Shown

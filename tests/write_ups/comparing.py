@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
-from bot.services.people.at_meeting import load_meeting
-from bot.services.record.disputes import is_in_force
-from bot.services.record.outcomes import ended
-from bot.services.record.roll import take_roll
-from bot.services.record.similar_matters import can_read
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.results.disputes import is_in_force
+from bot.services.results.earlier_matters import can_read
+from bot.services.results.outcomes import ended
+from bot.services.results.roll import take_roll
 from storage.facts import ItemKind
 from tests.model.product import SIGNATORY, read_agenda, read_balances
 from tests.model.reference import SECRETARY

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Any
 
 from bot.evidence.bundle import BundleQuery, bundled
 from bot.evidence.verifier import main as auditor
-from bot.services.decisions.committed import RecordCommitted, record_committed
-from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.record.spending import is_committed_amount_due
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.decisions.spending_notices import RecordCommitted, record_committed
+from bot.services.ledger.spending import is_committed_amount_due
 from tests.model.reference import SECRETARY
 from tests.write_ups.description import make_gap, make_meeting
 from tests.write_ups.entering import enter_meeting

@@ -12,33 +12,30 @@ from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandat
 from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
 from bot.services.bodies.adoption import AdoptBody, adopt_body
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.console.commands import FinishItem, finish_item, put_for_show_of_hands
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.decisions.budgets import EnterBudget, enter_budget
 from bot.services.decisions.casting_vote import ConfirmResult, awaits_chair, confirm_result
 from bot.services.decisions.closing import CloseDecision, close_decision
-from bot.services.decisions.entry_answers import AnswerEntries, answer_entries
+from bot.services.decisions.confirming import AnswerEntries, answer_entries
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
-from bot.services.decisions.proposal import OpenDecision
+from bot.services.ledger.spending import find_preset, list_offered_budgets
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Preside, preside
 from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.meetings.earlier_lists import ChooseList, choose_list, offer_lists
-from bot.services.meetings.ending_votes import CloseVote, close_vote
+from bot.services.meetings.chairing import Preside, preside
+from bot.services.meetings.closing_votes import CloseVote, close_vote
+from bot.services.meetings.motions import PutDecision, put_decision, record_show_of_hands
 from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.show_of_hands import record_show_of_hands
-from bot.services.meetings.tabling import PutDecision, put_decision
-from bot.services.meetings.untouched import WriteUpAnswers
-from bot.services.people.at_meeting import load_meeting
-from bot.services.record.chosen_budget import find_preset, list_offered_budgets
-from bot.services.record.confirmers import list_confirmers
-from bot.services.record.rules_input import load_facts
+from bot.services.meetings.running import CloseMeeting, WriteUpAnswers, close_meeting
+from bot.services.meetings.write_up_attendance import ChooseList, choose_list, offer_lists
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.results.rules_input import load_facts
+from bot.services.results.second_person import list_confirmers
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
-from bot.services.setup.blanks import FillBlanks, fill_blanks
-from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
+from bot.services.setup.drafts import ChooseTerms, FillBlanks, StartDraft, choose_terms, fill_blanks, start_draft
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.show_of_hands import RecordHands
 from storage.facts import DecisionState, ItemKind

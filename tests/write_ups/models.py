@@ -7,9 +7,9 @@ from datetime import UTC, datetime, timedelta
 from unittest.mock import AsyncMock, patch
 
 from bot.delivery import outbox
-from bot.handlers.meetings import own_minutes
-from bot.services.read_models.documents import Document
-from bot.services.record.outcomes import ended
+from bot.handlers.meetings import minutes
+from bot.services.briefs.documents import Document
+from bot.services.results.outcomes import ended
 from bot.terms.reading import read_terms_data
 from tests.support.databases import sqlite_url
 from tests.support.services.world import without_yearly_items
@@ -74,7 +74,7 @@ async def close(screen: Secretary, **answers: str) -> None:
 async def send_own_minutes(screen: Secretary) -> None:
     await screen.press("minutes.own")
     screen.taps += 2  # Choosing the file, and sending it.
-    with patch.object(own_minutes, "WAIT_SECONDS", 30):
+    with patch.object(minutes, "WAIT_SECONDS", 30):
         file = hand_in(screen.slack, "Minutes.docx", make_word("As the clerk wrote them"))
         assert (await screen.slack.submit(screen.user, {"file": [file]})).errors == {}
 

@@ -6,24 +6,22 @@ from datetime import timedelta
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.agenda.agenda import AddItem, add_item
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.agenda.adding_items import AddItem, add_item
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.console.commands import FinishItem, finish_item, put_for_show_of_hands
-from bot.services.decisions.amounts import NONE
-from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
+from bot.services.decisions.costs import NONE
+from bot.services.decisions.opening import AnswerMatterQuestion, answer_matter_question
 from bot.services.meetings.absences import PROXY, ReportAbsence, report_absence
 from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
-from bot.services.meetings.running import TakeItem, take_item
-from bot.services.meetings.tabling import PutDecision, put_decision
-from bot.services.meetings.untouched import WriteUpAnswers
-from bot.services.record.matter_links import DIFFERENT, FIELD_PREFIX
-from bot.services.record.matter_questions import list_reviewers
-from bot.services.record.outcomes import ended
-from bot.services.record.similar_matters import find_occasion
-from bot.services.record.ties import is_waiting_tie
+from bot.services.meetings.closing_votes import RecordCastingVote, record_casting_vote
+from bot.services.meetings.motions import PutDecision, put_decision
+from bot.services.meetings.running import TakeItem, WriteUpAnswers, take_item
+from bot.services.results.earlier_matters import DIFFERENT, FIELD_PREFIX, find_occasion
+from bot.services.results.outcomes import ended
+from bot.services.results.ties import is_waiting_tie
+from bot.services.shared_writes.matter_questions import list_reviewers
 from storage.facts import ItemKind, ItemState
 from tests.model.reference import SECRETARY
 from tests.write_ups.description import Motion

@@ -8,20 +8,20 @@ from datetime import date
 from typing import Any
 
 from bot.exports import for_export
-from bot.rules.parsing.motion_titles import get_stored_title
-from bot.services.people.came import came
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meeting import meeting_brief
-from bot.services.read_models.register import BriefQuery, brief, register_lines
-from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
-from bot.services.record.budgets import budgets_of
-from bot.services.registers.asked import Asked
+from bot.rules.parsing.text import get_stored_title
+from bot.services.briefs.meeting import meeting_brief
+from bot.services.briefs.messages import ReceiptQuery, read_receipt
+from bot.services.briefs.register import BriefQuery, brief, register_lines
+from bot.services.ledger.budgets import budgets_of
+from bot.services.participants.attendance_history import came
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.registers.financial_log import financial_log
 from bot.services.registers.registers import Register, registers
+from bot.services.registers.scope import Asked
 from bot.text import words
 from bot.views.decisions.card import card
-from bot.views.decisions.register import state
-from bot.views.decisions.timeline import list_events
+from bot.views.decisions.log import state
+from bot.views.decisions.status import list_events
 from bot.views.papers import financial_log as log_paper
 from bot.views.papers import registers as register_paper
 from bot.views.papers.minute_attendance import list_attendance

@@ -7,27 +7,28 @@ from random import Random
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Choice
-from bot.services.corrections.confirmers import list_confirmers
-from bot.services.corrections.drafts import (
-    DraftChange,
-    DraftVotes,
-    SaveCorrections,
-    draft_change,
-    draft_votes,
-    list_drafts,
-    save_corrections,
-)
-from bot.services.corrections.lifted_bars import map_rulers
-from bot.services.corrections.options import list_business
-from bot.services.corrections.waiting import (
+from bot.services.corrections.confirming import (
     AnswerCorrections,
     answer_corrections,
     fingerprint,
     get_preview,
+    list_confirmers,
     list_waiting,
 )
-from bot.services.corrections.wording import DraftWording, draft_wording
-from bot.services.record.ratification_roll import load_as_held
+from bot.services.corrections.drafts import (
+    DraftChange,
+    DraftVotes,
+    DraftWording,
+    SaveCorrections,
+    draft_change,
+    draft_votes,
+    draft_wording,
+    list_drafts,
+    save_corrections,
+)
+from bot.services.corrections.interests import map_rulers
+from bot.services.corrections.options import list_business
+from bot.services.results.roll import load_as_held
 from storage.facts import ItemKind, PresenceState
 from storage.facts.record_corrections import (
     AttendanceChange,

@@ -6,9 +6,9 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.agenda.missing_items import AddMissingItem, add_missing_item
+from bot.services.agenda.adding_items import AddMissingItem, add_missing_item
+from bot.services.console.commands import OpenItem, open_item
 from bot.services.console.notes import SaveNotes, save_notes
-from bot.services.console.opening_items import OpenItem, open_item
 from tests.write_ups.meetings.committees import ANN, CAT
 from tests.write_ups.meetings.playing import identify
 from tests.write_ups.models import close, open_write_up, read_record, read_states, start

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from tests.write_ups.meetings.committees import ANN, CAT
 from tests.write_ups.meetings.playing import DELAY
 from tests.write_ups.models import STARTS, close, open_write_up, read_record, start

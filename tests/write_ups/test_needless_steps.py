@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.handlers.core.stored_minutes import confirm_and_store
-from bot.services.decisions.entry_answers import AnswerEntries
+from bot.handlers.core.meeting_answers import confirm_and_store
+from bot.services.decisions.confirming import AnswerEntries
 from bot.services.minutes.stored import find_stored
 from tests.write_ups.meetings.committees import CAT
 from tests.write_ups.models import close, open_write_up, read_record, send_own_minutes, start

@@ -6,14 +6,13 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from bot.rules.facts.record import Channel
-from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
+from bot.services.agenda.adding_items import BringToMeeting, bring_to_meeting
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.decisions.closing import CloseDecision, close_decision
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
-from bot.services.decisions.proposal import OpenDecision
-from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.untouched import WriteUpAnswers, fingerprint, sort_unfinished
-from bot.services.people.at_meeting import load_meeting
+from bot.services.meetings.running import CloseMeeting, WriteUpAnswers, close_meeting, fingerprint, sort_unfinished
+from bot.services.participants.meeting_roles import load_meeting
 from tests.model.reference import SECRETARY
 from tests.write_ups.description import ZONE
 from tests.write_ups.entering import prepare_meeting

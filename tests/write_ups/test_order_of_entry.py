@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.write_up_request import read_write_up_request
+from bot.services.briefs.messages import read_write_up_request
+from bot.services.participants.meeting_facts import MeetingQuery
 from tests.write_ups.meetings.committees import ANN, CAT
 from tests.write_ups.meetings.playing import identify
 from tests.write_ups.models import close, open_write_up, read_record, start

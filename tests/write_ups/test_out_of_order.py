@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.agenda.missing_items import AddMissingItem, add_missing_item
+from bot.services.agenda.adding_items import AddMissingItem, add_missing_item
 from tests.write_ups.meetings.committees import ANN
 from tests.write_ups.models import open_write_up, read_record, read_states, start
 

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.decisions.budgets import EnterBudget, enter_budget
 from tests.write_ups.meetings.committees import ANN
 from tests.write_ups.models import open_write_up, start

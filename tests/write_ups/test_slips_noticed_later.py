@@ -7,9 +7,9 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.terms.interests import NOT_DESCRIBED
-from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
+from bot.services.briefs.messages import ReceiptQuery, read_receipt
 from bot.text import words
-from bot.views.meetings.item_conflicts import ruled, ruling_asked
+from bot.views.meetings.interests import ruled, ruling_asked
 from bot.views.minutes.write_ups import render_receipt
 from tests.support.views.reading import read
 from tests.write_ups.meetings.committees import BEN, CAT

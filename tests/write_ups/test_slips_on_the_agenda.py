@@ -5,11 +5,9 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
+from bot.services.conflicts.declaring_and_ruling import RuleOnItem, rule_on_item
 from bot.services.conflicts.recording import RecordInterest, record_interest
-from bot.services.console.earlier_minutes import DateMinutes, date_minutes
-from bot.services.console.opening_items import OpenItem
-from bot.services.console.undoing import undo_deferral
+from bot.services.console.commands import DateMinutes, OpenItem, date_minutes, undo_deferral
 from tests.write_ups.meetings.committees import ANN, CAT
 from tests.write_ups.meetings.playing import identify
 from tests.write_ups.models import close, open_write_up, read_record, read_states, start

@@ -7,12 +7,11 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.agenda.agenda import AddItem, add_item
+from bot.services.agenda.adding_items import AddItem, add_item
 from bot.services.agenda.summons import AnswerSummons, Summoned, answer_summons, map_summoned
-from bot.services.meetings.agenda_editing import AddItems, EditItem, add_items, edit_item
-from bot.services.meetings.agenda_sending import SendAgenda, send_agenda
-from bot.services.meetings.tabling import PutDecision, put_decision
-from bot.services.people.at_meeting import load_meeting
+from bot.services.meetings.agenda_editing import AddItems, EditItem, SendAgenda, add_items, edit_item, send_agenda
+from bot.services.meetings.motions import PutDecision, put_decision
+from bot.services.participants.meeting_roles import load_meeting
 from tests.write_ups import models
 from tests.write_ups.meetings.committees import CAT
 from tests.write_ups.meetings.playing import SECRETARY

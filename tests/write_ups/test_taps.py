@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.record.outcomes import ended
+from bot.services.results.outcomes import ended
 from tests.write_ups.meetings.committees import FAY, GUS
 from tests.write_ups.models import close, open_write_up, read_record, read_states, send_own_minutes, start
 

@@ -7,12 +7,12 @@ import re
 from collections import Counter
 from dataclasses import dataclass
 
+from bot.documents.model.kept import said_in
 from bot.message_loading import load_message_data
-from bot.papers.kept import said_in
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meeting import meeting_brief
-from bot.services.registers.asked import Asked
+from bot.services.briefs.meeting import meeting_brief
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.registers.registers import Register, registers
+from bot.services.registers.scope import Asked
 from bot.text import words
 from bot.views.messages import render
 from bot.views.papers.minutes import minutes

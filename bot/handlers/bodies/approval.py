@@ -3,19 +3,17 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 
-from bot.handlers.bodies import founding
-from bot.handlers.bodies.founding_steps import put
-from bot.interview.cases import Check, build_cases, list_checks
-from bot.interview.example_steps import NO, YES
-from bot.interview.state import Interview
-from bot.interview.summary import Pair, list_left_to_people, list_pairs
-from bot.interview.topics import TOPIC_OF_RULE
+from bot.handlers.bodies import setup
+from bot.handlers.bodies.setup import put
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.bodies.known_people import LanguageQuery, language_of
-from bot.services.read_models.drafts import (
+from bot.rules.terms.parts import Terms
+from bot.services.bodies.profiles import LanguageQuery, language_of
+from bot.services.briefs.setup import (
     ApprovalQuery,
     DraftQuery,
     Replaced,
@@ -23,29 +21,33 @@ from bot.services.read_models.drafts import (
     find_draft_to_return,
     find_replaced,
 )
-from bot.services.setup.activation import AnswerDraft, answer_draft
-from bot.services.setup.approval import Approval, Difference, check_reason, list_differing, stamp_of
-from bot.services.setup.checks import terms_of
-from bot.services.setup.first_attempts import RecordAttempt, record_attempt
+from bot.services.setup.activation import (
+    AnswerDraft,
+    Approval,
+    Difference,
+    RecordAttempt,
+    answer_draft,
+    check_reason,
+    list_differing,
+    record_attempt,
+    stamp_of,
+    terms_of,
+)
+from bot.terms.interview.example_steps import NO, YES
+from bot.terms.interview.state import Interview
+from bot.terms.interview.terms import Check, Pair, build_cases, list_checks, list_left_to_people, list_pairs
+from bot.terms.interview.topics import TOPIC_OF_RULE
 from bot.text import Words, own
 from bot.text import words as words_in
 from bot.upgrades.drafts import convert_returned_draft
-from bot.views.bodies import approval
-from bot.views.bodies.approval import Progress, read_progress
+from bot.views.bodies import activation
+from bot.views.bodies.activation import Progress, read_progress
+from bot.views.bodies.draft_summary import describe_leavers
 from bot.views.bodies.rules import Entry, state_rules
-from bot.views.bodies.summary import describe_leavers
 from bot.views.components import pages
-from bot.views.components.blocks import note
+from bot.views.components.blocks import Block, note
 from bot.views.components.form import MAX_FIELDS
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Collection
-
-    from bot.handlers.core.context import Answer, HandlerContext
-    from bot.handlers.core.interactions import Interaction
-    from bot.rules.terms.parts import Terms
-    from bot.views.components.blocks import Block
-    from storage.facts import Draft
+from storage.facts import Draft
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,14 +79,14 @@ class _Review:
         """Render the examples that are open, or else the answers that differ, or else the rules to approve."""
         answers = progress.list_answers(self.checks)
         if waiting := [check.key for check in self.checks if check.key not in answers][:MAX_FIELDS]:
-            return approval.render_examples(progress, self.checks, self._select_pairs(waiting), self.words)
+            return activation.render_approver_examples(progress, self.checks, self._select_pairs(waiting), self.words)
         if differences := self.list_differences(progress):
             pairs = self._select_pairs(differences)
-            return approval.render_differences(progress, list(differences.values()), pairs, self.words)
+            return activation.render_differences(progress, list(differences.values()), pairs, self.words)
         terms = terms_of(self.draft)
         changes = [describe_leavers(replaced.leavers, self.words), *self._compare_rules(replaced, terms)]
         left = list_left_to_people(terms) if terms else ()
-        return approval.render_rules(progress, self.pairs, left, self.words, changes)
+        return activation.render_rules(progress, self.pairs, left, self.words, changes)
 
     def _compare_rules(self, replaced: Replaced, terms: Terms | None) -> list[Entry]:
         """Compare the two interviews' rules or, if the current terms came from elsewhere, the two lists of rules."""
@@ -92,10 +94,10 @@ class _Review:
             return []
         if replaced.interview:
             versions = (list_pairs(Interview.model_validate(replaced.interview), self.words), self.pairs)
-            old, new = ({pair.title: own(pair.rule, approval.CELL) for pair in pairs} for pairs in versions)
+            old, new = ({pair.title: own(pair.rule, activation.CELL) for pair in pairs} for pairs in versions)
         else:
             old, new = state_rules(replaced.terms, self.words), state_rules(terms, self.words)
-        return approval.compare_rules(old, new, self.words)
+        return activation.compare_rules(old, new, self.words)
 
     def _select_pairs(self, keys: Collection[str]) -> list[Pair]:
         """Return the rules that decide these examples."""
@@ -110,18 +112,18 @@ async def activate(desk: HandlerContext, tap: Interaction) -> Answer:
     draft = await desk.read(find_draft_to_approve, ApprovalQuery(act=tap.act, draft=tap.value))
     replaced = await desk.read(find_replaced, DraftQuery(act=tap.act, draft=tap.value))
     if isinstance(draft, Finding) or not (draft.is_interviewed or replaced.leavers):
-        return await founding.answer(desk, tap)
+        return await setup.answer(desk, tap)
     words, progress = await desk.words(tap), Progress(draft=draft.id, stamp=stamp_of(draft))
     if draft.is_interviewed:
         await put(desk, tap, await asyncio.to_thread(lambda: _Review.build(draft, words).render(progress, replaced)))
     else:
-        await put(desk, tap, approval.render_leavers(progress, replaced.leavers, words))
+        await put(desk, tap, activation.render_leavers(progress, replaced.leavers, words))
     return None
 
 
 async def submit_examples(desk: HandlerContext, tap: Interaction) -> Answer:
     def add_answers(review: _Review, progress: Progress) -> dict[str, str]:
-        entered = {check.key: tap.entered(f"{approval.EXAMPLE}{index}") for index, check in enumerate(review.checks)}
+        entered = {check.key: tap.entered(f"{activation.EXAMPLE}{index}") for index, check in enumerate(review.checks)}
         return entered | progress.list_answers(review.checks)
 
     return await _show_next(desk, tap, add_answers)
@@ -144,7 +146,7 @@ async def _show_next(
         return _show_refusal(draft, words)
     review = await asyncio.to_thread(_Review.build, draft, words)
     progress = progress.with_answers(review.checks, await asyncio.to_thread(find_answers, review, progress))
-    if approval.OPEN not in progress.letters and tap.act.person not in draft.first_attempts:
+    if activation.OPEN not in progress.letters and tap.act.person not in draft.first_attempts:
         # The attempt is committed before Quorate's answers are shown, so that closing the form cannot hide it.
         differences = await _word_for_author(desk, tap, draft, progress)
         command = RecordAttempt(act=tap.act, draft=draft.id, stamp=progress.stamp, differences=differences)
@@ -182,7 +184,7 @@ async def ask_reason(desk: HandlerContext, tap: Interaction) -> Answer:
         await put(desk, tap, pages.refusal(draft, None, words))
     else:
         progress = read_progress(tap.view) or Progress(draft=draft.id, stamp=stamp_of(draft))
-        await put(desk, tap, approval.render_reason(progress, words))
+        await put(desk, tap, activation.render_reason(progress, words))
     return None
 
 

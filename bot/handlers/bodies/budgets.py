@@ -3,29 +3,34 @@
 from __future__ import annotations
 
 from bot.handlers.bodies.members import not_recorded
-from bot.handlers.core.answers import render_refusal_page
-from bot.handlers.core.check_step import check_first, rehearse
+from bot.handlers.core.answers import check_first, confirm_spending, rehearse, render_refusal_page
+from bot.handlers.core.commands import build_ephemeral
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import build_ephemeral
-from bot.handlers.core.overspending import confirm_spending
 from bot.rules.facts.findings import Refusal
 from bot.rules.parsing.days import day_typed
-from bot.services.common.fields import FieldErrors
-from bot.services.decisions.budget_moves import MovableQuery, MoveSpending, list_movable, move_spending
-from bot.services.decisions.budgets import BudgetsQuery, EnterBudget, budgets_shown, enter_budget
-from bot.views.bodies import budget_moves
-from bot.views.bodies import budgets as views
+from bot.services.checks.fields import FieldErrors
+from bot.services.decisions.budgets import (
+    BudgetsQuery,
+    EnterBudget,
+    MovableQuery,
+    MoveSpending,
+    budgets_shown,
+    enter_budget,
+    list_movable,
+    move_spending,
+)
+from bot.views.bodies import budgets
 from bot.views.components import pages
 from bot.views.components.blocks import note
-from bot.views.components.check_step import Check
+from bot.views.components.form import Check
 
 
 async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     """Show the budgets privately, from `/quorate budgets` or the button below the register of decisions."""
-    query = BudgetsQuery(act=tap.act, channel=tap.channel, only_recent=True, max_statuses=views.MAX_USED)
+    query = BudgetsQuery(act=tap.act, channel=tap.channel, only_recent=True, max_statuses=budgets.MAX_USED)
     briefs = await desk.read(budgets_shown, query)
-    message = views.budgets(briefs, await desk.words(tap))
+    message = budgets.budgets(briefs, await desk.words(tap))
     if tap.name != "budgets":
         await desk.send_ephemeral(tap, message.text, message.blocks)
         return None
@@ -36,7 +41,7 @@ async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open the form that adds a budget, or increases or reduces an existing one."""
     (brief,) = await desk.read(budgets_shown, BudgetsQuery(act=tap.act, body=tap.value, max_statuses=0)) or (None,)
     words = await desk.words(tap)
-    render = views.changing if tap.name == "budget.change" else views.entering
+    render = budgets.changing if tap.name == "budget.change" else budgets.entering
     await desk.open_modal(tap, pages.not_found(words) if brief is None else render(brief, words))
     return None
 
@@ -61,7 +66,7 @@ async def _describe_check(desk: HandlerContext, tap: Interaction) -> Check | Non
     if isinstance(result, FieldErrors | Refusal):
         return None
     period = [day for day in map(day_typed, (command.begins, command.ends)) if day is not None]
-    return views.describe_check(result, period, await desk.words(tap))
+    return budgets.describe_check(result, period, await desk.words(tap))
 
 
 async def enter(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -70,7 +75,7 @@ async def enter(desk: HandlerContext, tap: Interaction) -> Answer:
     if isinstance(result, FieldErrors | Refusal):
         return await not_recorded(desk, tap, result)
     words = await desk.words(tap)
-    return await desk.confirm(tap, note([views.entered(result, words)]))
+    return await desk.confirm(tap, note([budgets.entered(result, words)]))
 
 
 async def ask_move(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -79,7 +84,7 @@ async def ask_move(desk: HandlerContext, tap: Interaction) -> Answer:
     if isinstance(movable, Refusal):
         await desk.open_modal(tap, await render_refusal_page(desk, tap, movable.finding))
     else:
-        await desk.open_modal(tap, budget_moves.render_form(movable, await desk.words(tap)))
+        await desk.open_modal(tap, budgets.render_form(movable, await desk.words(tap)))
     return None
 
 
@@ -88,7 +93,7 @@ async def move(desk: HandlerContext, tap: Interaction) -> Answer:
     result = await desk.run(move_spending, MoveSpending(act=tap.act, body=tap.value, **entered))
     if isinstance(result, FieldErrors | Refusal):
         return await not_recorded(desk, tap, result)
-    outcome = budget_moves.confirm(result, await desk.words(tap))
+    outcome = budgets.confirm(result, await desk.words(tap))
     return await confirm_spending(desk, tap, entered["decision"], outcome, is_moved=True)
 
 

@@ -1,14 +1,21 @@
-"""Slack handlers for events in a committee's channel, such as archiving or sharing, and for moving to another."""
+"""Handle events in a committee's channel or workspace, such as archiving or uninstalling, and its language."""
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 
-from bot.handlers.bodies.founding_steps import look_at
-from bot.handlers.core.context import Answer, HandlerContext
+import aiohttp
+from slack_sdk.errors import SlackApiError, SlackClientError
+
+from bot.handlers.bodies.setup import look_at
+from bot.handlers.core.answers import render_refusal_page
+from bot.handlers.core.context import Answer, HandlerContext, get_error_code
 from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.people import fetch_person_if_unknown
+from bot.oauth.accounts import GONE, Accounts
 from bot.rules.facts.findings import Refusal
-from bot.rules.parsing.references import body_typed
+from bot.rules.parsing.commands import body_typed, telling
 from bot.services.bodies.channels import (
     ChannelBack,
     ChannelRenamed,
@@ -19,8 +26,19 @@ from bot.services.bodies.channels import (
     channel_trouble,
     move_body,
 )
-from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
+from bot.services.bodies.languages import (
+    ChannelLanguage,
+    ChooseLanguage,
+    Language,
+    LanguagesQuery,
+    SetChannelLanguage,
+    choose_language,
+    languages_of,
+    set_channel_language,
+)
+from bot.services.briefs.setup import DraftsQuery, bodies_in_charge_of
 from bot.text import Words, own
+from bot.views.components import languages, pages
 
 _PROBLEM_BY_EVENT = {
     "channel_archive": "archived",
@@ -30,6 +48,11 @@ _PROBLEM_BY_EVENT = {
     "channel_deleted": "gone",
     "group_deleted": "gone",
     "channel_shared": "shared",
+}
+
+_LANGUAGE_BY_NAME = {
+    **dict.fromkeys(("en", "english", "saesneg"), Language.ENGLISH),
+    **dict.fromkeys(("cy", "cymraeg", "welsh"), Language.WELSH),
 }
 
 
@@ -111,11 +134,86 @@ def _explain_move(keys: list[str], words: Words) -> str:
     return " ".join([words.say("move-purpose"), *which, words.say("move-a-meeting")])
 
 
-VERBS = {"move": move}
+async def on_uninstall(desk: HandlerContext, tap: Interaction) -> Answer:
+    """End the installation if its token is really revoked. The uninstall event can arrive after a reinstall."""
+    # If Slack cannot be reached, the next outbox message will find out.
+    with suppress(SlackClientError, aiohttp.ClientError, TimeoutError):
+        if desk.accounts is None:  # There is no installation to end, but a refusal shows in the metrics.
+            await desk.call_with_deadline(desk.client.auth_test())
+        else:
+            await desk.call_with_deadline(_end_if_revoked(desk, desk.accounts, tap.act.team))
+    return None
+
+
+async def _end_if_revoked(desk: HandlerContext, accounts: Accounts, team: str) -> None:
+    account = await accounts.of(team)
+    try:
+        await desk.client.auth_test(token=account.tokens.access)
+    except SlackApiError as error:
+        if get_error_code(error) in GONE:
+            await accounts.end_revoked(account)
+
+
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Handle `/quorate language`: set the language if one is named, or else open the language page."""
+    typed = " ".join(telling(tap.text))
+    if typed in _LANGUAGE_BY_NAME:
+        await _save_language(desk, tap, _LANGUAGE_BY_NAME[typed])
+        return (await desk.words(tap)).say("language-chosen")
+    words = await desk.words(tap)
+    first = words.say("language-unknown", name=own(tap.text, 40)) if typed else ""
+    brief = await desk.read(languages_of, LanguagesQuery(act=tap.act, channel=tap.channel))
+    await desk.open_modal(tap, languages.page(brief, words, first=first))
+    return None
+
+
+async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Save the language that the user chose, and render the page again in that language."""
+    await _save_language(desk, tap, Language(tap.name.removeprefix("language.")))
+    if tap.view.get("type") == "home":
+        return None
+    words = await desk.words(tap)
+    if not tap.view:  # The button is on a message, such as the welcome for someone without Slack.
+        await desk.send_ephemeral(tap, words.say("language-chosen"))
+        return None
+    brief = await desk.read(languages_of, LanguagesQuery(act=tap.act))
+    await desk.update_modal(tap, languages.page(brief, words, first=words.say("language-chosen")))
+    return None
+
+
+async def set_channel(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Set the language of a committee's channel. Only the Chair or the secretariat may do this."""
+    language = ChannelLanguage(tap.name.removeprefix("channel.language."))
+    result = await desk.run(set_channel_language, SetChannelLanguage(act=tap.act, body=tap.value, language=language))
+    words = await desk.words(tap)
+    if isinstance(result, Refusal):
+        await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
+        return None
+    done = words.say("channel-language-set", languages=words.say(f"channel-language-{result.language}"))
+    await desk.update_modal(tap, pages.receipt(done, words))
+    return None
+
+
+async def _save_language(desk: HandlerContext, tap: Interaction, language: Language) -> None:
+    await fetch_person_if_unknown(desk, tap, tap.act.person)
+    await desk.run(choose_language, ChooseLanguage(act=tap.act, language=language))
+    desk.forget_language(tap)
+
+
+VERBS = {"move": move, "language": ask, "iaith": ask}
 EVENTS = {
     **dict.fromkeys(_PROBLEM_BY_EVENT, trouble),
     "channel_id_changed": renamed,
     "channel_unarchive": restored,
     "group_unarchive": restored,
     "member_joined_channel": joined,
+    "app_uninstalled": on_uninstall,
+    "tokens_revoked": on_uninstall,
+}
+ACTIONS = {
+    "language.en": choose,
+    "language.cy": choose,
+    "channel.language.en": set_channel,
+    "channel.language.cy": set_channel,
+    "channel.language.both": set_channel,
 }

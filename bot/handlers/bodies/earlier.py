@@ -15,18 +15,16 @@ from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.uploaded_files import NotHandedOverError, answer_in_time, get_uploaded_file, read_file
 from bot.imports.earlier import Lines, lines_in
 from bot.imports.earlier_layout import is_wanted
-from bot.imports.files import MAX_BYTES, UnreadableError, read_workbook
+from bot.imports.files import read_workbook
+from bot.imports.tables import MAX_BYTES, UnreadableError
 from bot.rules.facts.findings import Refusal
 from bot.rules.parsing.days import DateOrder
-from bot.services.common.currency import CurrencyQuery, read_currency
-from bot.services.common.fields import FieldErrors
-from bot.services.common.local_time import LocalTimeQuery, read_local_time
-from bot.services.imports.preview import PreviewQuery, preview_earlier
-from bot.services.imports.taking_in import TakeEarlier, take_earlier
+from bot.services.checks.fields import CurrencyQuery, FieldErrors, LocalTimeQuery, read_currency, read_local_time
+from bot.services.imports.record_imports import PreviewQuery, TakeEarlier, preview_earlier, take_earlier
 from bot.text import Words, plainly
-from bot.views.bodies import earlier as views
-from bot.views.bodies.earlier_preview import render_preview
-from bot.views.bodies.unreadable import explain_unreadable
+from bot.views.bodies import record_imports as views
+from bot.views.bodies.member_lists import explain_unreadable
+from bot.views.bodies.record_imports import render_preview
 from bot.views.components.blocks import note
 
 _URL = "url_private_download"

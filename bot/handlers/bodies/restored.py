@@ -7,14 +7,20 @@ from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.decisions.opening import open_following_form
 from bot.rules.facts.findings import Refusal
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.decisions.opening import Opened
-from bot.services.record.restored import AcceptLoss, LossAnswers
-from bot.services.restore.acceptance import accept_loss
-from bot.services.restore.doubts import ConfirmRestored, confirm_restored
-from bot.services.restore.questions import name_bar_field, read_questions
-from bot.services.restore.restarting import AlreadyRestarted, RestartVote, restart_vote
-from bot.views.bodies.accepting_loss import BARS, MAX_BARRED, render_questions
+from bot.services.restore.acceptance import (
+    AlreadyRestarted,
+    ConfirmRestored,
+    RestartVote,
+    accept_loss,
+    confirm_restored,
+    name_bar_field,
+    read_questions,
+    restart_vote,
+)
+from bot.services.shared_writes.restored_bodies import AcceptLoss, LossAnswers
+from bot.views.bodies.restore import BARS, MAX_BARRED, render_questions
 
 
 async def accept(desk: HandlerContext, tap: Interaction) -> Answer:

@@ -3,24 +3,22 @@
 from __future__ import annotations
 
 import asyncio
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from typing import Any
 
-from bot.handlers.bodies.founding_steps import after, look_ahead, show, under, view_of
+from bot.handlers.bodies.setup import View, after, look_ahead, show, under, view_of
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.uploaded_files import NotHandedOverError, answer_in_time, get_uploaded_file, read_file
-from bot.interview.document import Document
-from bot.interview.documents.read import MAX_BYTES, UnreadableDocumentError, read_in_background, read_text
-from bot.rules.editing.edit import is_placeholder, list_unset
+from bot.rules.editing.edit import ask_about_names, is_placeholder, list_unset
 from bot.rules.editing.history import list_form
-from bot.rules.editing.leads import has_newly_shared_vote
 from bot.rules.editing.members import OFFICERS
-from bot.rules.editing.officers import ASKED_AGAIN, REMOVED, ask_again
-from bot.rules.editing.questions import pick_renamings
-from bot.rules.editing.renaming import ask_about_names
-from bot.rules.editing.shares import name_typed
-from bot.rules.editing.voteless import has_more_voteless_counted
+from bot.rules.editing.questions import Question, name_typed, pick_renamings
+from bot.rules.editing.quorum import has_more_voteless_counted
+from bot.rules.editing.roles import ASKED_AGAIN, REMOVED, ask_again, has_newly_shared_vote
 from bot.rules.facts.findings import Refusal
-from bot.services.common.fields import FieldErrors, clean_text
-from bot.services.read_models.drafts import DraftQuery, draft_brief
+from bot.services.briefs.setup import DraftBrief, DraftQuery, draft_brief
+from bot.services.checks.fields import FieldErrors, clean_text
 from bot.services.setup.rule_changes import (
     ChangeRule,
     DateChange,
@@ -32,20 +30,13 @@ from bot.services.setup.rule_changes import (
     open_history,
     open_rules,
 )
-from bot.text import own
-from bot.views.bodies import rule_clauses, rule_forms
+from bot.terms.interview.documents.paragraphs import MAX_BYTES, UnreadableDocumentError
+from bot.terms.interview.documents.read import read_in_background, read_text
+from bot.terms.interview.state import Document
+from bot.text import Words, own
+from bot.views.bodies import rule_changes
 from bot.views.components import pages
 from bot.views.components.form import MORE
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from bot.handlers.bodies.founding_steps import View
-    from bot.handlers.core.context import Answer, HandlerContext
-    from bot.handlers.core.interactions import Interaction
-    from bot.rules.editing.questions import Question
-    from bot.services.read_models.drafts import DraftBrief
-    from bot.text import Words
 
 READING_SECONDS = 1.5
 """How long the acknowledgement waits for a document, before it shows that Quorate is reading."""
@@ -96,7 +87,7 @@ async def redraw_form(desk: HandlerContext, tap: Interaction) -> Answer:
     if pick_renamings(entered):
         questions = (*await _ask_about_names(brief, topic, entered), *questions)
     words = await desk.words(tap)
-    await desk.update_modal(tap, rule_forms.render_form(draft, topic, questions, brief.terms, words, entered=entered))
+    await desk.update_modal(tap, rule_changes.render_form(draft, topic, questions, brief.terms, words, entered=entered))
     return None
 
 
@@ -112,7 +103,7 @@ async def save_form(desk: HandlerContext, tap: Interaction) -> Answer:
     if before and before.terms and any(values.get(row.name) not in row.options for row in renamings):
         questions = await asyncio.to_thread(list_form, open_history(before.draft, before.terms), topic)
         asked = (*renamings, *questions)
-        return _update(rule_forms.render_form(draft, topic, asked, before.terms, words, entered=entered))
+        return _update(rule_changes.render_form(draft, topic, asked, before.terms, words, entered=entered))
     result = await desk.run(
         change_rule, ChangeRule(act=tap.act, draft=draft, topic=topic, values=answers, phrases=phrases)
     )
@@ -120,11 +111,11 @@ async def save_form(desk: HandlerContext, tap: Interaction) -> Answer:
         if result.why == REMOVED and "roles" in result.facts and before is not None and before.terms is not None:
             questions = await asyncio.to_thread(list_form, open_history(before.draft, before.terms), topic)
             asked = (*renamings, *ask_again(questions, result.facts))
-            return _update(rule_forms.render_form(draft, topic, asked, before.terms, words, entered=entered))
+            return _update(rule_changes.render_form(draft, topic, asked, before.terms, words, entered=entered))
         name = result.name if result.name in values else result.name.removesuffix(name_typed(""))
         name = next((new for new, old in ASKED_AGAIN.items() if old == name and new in values), name)
-        field = rule_forms.identify(topic, name if name in values else next(iter(values)))
-        return {"response_action": "errors", "errors": {field: rule_forms.describe_unfit(result, words)}}
+        field = rule_changes.identify(topic, name if name in values else next(iter(values)))
+        return {"response_action": "errors", "errors": {field: rule_changes.describe_unfit(result, words)}}
     if isinstance(result, Refusal):
         return _update(pages.refusal(result.finding, None, words))
     look_ahead(desk, brief := await _read_draft(desk, tap))
@@ -166,27 +157,27 @@ async def find(desk: HandlerContext, tap: Interaction) -> Answer:
         return await ask_for_document(desk, tap)
     documents = [Document.model_validate(document) for document in brief.documents]
     topic = tap.value.partition(":")[2]
-    await desk.open_modal(tap, await asyncio.to_thread(rule_clauses.render_clauses, documents, topic, words))
+    await desk.open_modal(tap, await asyncio.to_thread(rule_changes.render_clauses, documents, topic, words))
     return None
 
 
 async def ask_for_document(desk: HandlerContext, tap: Interaction) -> Answer:
     words = await desk.words(tap)
-    await desk.open_modal(tap, rule_clauses.render_upload(tap.value, words, reads_files=desk.reads_files))
+    await desk.open_modal(tap, rule_changes.render_upload(tap.value, words, reads_files=desk.reads_files))
     return None
 
 
 async def submit_document(desk: HandlerContext, tap: Interaction) -> Answer:
     """Read and keep the document, then show the clauses that were being looked for."""
     words, (draft, _, topic) = await desk.words(tap), tap.value.partition(":")
-    file, text = get_uploaded_file(tap), "\n".join(filter(None, map(tap.entered, rule_clauses.PARTS))).strip()
+    file, text = get_uploaded_file(tap), "\n".join(filter(None, map(tap.entered, rule_changes.PARTS))).strip()
     if bool(file) == bool(text):
         error = words.say("setup-document-both" if file else "setup-document-missing")
-        return {"response_action": "errors", "errors": {"file" if file else rule_clauses.PARTS[0]: error}}
+        return {"response_action": "errors", "errors": {"file" if file else rule_changes.PARTS[0]: error}}
 
     def render_refused(reasons: list[str]) -> View:
         notice = words.say("setup-document-refused", why=" ".join(reasons))
-        return rule_clauses.render_upload(tap.value, words, reads_files=desk.reads_files, notice=notice)
+        return rule_changes.render_upload(tap.value, words, reads_files=desk.reads_files, notice=notice)
 
     async def read() -> Answer:
         if isinstance(document := await _read_document(desk, file, text, words), str):
@@ -195,10 +186,10 @@ async def submit_document(desk: HandlerContext, tap: Interaction) -> Answer:
         if isinstance(result := await desk.run(keep_document, command), Refusal):
             return _update(pages.refusal(result.finding, None, words))
         if topic:
-            return _update(await asyncio.to_thread(rule_clauses.render_clauses, [document], topic, words))
-        return _update(rule_clauses.render_kept(document, words))
+            return _update(await asyncio.to_thread(rule_changes.render_clauses, [document], topic, words))
+        return _update(rule_changes.render_kept(document, words))
 
-    waiting = rule_clauses.render_reading(words)
+    waiting = rule_changes.render_reading(words)
     return await answer_in_time(desk, tap, read(), seconds=READING_SECONDS, waiting=waiting, render=render_refused)
 
 

@@ -1,30 +1,51 @@
-"""Shared handler code that opens a decision's modal, and responds to a form with its outcome or a refusal."""
+"""Open a decision's modal, and respond to a form with a check step, its outcome or a refusal."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
-from typing import Any
+import hashlib
+import json
+import re
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import Any, TypeVar
 
-from bot.handlers.core.context import Answer, Handler, HandlerContext, find_origin
+from bot.handlers.core.context import Answer, Handler, HandlerContext, can_push, find_origin, get_meeting_below
 from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.private_answers import PrivateAnswer
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.common.fields import FieldErrors
-from bot.services.people.seated import Seated, SeatedQuery, seated
-from bot.services.read_models.decision import DecisionBrief
-from bot.services.read_models.register import BriefQuery, brief
-from bot.services.record.matter_links import FIELD_PREFIX
+from bot.services.agenda.confidentiality import ReturnWords, return_words
+from bot.services.agenda.notes import list_added_lines
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.briefs.register import BriefQuery, brief
+from bot.services.checks.fields import FieldErrors
+from bot.services.ledger.budgets import OverspendingQuery, read_overspending
+from bot.services.participants.viewers import Seated, SeatedQuery, seated
+from bot.services.results.earlier_matters import FIELD_PREFIX
+from bot.services.shared_writes.rehearsal import make_rehearsal
 from bot.text import Words
 from bot.views.components import pages
-from bot.views.components.blocks import note
-from bot.views.decisions.money import MONEY, asking
+from bot.views.components.blocks import Message, note
+from bot.views.components.form import CHECK, Check, join_boxes, read_boxes, render_check
+from bot.views.console.forms import list_unsaved_messages
+from bot.views.decisions.funding import describe_balance
 from bot.views.decisions.same_matter import add_questions
-from bot.views.decisions.translation import read_in
-from bot.views.votes import decision_forms, refused
-from bot.views.votes.refused import knowing
+from bot.views.decisions.spending_flags import MONEY, asking
+from bot.views.decisions.wording import read_in
+from bot.views.votes import answers, forms
+from bot.views.votes.answers import knowing
+from storage.transaction import Transaction
 
 FIELD_BY_REFUSAL = dict.fromkeys(
     ("already-a-member", "acts-for-another", "not-in-workspace", "person-needed"), "person"
 )
+
+R = TypeVar("R")
+
+Describe = Callable[[HandlerContext, Interaction], Awaitable[Check | None]]
+"""Says what a submitted form will do. It returns None if the form needs no check, or will be refused."""
+
+
 FIELD_BY_REFUSAL |= dict.fromkeys(("alternate-too-late", "alternate-too-often"), "scope")
 FIELD_BY_REFUSAL |= dict.fromkeys(("stand-in-is-a-member", "stand-in-is-away"), "person")
 FIELD_BY_REFUSAL |= {"stand-in-not-free": "member", "member-can-stand-in": "person"}
@@ -68,7 +89,7 @@ async def ask_about_spending(desk: HandlerContext, tap: Interaction, result: obj
         return None
     words = await desk.words(tap)
     if errors:
-        return {"response_action": "errors", "errors": decision_forms.field_errors(errors, tap.view, words)}
+        return {"response_action": "errors", "errors": forms.field_errors(errors, tap.view, words)}
     return {"response_action": "update", "view": asking(tap.view, question, words)}
 
 
@@ -103,7 +124,7 @@ async def read_refusal_context(desk: HandlerContext, tap: Interaction) -> Decisi
 
 async def render_refusal_page(desk: HandlerContext, tap: Interaction, finding: Finding) -> Mapping[str, Any]:
     """Render a refusal as a modal that names the people involved, and offers a vote if the user can vote instead."""
-    return refused.page(finding, await read_refusal_context(desk, tap), await desk.words(tap))
+    return answers.page(finding, await read_refusal_context(desk, tap), await desk.words(tap))
 
 
 async def respond_to_form(desk: HandlerContext, tap: Interaction, result: object, done: str, **facts: str) -> Answer:
@@ -114,7 +135,7 @@ async def respond_to_form(desk: HandlerContext, tap: Interaction, result: object
     subject = await read_refusal_context(desk, tap)
     terms, words_with_names = subject.terms if subject else None, knowing(words, subject)
     if isinstance(result, FieldErrors):
-        errors = decision_forms.field_errors(result.errors, tap.view, words_with_names, terms)
+        errors = forms.field_errors(result.errors, tap.view, words_with_names, terms)
         return {"response_action": "errors", "errors": errors}
     field = FIELD_BY_REFUSAL.get(result.finding.code, "")
     if field in tap.all_entered:
@@ -139,3 +160,131 @@ async def show_outcome(desk: HandlerContext, tap: Interaction, result: object, d
     elif tap.view.get("type") == "modal":
         words = await desk.words(tap)
         await desk.update_modal(tap, pages.page(words, "draft-answered", [words.say(done)]))
+
+
+# Put a check step between a form and its handler. It works in Slack and on the web page.
+# The step opens on top of the form, so Back keeps what was entered. It carries the form's values, and nothing is
+# stored.
+
+
+def check_first(handler: Handler, describe: Describe) -> Handler:
+    """Return a form's handler that runs `handler` only once the person has confirmed what `describe` says.
+
+    If the effect has changed while the step was open, they are asked again.
+    """
+
+    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
+        is_step = any(block.get("block_id") == CHECK for block in tap.view.get("blocks", ()))
+        carried = json.loads(tap.value) if is_step else {}
+        form = _restore_form(tap, carried) if is_step else tap
+        check = await describe(desk, form)
+        if check is not None and _hash(check) != carried.get("shown"):
+            has_back = carried["has_back"] if is_step else can_push(tap)
+            return await _ask(desk, form, check, has_back=has_back, is_new=not is_step)
+        answer = await handler(desk, form)
+        if is_step and isinstance(answer, Mapping) and "errors" in answer:  # The step has no field to show them on.
+            page = pages.page(await desk.words(tap), "refusal", list(answer["errors"].values()))
+            return {"response_action": "update", "view": page}
+        return answer
+
+    return handle
+
+
+async def rehearse(desk: HandlerContext, service: Callable[[Transaction, Any], R], command: Any) -> R:
+    """Return the result that a service would give now, and record nothing."""
+    return await desk.store.run(make_rehearsal(service), replace(command, act=replace(command.act, request="")))
+
+
+async def _ask(desk: HandlerContext, form: Interaction, check: Check, *, has_back: bool, is_new: bool) -> Answer:
+    carried = {
+        "about": form.value,
+        "values": form.all_entered,
+        "origin": form.view.get("external_id"),
+        "shown": _hash(check),
+        "has_back": has_back,
+    }
+    about = json.dumps(carried, ensure_ascii=False)
+    view = render_check(form.name, check, await desk.words(form), about=about, has_back=has_back)
+    return {"response_action": "push" if is_new and has_back else "update", "view": view}
+
+
+def _restore_form(tap: Interaction, carried: Mapping[str, Any]) -> Interaction:
+    """Return the confirmed step as a submission of its form."""
+    values = {name: {name: {"value": value}} for name, value in carried["values"].items()}
+    view = {**tap.view, "private_metadata": carried["about"], "blocks": [], "state": {"values": values}}
+    view["external_id"] = carried["origin"]
+    if carried["has_back"]:
+        view["previous_view_id"] = None  # That is the form itself, which must be closed and not redrawn.
+    return replace(tap, value=carried["about"], view=view)
+
+
+def _hash(check: Check) -> str:
+    return hashlib.sha256("\n".join(check.lines).encode()).hexdigest()[:16]
+
+
+async def return_typed_notes(desk: HandlerContext, tap: Interaction) -> None:
+    """Send back what the person added to the notes in this form."""
+    fields = read_boxes(tap.view).values()
+    added = (list_added_lines(join_boxes(field.shown), join_boxes(field.typed)) for field in fields)
+    await return_notes(desk, tap, ["\n".join(lines) for lines in added if lines])
+
+
+async def return_notes(desk: HandlerContext, tap: Interaction, notes: Iterable[str]) -> None:
+    words = await desk.words(tap)
+    for text in filter(None, notes):
+        await send_back(desk, tap, list_unsaved_messages(text, words))
+
+
+async def send_back(desk: HandlerContext, tap: Interaction, messages: Sequence[Message]) -> None:
+    """Send lasting messages that repeat a form. Their notifications must be fixed wording."""
+    subjects, is_marked = list_form_subjects(tap), bool(tap.entered("confidential"))
+    direct = []
+    for message in messages:
+        command = replace(_build_command(tap, message, subjects, message.text), is_typed=True, is_marked=is_marked)
+        if tap.act.browser or not await desk.store.run(return_words, command):  # The web page sends nothing to Slack.
+            direct.append(message)
+    desk.send_in_order(tap, direct, is_direct=True)
+
+
+async def confirm_about(
+    desk: HandlerContext, tap: Interaction, outcome: Message, subjects: Sequence[str], lead: str
+) -> Answer:
+    """Close a form whose outcome quotes these subjects. If that has to be a direct message, the outbox sends it."""
+    if tap.act.browser or not subjects:
+        return await desk.confirm(tap, outcome)
+    queue = partial(desk.store.run, return_words, _build_command(tap, outcome, subjects, lead))
+    answer = PrivateAnswer(desk.store, desk.client, tap, outcome.text, outcome.blocks, send_direct=queue)
+    desk.run_in_background(answer.send(find_origin(tap), or_direct=True))
+    return {"response_action": "clear"}
+
+
+def list_form_subjects(tap: Interaction) -> list[str]:
+    """Return whatever a form carries that may be the ID of some business."""
+    return re.findall(r"\w+", f"{tap.view.get('private_metadata', '')} {get_meeting_below(tap)}")
+
+
+def _build_command(tap: Interaction, message: Message, subjects: Sequence[str], lead: str) -> ReturnWords:
+    act = replace(tap.act, request="")
+    return ReturnWords(act=act, subjects=tuple(subjects), lead=lead, text=message.text, blocks=tuple(message.blocks))
+
+
+async def read_warning(desk: HandlerContext, tap: Interaction, decision: str, *, is_moved: bool = False) -> str:
+    """Return the warning for a decision, or "" if it needs none."""
+    balance = await desk.read(read_overspending, OverspendingQuery(act=tap.act, decision=decision, is_moved=is_moved))
+    return describe_balance(balance, await desk.words(tap)) if balance else ""
+
+
+async def confirm_spending(
+    desk: HandlerContext, tap: Interaction, decision: str, outcome: str, *, is_moved: bool = False
+) -> Answer:
+    """Close a form with its outcome and any warning."""
+    warning = await read_warning(desk, tap, decision, is_moved=is_moved)
+    return await confirm_with_warning(desk, tap, decision, outcome, warning)
+
+
+async def confirm_with_warning(
+    desk: HandlerContext, tap: Interaction, decision: str, outcome: str, warning: str
+) -> Answer:
+    """The notification leaves out the warning, which may count confidential spending."""
+    answer = Message(note([outcome]).text, note([f"{outcome} {warning}".strip()]).blocks)
+    return await confirm_about(desk, tap, answer, [decision] if warning else [], answer.text)

@@ -14,23 +14,20 @@ from typing import Any, Protocol, TypeVar
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.handlers.core.choices import add_suffixes
-from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.open_homes import OpenHomes
+from bot.handlers.core.interactions import Interaction, add_suffixes
+from bot.handlers.core.open_screens import OpenHomes, VoteRate, VoteScreens
 from bot.handlers.core.private_answers import PrivateAnswer
-from bot.handlers.core.vote_rate import VoteRate
-from bot.handlers.core.vote_screens import VoteScreens
 from bot.oauth.accounts import Accounts
-from bot.page_links import can_serve_pages
 from bot.rules.facts.findings import Refusal
-from bot.services.bodies.audience import Audience, AudienceQuery, read_private_audience
-from bot.services.common.fields import FieldErrors
-from bot.tenant import TEAM
+from bot.runtime.tenant import TEAM
+from bot.services.bodies.languages import Audience, AudienceQuery, read_private_audience
+from bot.services.checks.fields import FieldErrors
 from bot.text import Words, words
 from bot.views.components.blocks import Message, section
-from bot.views.components.message_window import WINDOW
-from bot.views.components.typed_words import keep_words
-from bot.views.console.position import Position
+from bot.views.components.help import keep_words
+from bot.views.components.message_parts import WINDOW
+from bot.views.components.page_links import can_serve_pages
+from bot.views.console.parts import Position
 from bot.views.console.screen import read_position
 from storage.store import Command, Store
 from storage.transaction import Transaction

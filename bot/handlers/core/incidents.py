@@ -14,11 +14,11 @@ from slack_sdk.errors import SlackApiError, SlackClientError
 
 from bot.handlers.core.context import Answer, HandlerContext, SlowFormError, get_error_code
 from bot.handlers.core.interactions import Interaction
-from bot.services.common.local_time import LocalTimeQuery, read_local_time
+from bot.services.checks.fields import LocalTimeQuery, read_local_time
 from bot.text import Words, words
 from bot.views.components.blocks import note
 from bot.views.components.help import GROUPS
-from bot.views.components.incidents import home_with, page_with
+from bot.views.components.pages import home_with, page_with
 from storage.database.failures import FrozenError
 
 log = structlog.get_logger(__name__)

@@ -1,24 +1,269 @@
-"""Parses a Slack payload into an `Interaction`: a button press, a submitted form, a command or an event."""
+"""Parse a Slack payload into an `Interaction`: a button press, a submitted form, a command or an event."""
 
 from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from bot.handlers.core.choices import MARK, list_elements, strip_suffixes
-from bot.handlers.core.pickers import fold_second_lists
 from bot.rules.parsing.commands import command_typed, find_cancelling_command
-from bot.views.components.blocks import MENU
-from bot.views.components.boxes import get_field_name, join_boxes, read_boxes
-from bot.views.components.typed_words import split_words
+from bot.text import Words
+from bot.views.components.blocks import BLOCKS_IN_MODAL, LABEL, MENU, get_options, group_options, plain
+from bot.views.components.fields import find_person_field, is_outside_list, render_list_buttons
+from bot.views.components.form import get_field_name, join_boxes, read_boxes
+from bot.views.components.help import split_words
+from bot.views.people.absences import FORM, NAMING
 from storage.facts import Act
+
+Block = Mapping[str, Any]
+View = Mapping[str, Any]
+MARK = "~"
+
+SECOND, REQUIRED = "+outside", "+required"
+"""The suffixes of a second list's block ID. Both lists are optional in Slack, so the ID says if one is needed."""
+ONLY = "+only"
+"""The suffix of a second list that is shown in place of its picker."""
+_LIST_TYPES = {"users_select": "static_select", "multi_users_select": "multi_static_select"}
 
 Payload = Mapping[str, Any]
 PARSE_ERRORS = (KeyError, IndexError, TypeError, AttributeError, StopIteration)
 """The errors that parsing raises when a payload has a missing or mistyped field."""
+
+_CHOICE = {"action_id", "confirm", "focus_on_load"}
+_MENU = {*_CHOICE, "placeholder"}
+_OPTION = {"text", "value", "description", "url"}
+_BY_TYPE = {
+    # Blocks
+    "actions": {"block_id", "elements"},
+    "context": {"block_id", "elements"},
+    "divider": {"block_id"},
+    "header": {"block_id", "text"},
+    "input": {"block_id", "label", "element", "hint", "optional", "dispatch_action"},
+    "rich_text": {"block_id", "elements"},
+    "section": {"block_id", "text", "fields", "accessory", "expand"},
+    # Interactive elements
+    "button": {"action_id", "text", "url", "value", "style", "confirm", "accessibility_label"},
+    "checkboxes": {*_CHOICE, "options", "initial_options"},
+    "conversations_select": {
+        *_MENU,
+        "initial_conversation",
+        "default_to_current_conversation",
+        "filter",
+        "response_url_enabled",
+    },
+    "datepicker": {*_MENU, "initial_date"},
+    "file_input": {"action_id", "filetypes", "max_files"},
+    "multi_static_select": {*_MENU, "options", "option_groups", "initial_options", "max_selected_items"},
+    "multi_users_select": {*_MENU, "initial_users", "max_selected_items"},
+    "overflow": {"action_id", "options", "confirm"},
+    "plain_text_input": {
+        "action_id",
+        "placeholder",
+        "focus_on_load",
+        "initial_value",
+        "multiline",
+        "min_length",
+        "max_length",
+        "dispatch_action_config",
+    },
+    "radio_buttons": {*_CHOICE, "options", "initial_option"},
+    "static_select": {*_MENU, "options", "option_groups", "initial_option"},
+    "timepicker": {*_MENU, "initial_time", "timezone"},
+    "users_select": {*_MENU, "initial_user"},
+    # Text
+    "mrkdwn": {"text", "verbatim"},
+    "plain_text": {"text", "emoji"},
+    # Rich text
+    "rich_text_list": {"elements", "style", "indent", "offset", "border"},
+    "rich_text_preformatted": {"elements", "border"},
+    "rich_text_quote": {"elements", "border"},
+    "rich_text_section": {"elements"},
+    "channel": {"channel_id", "style"},
+    "date": {"timestamp", "format", "url", "fallback", "style"},
+    "link": {"url", "text", "unsafe", "style"},
+    "text": {"text", "style"},
+    "user": {"user_id", "style"},
+}
+_BY_PLACE = {
+    **dict.fromkeys(("options", "initial_option", "initial_options"), _OPTION),
+    "confirm": {"title", "text", "confirm", "deny", "style"},
+    "dispatch_action_config": {"trigger_actions_on"},
+    "filter": {"include", "exclude_external_shared_channels", "exclude_bot_users"},
+    "option_groups": {"label", "options"},
+    "style": {"bold", "italic", "strike", "code"},
+}
+"""Objects that have no type, by the property that holds them."""
+
+
+# Form fields whose options change while the form is open.
+# Slack keeps a field's selection under its block ID, even when that option is no longer offered. The field then looks
+# filled in, but the form is refused. So a field gets a new ID suffix when its options change. Handlers and views see
+# only its plain name.
+
+
+def strip_suffixes(view: View) -> tuple[View, dict[str, str]]:
+    """Return the view with plain field names, and the Slack block ID of each field that had a suffix."""
+    ids = {str(block.get("block_id", "")) for block in view.get("blocks") or ()}
+    marks = {block_id.partition(MARK)[0]: block_id for block_id in ids if MARK in block_id}
+    if not marks:
+        return view, {}
+    values = (view.get("state") or {}).get("values") or {}
+    blocks = [{**block, "block_id": _get_name(block)} for block in view["blocks"]]
+    state = {"values": {block_id.partition(MARK)[0]: entered for block_id, entered in values.items()}}
+    return {**view, "blocks": blocks, "state": state}, marks
+
+
+def add_suffixes(view: View, before: View, marks: Mapping[str, str]) -> View:
+    """Return the view that replaces `before`, with a new block ID for each field whose options have changed."""
+    offered = {_get_name(block): options for block in before.get("blocks") or () if (options := _list_options(block))}
+    return {**view, "blocks": [_add_suffix(block, offered, marks) for block in view.get("blocks") or ()]}
+
+
+def _add_suffix(block: Block, offered: Mapping[str, Sequence[str]], marks: Mapping[str, str]) -> Block:
+    name, offers = _get_name(block), _list_options(block)
+    if not offers or name not in offered:
+        return block
+    if offers == offered[name]:
+        return {**block, "block_id": marks.get(name, name)}
+    return {**block, "block_id": f"{name}{MARK}{hashlib.sha256(repr(offers).encode()).hexdigest()[:12]}"}
+
+
+def _get_name(block: Block) -> str:
+    return str(block.get("block_id", "")).partition(MARK)[0]
+
+
+def _list_options(block: Block) -> list[str]:
+    """Return the values of a block's options."""
+    return [str(option["value"]) for element in list_elements(block) for option in get_options(element)]
+
+
+def list_elements(block: Block) -> Iterator[Mapping[str, Any]]:
+    yield from (block[name] for name in ("element", "accessory") if name in block)
+    if block.get("type") == "actions":
+        yield from block["elements"]
+
+
+# Slack's user picker cannot offer people outside Slack, so each picker gets a second list on its way out.
+# A field from `ask_for_person` shows one list at a time, so that Slack does not label a needed field as optional. The
+# two are folded back into one field when the form comes in. Handlers and views see only that field.
+
+
+def list_pickers(view: View) -> list[Block]:
+    """Return a form's user pickers, unless they have their second lists already."""
+    blocks = view.get("blocks") or ()
+    if any(SECOND in block.get("block_id", "") for block in blocks):
+        return []
+    return [block for block in blocks if block.get("element", {}).get("type") in _LIST_TYPES]
+
+
+def find_deputy_committee(view: View) -> str:
+    """Return the committee's ID if the form's only user picker is for the reader's own deputy, or else ""."""
+    fields = [picker["block_id"] for picker in list_pickers(view)]
+    is_for_deputy = view.get("callback_id") in (FORM, NAMING) and fields == ["person"]
+    return str(view["private_metadata"]).split()[0] if is_for_deputy else ""
+
+
+def list_preset(picker: Block) -> list[str]:
+    element = picker["element"]
+    return [element["initial_user"]] if "initial_user" in element else list(element.get("initial_users", ()))
+
+
+def add_second_lists(view: View, people: Mapping[str, str], label: str, words: Words | None = None) -> View:
+    """Put a list of `people`, which are names by ID, below each user picker.
+
+    If the form has no room for them all, those that hold one of these people come first, so that no one is dropped.
+    With `words`, the field from `ask_for_person` gets a button that changes lists instead.
+    """
+    pickers = list_pickers(view)
+    if words is not None and (place := find_person_field(view["blocks"])) and view["blocks"][place[0]] in pickers:
+        pickers.remove(view["blocks"][place[0]])
+        view = _show_one_list(view, place, people, words)
+    pickers.sort(key=lambda picker: people.keys().isdisjoint(list_preset(picker)))
+    fitting = {picker["block_id"] for picker in pickers[: BLOCKS_IN_MODAL - len(view["blocks"])]}
+    blocks: list[Block] = []
+    for block in view["blocks"]:
+        blocks += _split_picker(block, people, label) if block.get("block_id") in fitting else [block]
+    return {**view, "blocks": blocks}
+
+
+def _show_one_list(view: View, place: tuple[int, int], people: Mapping[str, str], words: Words) -> View:
+    blocks, (field, row) = list(view["blocks"]), place
+    picker = blocks[field]
+    is_outside = is_outside_list(blocks[row]) or not people.keys().isdisjoint(list_preset(picker))
+    if is_outside:
+        element = _split_picker(picker, people, picker["label"]["text"])[1]["element"]
+        blocks[field] = {**picker, "block_id": picker["block_id"] + SECOND + ONLY, "element": element}
+    blocks[row] = render_list_buttons(words, is_outside=is_outside)
+    return {**view, "blocks": blocks}
+
+
+def _restore_picker(block: Block) -> Block:
+    """Return the picker that a second list replaced. Any other block is returned as it is."""
+    if not block["block_id"].endswith(ONLY):
+        return block
+    element = {"type": "users_select", "action_id": block["element"]["action_id"]}
+    return {**block, "block_id": block["block_id"].partition(SECOND)[0], "element": element}
+
+
+def _split_picker(picker: Block, people: Mapping[str, str], label: str) -> list[Block]:
+    options = [{"text": plain(name, LABEL), "value": ident} for ident, name in people.items()]
+    element, preset = picker["element"], list_preset(picker)
+    second = {"type": _LIST_TYPES[element["type"]], "action_id": element["action_id"], **group_options(options)}
+    if chosen := [option for option in options if option["value"] in preset]:
+        second |= {"initial_option": chosen[0]} if element["type"] == "users_select" else {"initial_options": chosen}
+    block_id = picker["block_id"] + SECOND + ("" if picker.get("optional") else REQUIRED)
+    return [
+        {**picker, "optional": True, "element": _preset(element, [user for user in preset if user not in people])},
+        {"type": "input", "block_id": block_id, "label": plain(label, LABEL), "optional": True, "element": second},
+    ]
+
+
+def _preset(element: Block, users: Sequence[str]) -> Block:
+    bare = {key: value for key, value in element.items() if not key.startswith("initial_")}
+    if not users:
+        return bare
+    return bare | ({"initial_user": users[0]} if element["type"] == "users_select" else {"initial_users": users})
+
+
+def fold_second_lists(view: View) -> tuple[View, dict[str, str], dict[str, str]]:
+    """Return the view as it was before it got second lists, with what was chosen in them moved to their pickers.
+
+    Also return the block ID of each second list that was used, and the message key of each error, both by field.
+    """
+    seconds = {str(block.get("block_id")): block for block in view.get("blocks") or ()}
+    seconds = {block_id: block for block_id, block in seconds.items() if SECOND in block_id}
+    if not seconds:
+        return view, {}, {}
+    blocks = {
+        block["block_id"]: block for block in map(_restore_picker, view["blocks"]) if block["block_id"] not in seconds
+    }
+    values, used, errors = dict(view["state"]["values"]), {}, {}
+    for block_id, second in seconds.items():
+        name = block_id.partition(SECOND)[0]
+        picker = blocks[name]
+        is_required = block_id.endswith(REQUIRED) or not picker.get("optional")
+        preset = [*list_preset(picker), *_list_values(second["element"], "initial_option")]
+        blocks[name] = {**picker, "optional": not is_required, "element": _preset(picker["element"], preset)}
+        kind, action = picker["element"]["type"], picker["element"]["action_id"]
+        outside = _list_values(values.pop(block_id, {}).get(action, {}), "selected_option")
+        state = values.get(name, {}).get(action, {})
+        people = [*filter(None, [state.get("selected_user")]), *(state.get("selected_users") or ()), *outside]
+        selected = {"selected_user": next(iter(people), None)} if kind == "users_select" else {"selected_users": people}
+        values[name] = {action: {"type": kind, **selected}}
+        if outside or block_id.endswith(ONLY):
+            used[name] = block_id
+        if kind == "users_select" and len(people) > 1:
+            errors[name] = "picker-both"
+        elif is_required and not people:
+            errors[name] = "picker-neither"
+    return {**view, "blocks": list(blocks.values()), "state": {"values": values}}, used, errors
+
+
+def _list_values(holder: Block, key: str) -> list[str]:
+    """Return the value of the option under `key`, or of the options under its plural."""
+    return [option["value"] for option in holder.get(f"{key}s") or [holder.get(key)] if option]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -234,3 +479,22 @@ def from_event(body: Payload, received: Payload) -> Interaction:
         bot=str(authorization.get("user_id") or ""),
         app=str(body.get("api_app_id", "")),
     )
+
+
+# Removes the properties that Slack adds to its copy of a view, because it can refuse them if they are sent back.
+# The lists are from https://docs.slack.dev/reference/block-kit, for each kind of object that Quorate sends.
+
+
+def drop_undocumented(view: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the view with only documented properties in its blocks. A kind that is not listed keeps them all."""
+    return {**view, "blocks": _clean(view["blocks"], "blocks")} if view.get("blocks") else view
+
+
+def _clean(node: Any, place: str) -> Any:
+    if isinstance(node, list):
+        return [_clean(item, place) for item in node]
+    if not isinstance(node, dict):
+        return node
+    known = _BY_TYPE.get(node["type"]) if "type" in node else _BY_PLACE.get(place)
+    kept = (name for name in node if known is None or name in known or name == "type")
+    return {name: _clean(node[name], name) for name in kept}

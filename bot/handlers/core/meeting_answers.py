@@ -1,53 +1,176 @@
-"""Shared handler code for meetings: open a modal, refresh the one beneath it, or show a receipt or a refusal."""
+"""Shared handler code for meetings: open or refresh a screen, show a receipt or a refusal, and close the meeting."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from slack_sdk.errors import SlackApiError
 
-from bot.handlers.core.answers import read_refusal_context, render_refusal_page
-from bot.handlers.core.console_answers import render_current
-from bot.handlers.core.context import RUN_MEETING, Answer, Handler, HandlerContext, get_meeting_below
+from bot.handlers.core.answers import (
+    confirm_with_warning,
+    read_refusal_context,
+    read_warning,
+    render_refusal_page,
+    return_typed_notes,
+)
+from bot.handlers.core.commands import build_ephemeral
+from bot.handlers.core.context import (
+    RUN_MEETING,
+    Answer,
+    Handler,
+    HandlerContext,
+    get_meeting_below,
+    get_position_below,
+)
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import build_ephemeral
-from bot.handlers.core.overspending import confirm_with_warning, read_warning
-from bot.handlers.core.unsaved_notes import return_typed_notes
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.common.fields import FieldErrors
-from bot.services.common.refusals import TellUnseen, notify_unseen_refusal
-from bot.services.meetings.agenda_sending import is_with_others
-from bot.services.meetings.running import ItemSettled
-from bot.services.minutes.corrections import CorrectionAnswered, NotesAmended
-from bot.services.people.current_meeting import is_in_progress
-from bot.services.people.looking_at_meetings import read_known_terms
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.people.meeting_refusals import MayQuery, why_not
-from bot.services.read_models.meeting import MeetingBrief, meeting_brief
-from bot.services.read_models.meetings import MeetingsQuery, meetings_meant
+from bot.rules.terms.parts import Terms, as_for
+from bot.services.briefs.meeting import MeetingBrief, meeting_brief
+from bot.services.briefs.meeting_lists import MeetingsQuery, meetings_meant
+from bot.services.checks.fields import FieldErrors
+from bot.services.console.commands import put_for_show_of_hands, put_with_all_in_favour
+from bot.services.console.screen import read_console
+from bot.services.console.steps import HANDS, Stage
+from bot.services.corrections.confirming import answer_corrections, drop_correction
+from bot.services.corrections.doubts import count_doubts, settle_doubt
+from bot.services.corrections.drafts import save_corrections
+from bot.services.corrections.late_entries import (
+    answer_sending_and_release,
+    backdate_interest,
+    disown_and_withdraw,
+    lodge_and_recount,
+)
+from bot.services.documents.minutes import store_minutes
+from bot.services.documents.own_minutes import use_own_minutes
+from bot.services.meetings.agenda_editing import is_with_others
+from bot.services.meetings.motions import AGREED, VOTE, PutDecision, put_decision
+from bot.services.meetings.running import CloseMeeting, ItemSettled, close_meeting
+from bot.services.minutes.actions import (
+    Redrafter,
+    add_action,
+    change_action,
+    remove_action,
+    reopen_action,
+    tick_actions,
+)
+from bot.services.minutes.corrections import CorrectionAnswered, NotesAmended, amend_notes, answer_correction
+from bot.services.minutes.minutes import approve_minutes, send_minutes
+from bot.services.minutes.write_ups import answer_write_up
+from bot.services.participants.meeting_facts import MeetingQuery, is_in_progress
+from bot.services.participants.presiding import read_known_terms
+from bot.services.shared_writes.refusals import MayQuery, TellUnseen, notify_unseen_refusal, why_not
+from bot.services.votes.show_of_hands import allows_show_of_hands
 from bot.text import Words, own
 from bot.views.components import pages
-from bot.views.components.blocks import Block
+from bot.views.components.blocks import Block, section
+from bot.views.components.form import read_boxes
 from bot.views.console.forms import render_agenda
-from bot.views.console.position import Position
+from bot.views.console.parts import Entered, Mode, Position
+from bot.views.console.screen import read_position, read_step, render_console
+from bot.views.console.write_up import read_answers, render_write_up, resolve_position
 from bot.views.meetings import pages as meeting_pages
-from bot.views.meetings.agenda_status import can_edit
-from bot.views.meetings.meeting import when
-from bot.views.minutes import drafted
-from bot.views.votes import decision_forms, refused
-from bot.views.votes.refused import knowing
+from bot.views.meetings.agenda import can_edit
+from bot.views.meetings.closing import PARTS, read_times
+from bot.views.meetings.notice import when
+from bot.views.meetings.show_of_hands import read_show_of_hands
+from bot.views.minutes import minutes
+from bot.views.minutes.actions import describe_correction
+from bot.views.minutes.corrections import describe_deputy_correction
+from bot.views.papers.stored_minutes import MinutesRenderer
+from bot.views.votes import answers, forms
+from bot.views.votes.answers import knowing
 from storage.facts import SittingState
+from storage.transaction import Transaction
 
 _PAGE_BY_CALLBACK: dict[str, Callable[[MeetingBrief, Words, str], Block]] = {
-    "page.minutes": drafted.minutes,
+    "page.minutes": minutes.minutes,
     "console.agenda": render_agenda,
 }
 Draw = Callable[[MeetingBrief, Words], Mapping[str, Any]]
 
 RUN = RUN_MEETING
 """The callback ID of the "Run meeting" modal."""
+
+_RENDERER = MinutesRenderer()
+_store_copies = partial(store_minutes, renderer=_RENDERER)
+_REDRAFTER = Redrafter(_store_copies, describe_correction, describe_deputy_correction)
+add_action_and_store = partial(add_action, redrafter=_REDRAFTER)
+change_action_and_store = partial(change_action, redrafter=_REDRAFTER)
+remove_action_and_store = partial(remove_action, redrafter=_REDRAFTER)
+reopen_action_and_store = partial(reopen_action, redrafter=_REDRAFTER)
+tick_actions_and_store = partial(tick_actions, redrafter=_REDRAFTER)
+send_and_store = partial(send_minutes, store_copies=_store_copies)
+use_own_and_store = partial(use_own_minutes, renderer=_RENDERER)
+amend_and_store = partial(amend_notes, store_copies=_store_copies)
+answer_and_store = partial(answer_correction, store_copies=_store_copies)
+confirm_and_store = partial(answer_write_up, store_copies=_store_copies)
+answer_sending_and_store = partial(answer_sending_and_release, redrafter=_REDRAFTER)
+save_corrections_and_store = partial(save_corrections, store_copies=_store_copies)
+answer_corrections_and_store = partial(answer_corrections, store_copies=_store_copies)
+drop_correction_and_store = partial(drop_correction, store_copies=_store_copies)
+backdate_interest_and_store = partial(backdate_interest, store_copies=_store_copies)
+lodge_and_store = partial(lodge_and_recount, store_copies=_store_copies)
+disown_and_store = partial(disown_and_withdraw, store_copies=_store_copies)
+settle_and_store = partial(settle_doubt, store_copies=_store_copies)
+approve_and_store = partial(approve_minutes, store_copies=_store_copies, count_doubts=count_doubts)
+
+
+def read_entered(tap: Interaction) -> Entered:
+    return Entered(values=tap.all_entered, hands=read_show_of_hands(tap.view), nonce=read_step(tap.view)[1])
+
+
+def find_position(tap: Interaction) -> Position:
+    """Return where the reader was in the screen. If they are only now opening it, a write-up starts on its agenda."""
+    if read_step(tap.view)[0]:
+        return read_position(tap.view)
+    return get_position_below(tap) if get_meeting_below(tap) else Position(Mode.AGENDA)
+
+
+async def render_current(
+    desk: HandlerContext,
+    tap: Interaction,
+    result: object = None,
+    *,
+    done: str = "",
+    meeting: str = "",
+    entered: Entered | None = None,
+    position: Position | None = None,
+    preset: Mapping[str, str] | None = None,
+) -> Block:
+    """Render the meeting's current step, below the reason if `result` is a refusal, and otherwise below `done`.
+
+    What the reader had entered is kept only if the step is still the one that they entered it for. `position`
+    moves them within a write-up, and `preset` answers fields of the step there.
+    """
+    query = MeetingQuery(act=tap.act, meeting=meeting or tap.view.get("private_metadata", ""), channel=tap.channel)
+    console, words = await desk.read(read_console, query), await desk.words(tap)
+    if console is None:
+        return pages.not_found(words)
+    if isinstance(result, Refusal):
+        named = knowing(words, console.meeting)
+        explain = named.finding if tap.warning else named.reason  # With a warning, the notes were recorded.
+        done = explain(result.finding, console.meeting.terms)
+    done = "\n".join(filter(None, (done, tap.warning)))
+    entered = (entered or read_entered(tap)) if read_step(tap.view)[0] == console.step.key else Entered()
+    request = tap.act.request[:8]
+    entered = replace(entered, nonce=entered.nonce or request, request=request, boxes=read_boxes(tap.view))
+    position = resolve_position(console, position or find_position(tap))
+    stage = console.step.stage if console.step.item == position.item else None
+    if position.how and stage is Stage.MOTION:
+        preset = preset or {"how": position.how}
+    if stage not in (Stage.DECLARATIONS, Stage.RULING, Stage.CHAIR, Stage.LIST):
+        position = replace(position, how="")
+    entered = replace(entered, position=position, values=preset or entered.values)
+    is_agenda = position.mode is Mode.AGENDA and console.step.stage is not Stage.START
+    return (render_write_up if is_agenda else render_console)(console, words, entered, done)
+
+
+async def redraw_console(desk: HandlerContext, tap: Interaction, result: object = None, *, done: str = "") -> bool:
+    """Replace the open modal with the current step. Return False if it could not be shown."""
+    return await desk.update_modal(tap, await render_current(desk, tap, result, done=done))
 
 
 async def open_meeting_modal(desk: HandlerContext, tap: Interaction, draw: Draw, to: str = "") -> None:
@@ -79,7 +202,7 @@ async def refuse_if_forbidden(desk: HandlerContext, tap: Interaction, about: Mee
     """Show a refusal and return True if the user may not perform the action `to`, so they never see its form."""
     finding = await desk.read(why_not, MayQuery(act=tap.act, meeting=about.meeting.id, to=to)) if to else None
     if finding is not None:
-        await desk.open_modal(tap, refused.page(finding, about, await desk.words(tap)))
+        await desk.open_modal(tap, answers.page(finding, about, await desk.words(tap)))
     return finding is not None
 
 
@@ -123,7 +246,7 @@ async def respond_to_meeting_form(
     if isinstance(result, FieldErrors):
         brief = await read_meeting_brief(desk, tap, meeting) or await read_refusal_context(desk, tap)
         words_with_names, terms = knowing(words, brief), brief.terms if brief else None
-        errors = decision_forms.field_errors(result.errors, tap.view, words_with_names, terms)
+        errors = forms.field_errors(result.errors, tap.view, words_with_names, terms)
         return {"response_action": "errors", "errors": errors}
     if isinstance(result, Refusal):
         await return_typed_notes(desk, tap)
@@ -179,7 +302,7 @@ async def refresh_parent_modal(
     if brief.sitting.state is SittingState.CALLED and not get_meeting_below(tap):
         page = await render_agenda_page(desk, tap, brief, text)
     elif brief.sitting.state is SittingState.CLOSED:
-        page = drafted.minutes(brief, await desk.words(tap), text)
+        page = minutes.minutes(brief, await desk.words(tap), text)
     else:
         page = await render_current(desk, tap, done=text, meeting=brief.meeting.id, position=position)
     try:
@@ -219,7 +342,7 @@ async def _render_refusal(
     """Render a refusal in the committee's own words, even for someone who can no longer see the meeting."""
     words = await desk.words(tap)
     if brief := await read_meeting_brief(desk, tap, meeting):
-        return refused.page(finding, brief, words)
+        return answers.page(finding, brief, words)
     terms = await desk.read(read_known_terms, MeetingQuery(act=tap.act, meeting=meeting or tap.value))
     return pages.refusal(finding, terms, words) if terms else await render_refusal_page(desk, tap, finding)
 
@@ -256,3 +379,44 @@ def append_meeting_name(found: MeetingBrief, done: str, said: Words) -> str:
         return done
     facts = {"body": own(found.body.name, 100), "moment": when(found, said)}
     return said.say("pair", first=done, second=said.say("meeting-meant", **facts))
+
+
+async def submit_closing(
+    desk: HandlerContext,
+    tap: Interaction,
+    render: Callable[[HandlerContext, Interaction], Awaitable[Block | None]],
+    *,
+    is_item_by_item: bool,
+) -> Answer:
+    """If the items that the form listed have changed, ask again with the form that `render` returns."""
+    command = CloseMeeting(
+        act=tap.act_on_page,
+        meeting=tap.value,
+        confirmed=tap.entered("confirmed") == "yes",
+        log=tap.entered("log"),
+        taken=tap.entered("taken") == "done",
+        times=read_times(tap.all_entered),
+        write_up=replace(read_answers(tap.all_entered), is_item_by_item=is_item_by_item),
+        parts=tap.entered(PARTS),
+    )
+    result = await desk.run(close_meeting, command)
+    if isinstance(result, Refusal) and result.finding.code == "step-changed" and (view := await render(desk, tap)):
+        notice = section((await desk.words(tap)).say("write-up-changed"))
+        return {"response_action": "update", "view": {**view, "blocks": [notice, *view["blocks"]]}}
+    return await respond_to_meeting_form(desk, tap, result, "meeting-closed-done")
+
+
+def choose_service(
+    terms: Terms, command: PutDecision, way: str
+) -> tuple[Callable[[Transaction, PutDecision], object], PutDecision] | None:
+    """Return the service and command that put a motion in this way, or None if its type of decision forbids it."""
+    if way not in (AGREED, HANDS) or command.decision_class not in terms.classes:
+        return put_decision, replace(command, consensus=way)
+    rules = as_for(terms, command.decision_class)
+    if way == AGREED and rules.consensus is not None:
+        agree = put_with_all_in_favour if allows_show_of_hands(rules) else put_decision
+        return agree, replace(command, consensus=AGREED)
+    if not allows_show_of_hands(rules):
+        return None
+    service = put_for_show_of_hands if way == HANDS else put_with_all_in_favour
+    return service, replace(command, consensus=VOTE, is_counted=way == HANDS)

@@ -1,9 +1,12 @@
-"""The one way to show a message to the person who acted, and to no one else."""
+"""Translate people's IDs to and from Slack's, and show a message to the person who acted and to no one else."""
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Sequence
-from dataclasses import dataclass
+import json
+import re
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from contextvars import ContextVar
+from dataclasses import dataclass, replace
 from http import HTTPStatus
 from typing import Any
 
@@ -13,13 +16,152 @@ from slack_sdk.errors import SlackClientError
 from slack_sdk.web.async_client import AsyncWebClient
 from slack_sdk.webhook.async_client import AsyncWebhookClient
 
-from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.outside_names import name_outside_people
+from bot.handlers.core.interactions import (
+    Interaction,
+    add_second_lists,
+    find_deputy_committee,
+    list_pickers,
+    list_preset,
+)
+from bot.services.participants.body_roles import OutsideQuery, list_outside_people
+from bot.services.participants.contacts import NamesQuery, read_names
+from bot.text import cut, one_line, own, words
+from bot.text.marks import name_as_markup
 from bot.views.components.blocks import Block, Message
 from bot.views.notifications import as_rich_text
+from storage.facts import Act
+from storage.facts.addresses import OUTSIDE_PREFIX
 from storage.store import Store
 
+_SLACK_ID = re.compile(r"\b[UW][A-Z0-9]+\b")
+_MENTION = re.compile(r"<@([A-Z0-9]+)>")
+RECIPIENTS = ("user", "users", "user_id", "channel")
+_USER_KEYS = frozenset({*RECIPIENTS, "initial_user", "initial_users"})
+
+Payload = Mapping[str, Any]
+_ID = f"{OUTSIDE_PREFIX}[A-Z0-9]{{10}}"
+_OUTSIDE_ID, _OUTSIDE_MENTION = re.compile(_ID), re.compile(f"<@({_ID})>")
+_IN_JSON = re.compile(f'[@"]({_ID})[>"]')
+MAX_NAME = 80
+MAX_MARKUP = {"mrkdwn": 3000, "text": 4000, "initial_comment": 4000}
+"""Slack's limits on a mrkdwn object and on a message's own text. A name can be longer than its mention."""
+
+ACTING: ContextVar[Act | None] = ContextVar("acting", default=None)
+"""The request being handled, which says who will see a form."""
+
 log = structlog.get_logger(__name__)
+
+
+def replace_accounts(tap: Interaction, accounts: Mapping[str, str]) -> Interaction:
+    """Return a request from Slack with people's own IDs: for its sender, and anyone whom they picked or mentioned."""
+    if not accounts:
+        return tap
+    people = {account: person for person, account in accounts.items()}
+
+    def translate(text: str) -> str:
+        return _SLACK_ID.sub(lambda match: people.get(match[0], match[0]), text)
+
+    view = {**tap.view, "state": json.loads(translate(json.dumps(tap.view["state"])))} if "state" in tap.view else None
+    act = replace(tap.act, person=people.get(tap.act.person, tap.act.person))
+    return replace(tap, act=act, text=translate(tap.text), view=view or tap.view)
+
+
+def replace_people(node: Any, accounts: Mapping[str, str], key: str = "") -> Any:
+    """Return what is sent to Slack with accounts for recipients, mentions and preselected people.
+
+    The values of buttons and options are left alone, because they come back unchanged.
+    """
+    if isinstance(node, Mapping):
+        return {name: replace_people(value, accounts, name) for name, value in node.items()}
+    if isinstance(node, list | tuple):
+        return [replace_people(item, accounts, key) for item in node]
+    if isinstance(node, str) and key in _USER_KEYS:
+        return accounts.get(node, node)
+    if isinstance(node, str) and key in ("text", "initial_comment"):
+        return _MENTION.sub(lambda match: f"<@{accounts.get(match[1], match[1])}>", node)
+    return node
+
+
+# Keeps the IDs of people who were entered by email address out of Slack, which does not know them.
+# Views mention everyone in the same way. On the way out, such a mention becomes the person's name.
+
+
+def is_outside_id(ident: object) -> bool:
+    """Return whether Quorate made this ID. Whether someone takes part by email depends on their kind instead."""
+    return isinstance(ident, str) and _OUTSIDE_ID.fullmatch(ident) is not None
+
+
+async def name_outside_people(store: Store, team: str, payload: Payload) -> Payload:
+    """Return the arguments of a Slack call, or an acknowledgement, with names in place of our own IDs.
+
+    Someone who has linked a Slack account gets that account's ID. The database is read only if other such IDs remain.
+    """
+    accounts = store.linked_accounts.get_cached(team)
+    if any(is_outside_id(payload.get(name)) and payload[name] not in accounts for name in RECIPIENTS):
+        accounts = await store.linked_accounts.load(team, fresh=True)  # Another process may have just linked them.
+    payload = replace_people(payload, accounts) if accounts else payload
+    people = frozenset(_IN_JSON.findall(json.dumps(payload, default=str)))
+    if not people:
+        return payload
+    names = await store.read(read_names, NamesQuery(act=Act(team=team, person=""), people=people))
+    return replace_outside_ids(payload, names)
+
+
+def replace_outside_ids(payload: Payload, names: Mapping[str, str]) -> dict[str, Any]:
+    """Replace mentions of our own IDs with names, and remove those IDs from user pickers.
+
+    Plain text is left alone, because anything there that looks like a mention was typed by someone.
+    """
+    return {
+        key: _name_mentions(value, names, MAX_MARKUP[key])
+        if key in MAX_MARKUP and isinstance(value, str)
+        else _replace_in(value, names)
+        for key, value in payload.items()
+    }
+
+
+def _replace_in(node: Any, names: Mapping[str, str]) -> Any:
+    if isinstance(node, list | tuple):
+        return [_replace_in(item, names) for item in node]
+    if not isinstance(node, Mapping):
+        return node
+    match node.get("type"):
+        case "mrkdwn":
+            return {**node, "text": _name_mentions(node["text"], names, MAX_MARKUP["mrkdwn"])}
+        case "user" if is_outside_id(node.get("user_id")):
+            style = {"style": node["style"]} if "style" in node else {}
+            return {"type": "text", "text": _get_name(node["user_id"], names), **style}
+        case "users_select" if is_outside_id(node.get("initial_user")):
+            return {key: value for key, value in node.items() if key != "initial_user"}
+        case "multi_users_select":
+            users = [user for user in node.get("initial_users", ()) if not is_outside_id(user)]
+            rest = {key: value for key, value in node.items() if key != "initial_users"}
+            return {**rest, "initial_users": users} if users else rest
+        case _:
+            return {key: _replace_in(value, names) for key, value in node.items()}
+
+
+def _name_mentions(markup: str, names: Mapping[str, str], limit: int) -> str:
+    named, count = _OUTSIDE_MENTION.subn(lambda match: name_as_markup(_get_name(match[1], names)), markup)
+    return cut(named, max(limit, len(markup))) if count else markup
+
+
+def _get_name(person: str, names: Mapping[str, str]) -> str:
+    return own(names.get(person, ""), MAX_NAME) or "?"
+
+
+async def prepare_for_slack(store: Store, team: str, payload: Payload) -> Payload:
+    """Return a call's arguments, or an acknowledgement, with second lists in its form and names for our own IDs."""
+    act, view = ACTING.get(), payload.get("view")
+    if act is not None and isinstance(view, dict) and (pickers := list_pickers(view)):
+        preset = frozenset(person for picker in pickers for person in list_preset(picker))
+        query = OutsideQuery(act=act, preset=preset, deputy_in=find_deputy_committee(view))
+        offer = await store.read(list_outside_people, query)
+        if offer.names:
+            names = {person: one_line(name) for person, name in offer.names.items()}
+            language = words(offer.language)
+            payload = {**payload, "view": add_second_lists(view, names, language.say("picker-outside"), language)}
+    return await name_outside_people(store, team, payload)
 
 
 @dataclass(frozen=True, slots=True)

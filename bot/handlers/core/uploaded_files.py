@@ -4,29 +4,25 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Coroutine, Mapping
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlsplit
 
 import aiohttp
 from slack_sdk.errors import SlackClientError
+from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.handlers.core.context import restore_slack_ids
+from bot.documents.writers.uploads import ENDINGS, MAX_BYTES, MAX_MEGABYTES, UnfitPaperError, check_paper
+from bot.handlers.core.answers import send_back
+from bot.handlers.core.context import Answer, HandlerContext, restore_slack_ids
 from bot.handlers.core.incidents import report_incident
-from bot.handlers.core.unsaved_notes import send_back
+from bot.handlers.core.interactions import Interaction
 from bot.oauth.accounts import AbsentError
-from bot.services.agenda.uploads import CheckedFile
-from bot.services.common.fields import TITLE_LIMIT, clean_text
-from bot.tenant import TEAM
-from bot.views.components.closed_window import add_typed_text, render_missed_page, render_unfinished
+from bot.runtime.tenant import TEAM
+from bot.services.agenda.papers import CheckedFile
+from bot.services.checks.fields import TITLE_LIMIT, clean_text
+from bot.text import Words
 from bot.views.components.form import amend
-from bot.writers.uploads import ENDINGS, MAX_BYTES, MAX_MEGABYTES, UnfitPaperError, check_paper
-
-if TYPE_CHECKING:
-    from slack_sdk.web.async_client import AsyncWebClient
-
-    from bot.handlers.core.context import Answer, HandlerContext
-    from bot.handlers.core.interactions import Interaction
-    from bot.text import Words
+from bot.views.components.pages import add_typed_text, render_missed_page, render_unfinished
 
 SLACK = ".slack.com"
 DOWNLOAD_SECONDS = 30

@@ -1,35 +1,42 @@
-"""Slack handlers that only read: a vote's details, how it was decided, Home and help."""
+"""Handlers that only read: a vote's details, how it was decided, the decision log, Home and help."""
 
 from __future__ import annotations
 
 import html
 import re
 from contextlib import suppress
+from dataclasses import replace
 
 import aiohttp
 import structlog
 from slack_sdk.errors import SlackClientError
 
 from bot.handlers.core.answers import make_modal_handler
-from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.commands import build_ephemeral, make_decision_command
+from bot.handlers.core.context import Answer, HandlerContext, find_origin
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import build_ephemeral, make_decision_command
-from bot.page_links import can_serve_pages
+from bot.services.briefs.available_actions import list_usable_commands
+from bot.services.briefs.search import DecisionLog, LogQuery, Search, search_log
+from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.people.in_body import TermsQuery, find_standing
-from bot.services.restore.gate import GateQuery, pass_gate
-from bot.services.usable_commands import list_usable_commands
+from bot.services.participants.body_roles import TermsQuery, find_standing
+from bot.services.restore.holds import GateQuery, pass_gate
 from bot.services.votes.typed_votes import is_like_a_vote
-from bot.views.bodies.paused import render_pause
-from bot.views.components.blocks import Message, note
+from bot.views.bodies.restore import render_pause
+from bot.views.components.blocks import Block, Message, note
 from bot.views.components.help import first as first_help
 from bot.views.components.help import offer_command
 from bot.views.components.help import page as help_page
+from bot.views.components.page_links import can_serve_pages
+from bot.views.decisions import log as log_views
 from bot.views.duties.home import home
 from bot.views.votes import explanation
-from bot.views.votes.decided import render_readings
+from bot.views.votes.explanation import render_readings
+from storage.facts.decision_search import LogOutcome
 
 log = structlog.get_logger(__name__)
+
+_CALLBACK_IDS = frozenset({"decisions.search", "page.decisions"})
 
 
 async def open_home(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -104,13 +111,72 @@ async def _list_commands(desk: HandlerContext, tap: Interaction) -> frozenset[st
 needed = make_modal_handler(explanation.needed)
 explain = make_modal_handler(explanation.explanation)
 
+
+async def decisions(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Search the decisions of this channel's committee, or of all the user's (`/quorate decisions WORDS`)."""
+    search = Search(words=tap.text.strip()[: log_views.MAX_WORDS])
+    log, budgets = await desk.read(search_log, LogQuery(act=tap.act, search=search, channel=tap.channel)), []
+    if log.body is not None:
+        log = replace(log, search=replace(search, body=log.body.id))
+        if not search.is_filtered:
+            query = BudgetsQuery(
+                act=tap.act, channel=tap.channel, body=log.search.body, only_recent=True, max_statuses=0
+            )
+            budgets = [budget for brief in await desk.read(budgets_shown, query) for budget in brief.budgets]
+    message = log_views.render_message(log, budgets, await desk.words(tap))
+    return build_ephemeral(message.text, message.blocks)
+
+
+async def _read_log(desk: HandlerContext, tap: Interaction, search: Search) -> DecisionLog:
+    channel = find_origin(tap) if search.body else ""
+    return await desk.read(search_log, LogQuery(act=tap.act, search=search, channel=channel))
+
+
+async def render_log(desk: HandlerContext, tap: Interaction, search: Search) -> Block:
+    return log_views.render_modal(await _read_log(desk, tap, search), await desk.words(tap))
+
+
+async def open_log(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.open_modal(tap, await render_log(desk, tap, Search()))
+    return None
+
+
+async def show_page(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Show the page that a button names. On the web page, Search leads to the fields alone."""
+    log, words = await _read_log(desk, tap, log_views.decode_search(tap.value)), await desk.words(tap)
+    is_form = tap.name == "decisions.search" and words.is_away
+    view = log_views.render_form(log, words) if is_form else log_views.render_modal(log, words)
+    if tap.view.get("callback_id") in _CALLBACK_IDS:
+        await desk.update_modal(tap, _keep_close_button(tap, view))
+    else:
+        await desk.open_modal(tap, view)
+    return None
+
+
+async def submit_search(desk: HandlerContext, tap: Interaction) -> Answer:
+    outcome = next((outcome for outcome in LogOutcome if outcome == tap.entered("outcome")), None)
+    year = int(tap.entered("year")) if tap.entered("year").isdecimal() else None
+    search = Search(body=tap.value, words=tap.entered("words"), outcome=outcome, year=year)
+    return {"response_action": "update", "view": _keep_close_button(tap, await render_log(desk, tap, search))}
+
+
+def _keep_close_button(tap: Interaction, view: Block) -> Block:
+    """Keep the open log's label, which is Back if a committee's page is beneath it."""
+    return {**view, "close": tap.view.get("close") or view["close"]}
+
+
 ACTIONS = {
     "decision.needed": needed,
     "decision.explain": explain,
     "decision.readings": make_modal_handler(render_readings),
+    "decisions.search": show_page,
+    "decisions.older": show_page,
+    "decisions.newest": show_page,
 }
 VERBS = {
     "explain": make_decision_command(explain, ended=True, withdrawn=True),
     "help": help_,
+    **dict.fromkeys(("decisions", "register", "find"), decisions),
 }
 EVENTS = {"app_home_opened": open_home}
+VIEWS = {"decisions.search": submit_search}

@@ -1,64 +1,86 @@
-"""Start, correct, reopen or withdraw a vote, or take chair's action."""
+"""Choose how to decide, and start, correct, reopen, withdraw or rescind a vote, or take chair's action."""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Mapping
 from dataclasses import replace
+from functools import partial
 
 from bot.handlers.core.answers import (
     ask_about_matters,
     ask_about_spending,
+    confirm_spending,
     make_modal_handler,
     open_decision_modal,
     read_matter_answers,
     render_refusal_page,
     respond_to_form,
+    show_outcome,
 )
+from bot.handlers.core.commands import make_decision_command
 from bot.handlers.core.context import Answer, HandlerContext, can_push
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import make_decision_command
-from bot.handlers.core.overspending import confirm_spending
+from bot.handlers.core.meeting_answers import open_meeting_modal
 from bot.handlers.core.uploaded_files import list_uploaded_files
-from bot.handlers.decisions.choosing import open_chooser
-from bot.handlers.decisions.vote_papers import Files, list_dropped, read_paper_options, submit_with_files
+from bot.handlers.decisions.proposals import Files, list_dropped, read_paper_options, submit_with_files
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
-from bot.services.common.fields import FieldErrors, pick_details
-from bot.services.decision_corrections import CorrectDecision, MistakeCorrected, correct_decision
-from bot.services.decision_routes import list_openings
+from bot.services.briefs.available_actions import list_openings, read_routes
+from bot.services.briefs.register import BodiesQuery, BriefQuery, FollowedBrief, bodies_to_open_in, brief, read_followed
+from bot.services.checks.fields import FieldErrors, pick_details
 from bot.services.decisions.chairs_action import ActionHeld
-from bot.services.decisions.checking_actions import ActionChecked, TakeAction, check_action, take_action
-from bot.services.decisions.decision_types import fit_type_to_cost, infer_type
-from bot.services.decisions.disclosure import Disclose, disclose
-from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
+from bot.services.decisions.confidentiality import Disclose, disclose
+from bot.services.decisions.costs import fit_type_to_cost, infer_type
+from bot.services.decisions.editing import (
+    ChangeQuery,
+    CorrectDecision,
+    MistakeCorrected,
+    correct_decision,
+    read_change_options,
+)
+from bot.services.decisions.form_data import OpenDecision, OpeningBrief
 from bot.services.decisions.opening import (
+    ActionChecked,
+    AnswerMatterQuestion,
     Opened,
+    TakeAction,
     WithdrawDecision,
     Withdrawn,
+    answer_matter_question,
+    check_action,
     check_opening,
     open_decision,
+    take_action,
     withdraw_decision,
 )
-from bot.services.decisions.proposal import OpenDecision, OpeningBrief
-from bot.services.read_models.earlier_decision import FollowedBrief, read_followed
-from bot.services.read_models.register import BodiesQuery, BriefQuery, bodies_to_open_in, brief
-from bot.services.record.matter_links import RESCINDS
-from bot.services.record.withdrawals import WithdrawalQuery, check_can_withdraw
-from bot.services.vote_changes import ChangeQuery, read_change_options
+from bot.services.meetings.calling import CallingQuery, call_drafted_meeting, calling, get_drafted_values
+from bot.services.petitions.meeting_requests import (
+    AskForMeeting,
+    DeclineRequest,
+    RequestQuery,
+    ask_chair_for_meeting,
+    decline_request,
+    find_request,
+    withdraw_request,
+)
+from bot.services.results.earlier_matters import RESCINDS
+from bot.services.results.withdrawals import WithdrawalQuery, check_can_withdraw
 from bot.text import person
 from bot.views.components import pages
 from bot.views.components.blocks import Block
 from bot.views.components.form import MORE
-from bot.views.decisions import opening_form
-from bot.views.decisions.closing_hours import HOURS, read_hours
+from bot.views.decisions import opening as opening_views
 from bot.views.decisions.funding import is_budget_preset
-from bot.views.decisions.new_decision import CHOOSER, URGENT_VOTE
-from bot.views.decisions.paper_fields import FILE
-from bot.views.decisions.rescinding import PRESET, RELATION, SEPARATE, to_rescind
-from bot.views.decisions.same_matter import keep_questions
-from bot.views.votes import chairs_actions, decision_forms, filling, proposals
-from bot.views.votes.change_form import confirm_withdrawal
+from bot.views.decisions.opening import CHOOSER, FILE, HOURS, URGENT_SUFFIX, URGENT_VOTE, read_hours, render_chooser
+from bot.views.decisions.same_matter import PRESET, RELATION, SEPARATE, keep_questions, to_rescind
+from bot.views.meetings import forms as meeting_forms
+from bot.views.meetings.forms import add_item
+from bot.views.votes import chairs_action, editing, forms, proposals
+from bot.views.votes.editing import confirm_withdrawal
+from bot.views.votes.petitions import render_decline_form, render_request_form
+from bot.views.votes.proposals import add_lead
+from storage.facts.proposals import Proposal
 
 _FORMS = {
     "decision.open": "opening",
@@ -69,6 +91,110 @@ _FORMS = {
 }
 _CORRECTIONS = frozenset({"decision.correct", "decision.restart"})
 _FIELDS_SHOWN_ON_DEMAND = frozenset({"class", "budget", "plan_line", "consulted", "date", "time"})
+
+
+async def open_chooser(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open the chooser. The button's value is a committee's ID, or `any`."""
+    await desk.open_modal(tap, await _render(desk, tap, tap.value))
+    return None
+
+
+async def change_committee(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.update_modal(tap, await _render(desk, tap, tap.entered("body") or tap.value.removesuffix(URGENT_SUFFIX)))
+    return None
+
+
+async def open_meeting_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open the form that calls a meeting, with the committee, the kind and the earliest date filled in.
+
+    The button's value is the ID of a committee, or of a member's request, whose subject is filled in too.
+    """
+    found, words = await desk.read(find_request, RequestQuery(act=tap.act, proposal=tap.value)), await desk.words(tap)
+    request = ""
+    if not isinstance(found, Finding) and found.form is not None:
+        await desk.open_modal(tap, await _render_draft(desk, tap, found))
+        return None
+    if not isinstance(found, Finding):
+        request, tap = found.id, replace(tap, value=found.body, typed=found.title)
+    elif found.code != "no-such-offer":
+        await desk.open_modal(tap, pages.refusal(found, None, words))
+        return None
+    routes = await desk.read(read_routes, BodiesQuery(act=tap.act, body=tap.value, channel=tap.channel))
+    if routes is None or routes.calling is None:
+        return await open_chooser(desk, tap)
+    entered = {"date": routes.earliest.isoformat()} if routes.earliest else {}
+    await desk.open_modal(tap, meeting_forms.calling(routes.calling, words, entered, request))
+    return None
+
+
+async def _render_draft(desk: HandlerContext, tap: Interaction, draft: Proposal, *problems: Finding) -> Block:
+    """Render the form that calls a drafted meeting. `problems` say why it could not be called as it is."""
+    values, words = get_drafted_values(draft), await desk.words(tap)
+    query = CallingQuery(
+        act=tap.act, body=draft.body, kind=values["kind"], date=values["date"], time=values["time"], settled=True
+    )
+    brief = await desk.read(calling, query)
+    if brief is not None and brief.past is not None:  # The form would otherwise enter it as having been held.
+        brief, values = await desk.read(calling, replace(query, date="", time="")), values | {"date": ""}
+    if brief is None:
+        return pages.not_found(words)
+    view = meeting_forms.calling(brief, words, values, draft.id)
+    reasons = [words.field_error(problem, brief.terms) for problem in problems if problem != brief.notice]
+    return add_lead(view, words.say("meeting-draft.not-called"), *reasons) if problems else view
+
+
+async def call_draft(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Call a meeting as it was drafted or, if that is no longer possible, open its form and say why."""
+    query = RequestQuery(act=replace(tap.act, on_page=True), proposal=tap.value)
+    result = await desk.run(call_drafted_meeting, query)
+    if isinstance(result, FieldErrors):
+        draft = await desk.read(find_request, query)
+        if not isinstance(draft, Finding):
+            await desk.open_modal(tap, await _render_draft(desk, tap, draft, *result.errors.values()))
+            return None
+        result = Refusal(finding=draft)
+    await show_outcome(desk, tap, result, "meeting-called-done")
+    return None
+
+
+async def withdraw_draft(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.run(withdraw_request, RequestQuery(act=tap.act, proposal=tap.value))
+    return None
+
+
+async def open_request_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    routes = await desk.read(read_routes, BodiesQuery(act=tap.act, body=tap.value))
+    if routes is None or not routes.is_member or not routes.callers:
+        return await open_chooser(desk, tap)
+    words = await desk.words(tap)
+    await desk.open_modal(tap, render_request_form(routes.vote.body, routes.vote.terms, words, routes.callers))
+    return None
+
+
+async def send_request(desk: HandlerContext, tap: Interaction) -> Answer:
+    command = AskForMeeting(act=tap.act, body=tap.value, title=tap.entered("title"))
+    return await respond_to_form(desk, tap, await desk.run(ask_chair_for_meeting, command), "meeting-requested-done")
+
+
+async def open_decline_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    request, words = await desk.read(find_request, RequestQuery(act=tap.act, proposal=tap.value)), await desk.words(tap)
+    if isinstance(request, Finding):
+        await desk.open_modal(tap, pages.refusal(request, None, words))
+    else:
+        await desk.open_modal(tap, render_decline_form(request.id, request.title, words))
+    return None
+
+
+async def send_decline(desk: HandlerContext, tap: Interaction) -> Answer:
+    command = DeclineRequest(act=tap.act, proposal=tap.value, reason=tap.entered("reason"))
+    return await respond_to_form(desk, tap, await desk.run(decline_request, command), "request-declined-done")
+
+
+async def _render(desk: HandlerContext, tap: Interaction, body: str) -> Block:
+    routes = await desk.read(read_routes, BodiesQuery(act=tap.act, body=body, channel=tap.channel))
+    words = await desk.words(tap)
+    is_urgent = tap.name == "urgent" or tap.value.endswith(URGENT_SUFFIX)
+    return pages.nothing_to_open(words) if routes is None else render_chooser(routes, words, is_urgent=is_urgent)
 
 
 def _read_metadata(tap: Interaction) -> tuple[str, str, str, str]:
@@ -90,7 +216,7 @@ async def _read_command(desk: HandlerContext, tap: Interaction) -> OpenDecision:
     for opening in await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, body=command.body)):
         kind = command.decision_class or infer_type(opening.terms, command.channel, command.amount, command.money)
         kind = fit_type_to_cost(opening.terms, command.channel, kind, command.amount, command.money)
-        time = opening_form.get_usual_time(opening) if is_time_hidden else command.time
+        time = opening_views.get_usual_time(opening) if is_time_hidden else command.time
         return replace(command, decision_class=kind, time=time, zone=opening.zone)
     return command
 
@@ -163,8 +289,10 @@ async def start(desk: HandlerContext, tap: Interaction) -> Answer:
     if first.proposes:
         form = proposals.proposing(first, words, entered, is_urgent=is_urgent_vote, papers=papers)
     else:
-        entered |= opening_form.preset_urgent_close(first) if is_urgent_vote else {}
-        form = opening_form.opening(usable, words, entered, form_of="urgent" if is_action else "opening", papers=papers)
+        entered |= opening_views.preset_urgent_close(first) if is_urgent_vote else {}
+        form = opening_views.opening(
+            usable, words, entered, form_of="urgent" if is_action else "opening", papers=papers
+        )
     await (desk.update_modal if is_instead else desk.open_modal)(tap, form)
     return None
 
@@ -213,12 +341,12 @@ async def _render_following(
     decision = await desk.read(brief, BriefQuery(act=tap.act, decision=source, channel=tap.channel, outlook=False))
     if decision is None:
         return pages.not_found(words)
-    entered = to_rescind(decision, words) if is_rescinding else filling.to_open_again(decision)
+    entered = to_rescind(decision, words) if is_rescinding else editing.to_open_again(decision)
     entered |= {RELATION: relation} if relation and not is_rescinding and followed.in_force else {}
     bodies = await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, body=decision.body.id, after=followed.id))
-    entered |= filling.keep_deadline(decision, bodies[0]) if decision.was_urgent and not is_rescinding else {}
+    entered |= editing.keep_deadline(decision, bodies[0]) if decision.was_urgent and not is_rescinding else {}
     papers = await read_paper_options(desk, tap, followed.id)
-    return opening_form.opening(
+    return opening_views.opening(
         bodies, words, entered | dict(kept or {}), form_of="again", after=followed.id, followed=followed, papers=papers
     )
 
@@ -243,7 +371,7 @@ async def put_right(desk: HandlerContext, tap: Interaction) -> Answer:
         await desk.open_modal(tap, pages.not_found(words))
         return None
     bodies = await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, body=about.body.id, after=about.decision.id))
-    entered = filling.to_correct(about, bodies[0]) | ({RELATION: RESCINDS} if about.decision.rescinds else {})
+    entered = editing.to_correct(about, bodies[0]) | ({RELATION: RESCINDS} if about.decision.rescinds else {})
     followed = await _read_followed(desk, tap, about.decision.id)
     options = await desk.read(
         read_change_options, ChangeQuery(act=tap.act, decision=about.decision.id, channel=tap.channel)
@@ -252,7 +380,7 @@ async def put_right(desk: HandlerContext, tap: Interaction) -> Answer:
         "restart" if options and options.restarts else "mistake",
         await read_paper_options(desk, tap, about.decision.id),
     )
-    form = opening_form.opening(
+    form = opening_views.opening(
         bodies, words, entered, form_of=kind, after=about.decision.id, followed=followed, papers=papers
     )
     await desk.open_modal(tap, form)
@@ -269,8 +397,8 @@ async def correct_action(desk: HandlerContext, tap: Interaction) -> Answer:
         return None
     query = BodiesQuery(act=tap.act, body=about.body.id, way=Channel.URGENT, after=about.decision.id)
     bodies = await desk.read(bodies_to_open_in, query)
-    entered, papers = filling.to_correct(about, bodies[0]), await read_paper_options(desk, tap, about.decision.id)
-    form = opening_form.opening(bodies, words, entered, form_of="urgent", after=about.decision.id, papers=papers)
+    entered, papers = editing.to_correct(about, bodies[0]), await read_paper_options(desk, tap, about.decision.id)
+    form = opening_views.opening(bodies, words, entered, form_of="urgent", after=about.decision.id, papers=papers)
     await desk.open_modal(tap, form)
     return None
 
@@ -289,7 +417,7 @@ async def _correct(desk: HandlerContext, tap: Interaction, files: Files) -> Answ
         decision = await desk.read(
             brief, BriefQuery(act=tap.act, decision=earlier, reader=tap.act.person, outlook=False)
         )
-        return {"response_action": "update", "view": filling.too_late(result.finding, decision, words)}
+        return {"response_action": "update", "view": editing.too_late(result.finding, decision, words)}
     if isinstance(result, MistakeCorrected):
         done = "corrected-vote-again" if result.had_voted else "corrected-done"
         return await confirm_spending(desk, tap, result.decision, words.say(done, ref=result.ref, was=result.was))
@@ -323,7 +451,7 @@ async def _render_again(desk: HandlerContext, tap: Interaction, errors: Mapping[
     if tap.name == "open.date" and not earlier and not proposal and is_budget_preset(tap.view, tap.entered("budget")):
         del entered["budget"]  # The preset follows the closing date.
     replaced = "" if tap.entered(RELATION) == SEPARATE else earlier
-    query = BodiesQuery(act=tap.act, body=entered["body"], way=opening_form.FORMS[kind][1], after=replaced)
+    query = BodiesQuery(act=tap.act, body=entered["body"], way=opening_views.FORMS[kind][1], after=replaced)
     openings = await desk.read(list_openings if "body" in tap.all_entered else bodies_to_open_in, query)
     bodies = [opening for opening in openings if opening.may_open.met or opening.body.id == entered["body"]]
     words = await desk.words(tap)
@@ -333,7 +461,7 @@ async def _render_again(desk: HandlerContext, tap: Interaction, errors: Mapping[
     if kind in ("mistake", "restart") and followed is not None and followed.is_rescission:
         entered[RELATION] = RESCINDS
     papers = await read_paper_options(desk, tap, earlier or proposal)
-    form = opening_form.opening(
+    form = opening_views.opening(
         bodies, words, entered, errors, form_of=kind, after=earlier, proposal=proposal, followed=followed, papers=papers
     )
     return keep_questions(tap.view, form)
@@ -359,7 +487,7 @@ async def _send(desk: HandlerContext, tap: Interaction, files: Files) -> Answer:
     result = await desk.run(check_action if command.channel is Channel.URGENT else open_decision, command)
     if isinstance(result, ActionChecked):
         about = json.dumps([result.request, tap.view.get("external_id")])
-        view = chairs_actions.render_check(result, await desk.words(tap), about=about, has_back=can_push(tap))
+        view = chairs_action.render_check(result, await desk.words(tap), about=about, has_back=can_push(tap))
         return {"response_action": "push", "view": view}
     return await _ask_further(desk, tap, result) or await _respond(desk, tap, result)
 
@@ -388,7 +516,7 @@ async def _respond(desk: HandlerContext, tap: Interaction, result: object) -> An
 async def ask_withdrawal(desk: HandlerContext, tap: Interaction) -> Answer:
     finding = await desk.read(check_can_withdraw, WithdrawalQuery(act=tap.act, decision=tap.value, channel=tap.channel))
     if finding is None:
-        await open_decision_modal(desk, tap, decision_forms.withdraw)
+        await open_decision_modal(desk, tap, forms.withdraw)
     else:
         await desk.open_modal(tap, await render_refusal_page(desk, tap, finding))
     return None
@@ -415,14 +543,40 @@ async def answer_about_matter(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
+async def move_to_rescind(desk: HandlerContext, tap: Interaction) -> Answer:
+    query = BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False)
+    about, followed = await desk.read(brief, query), await desk.read(read_followed, query)
+    words = await desk.words(tap)
+    if about is None or followed is None:
+        await desk.open_modal(tap, pages.not_found(words))
+    elif followed.in_force != about.decision.id:
+        refusal = Finding(code="nothing-to-rescind", met=False, reading="state")
+        await desk.open_modal(tap, pages.refusal(refusal, about.terms, words))
+    elif followed.can_vote:
+        await open_following_form(desk, tap, RESCINDS)
+    elif about.next_meeting is None:
+        await desk.open_modal(tap, pages.page(words, "refusal", [words.say("rescind-no-meeting")]))
+    else:
+        render = partial(add_item, entered=to_rescind(about, words), rescinds=about.decision.id)
+        await open_meeting_modal(desk, replace(tap, value=about.next_meeting.id), render, "agenda-item")
+    return None
+
+
 ACTIONS = {
+    "decision.new": open_chooser,
+    "new.body": change_committee,
+    "meeting.call-extra": open_meeting_form,
+    "meeting.call-draft": call_draft,
+    "meeting.withdraw-draft": withdraw_draft,
+    "meeting.request": open_request_form,
+    "meeting.decline-request": open_decline_form,
     "decision.open": start,
     "decision.urgent": start,
     "decision.urgent-vote": start,
     "decision.again": again,
     "decision.withdraw": ask_withdrawal,
     "decision.correct": put_right,
-    "decision.disclose": make_modal_handler(decision_forms.disclose),
+    "decision.disclose": make_modal_handler(forms.disclose),
     "decision.correct-action": correct_action,
     "matter.same": answer_about_matter,
     "matter.different": answer_about_matter,
@@ -433,8 +587,11 @@ ACTIONS = {
     "open.time": redraw,
     "open.more": redraw,
     "open.relation": redraw,
+    "decision.rescind": move_to_rescind,
 }
 VIEWS = {
+    "meeting.request": send_request,
+    "meeting.decline-request": send_decline,
     "decision.open": send,
     "decision.again": send,
     "decision.urgent": send,

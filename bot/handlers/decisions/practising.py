@@ -14,7 +14,7 @@ from bot.services.bodies.practice import (
     end_practice,
     try_vote,
 )
-from bot.services.people.in_body import TermsQuery, terms_here
+from bot.services.participants.body_roles import TermsQuery, terms_here
 
 
 async def begin(desk: HandlerContext, tap: Interaction) -> Answer:

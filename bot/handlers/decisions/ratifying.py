@@ -12,7 +12,8 @@ from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import read_meeting_brief, refresh_parent_modal
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
-from bot.services.common.fields import FieldErrors
+from bot.services.briefs import meeting as meetings
+from bot.services.checks.fields import FieldErrors
 from bot.services.meetings.ratification import AskedToRatify, Ratified, Ratify, find_ratifying_meeting, ratify
 from bot.services.meetings.ratification_outcomes import Answer as OutcomeAnswer
 from bot.services.meetings.ratification_outcomes import (
@@ -25,15 +26,13 @@ from bot.services.meetings.ratification_outcomes import (
     name_field,
     record_outcomes,
 )
-from bot.services.people import meeting_facts
-from bot.services.read_models import meeting as meetings
-from bot.services.record.ratification_casting import CASTING_FIELD
+from bot.services.participants import meeting_facts
+from bot.services.results.ties import CASTING_FIELD
 from bot.services.votes.show_of_hands import CONSENSUS_FIELD
 from bot.views.components import pages
 from bot.views.components.fields import render_undeclared
-from bot.views.meetings.casting_question import read_casting_reply
-from bot.views.meetings.consensus_question import add_to_ratification_form, read_reply
-from bot.views.votes import decision_forms, outcome_form
+from bot.views.meetings.show_of_hands import add_to_ratification_form, read_casting_reply, read_reply
+from bot.views.votes import forms, ratification
 from storage.facts import SittingState
 
 
@@ -46,7 +45,7 @@ async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
     await open_decision_modal(
         desk,
         tap,
-        partial(decision_forms.ratify, ratified=tap.name == "ratification.ratified", asked=request, at=meeting),
+        partial(forms.ratify, ratified=tap.name == "ratification.ratified", asked=request, at=meeting),
     )
     return None
 
@@ -85,8 +84,8 @@ async def record(desk: HandlerContext, tap: Interaction) -> Answer:
 
 def read_proxy_votes(tap: Interaction) -> tuple[tuple[str, Choice], ...]:
     names = (str(block.get("block_id", "")) for block in tap.view.get("blocks", ()))
-    answered = (name for name in names if name.startswith(decision_forms.PROXY_FIELD) and tap.entered(name))
-    return tuple((name.removeprefix(decision_forms.PROXY_FIELD), Choice(tap.entered(name))) for name in answered)
+    answered = (name for name in names if name.startswith(forms.PROXY_FIELD) and tap.entered(name))
+    return tuple((name.removeprefix(forms.PROXY_FIELD), Choice(tap.entered(name))) for name in answered)
 
 
 async def _return_to_meeting(desk: HandlerContext, tap: Interaction, meeting: str, text: str) -> bool:
@@ -112,8 +111,8 @@ async def open_outcome_form(desk: HandlerContext, tap: Interaction) -> Answer:
 async def save_outcomes(desk: HandlerContext, tap: Interaction) -> Answer:
     """Record the form's outcomes. If one needs fields that are not shown yet (votes, proxies), add those first."""
     entered, words = tap.all_entered, await desk.words(tap)
-    deputies = outcome_form.read_deputies(entered)
-    present, beside = outcome_form.read_present(entered), outcome_form.read_beside(entered)
+    deputies = ratification.read_deputies(entered)
+    present, beside = ratification.read_present(entered), ratification.read_beside(entered)
     query = PendingQuery(act=tap.act, about=tap.value, deputies=deputies, present=present, beside=beside)
     pending = await desk.read(find_pending, query)
     view = await _render_outcome_form(desk, tap, pending, entered)
@@ -124,7 +123,7 @@ async def save_outcomes(desk: HandlerContext, tap: Interaction) -> Answer:
             record_outcomes, RecordOutcomes(act=tap.act, meeting=tap.value, present=(), outcomes=())
         )
         if isinstance(earlier, OutcomesRecorded) and earlier.outcomes:
-            return await desk.confirm(tap, outcome_form.render_confirmation(earlier, words))
+            return await desk.confirm(tap, ratification.render_confirmation(earlier, words))
     if not isinstance(pending, PendingRatifications) or not entered.keys() >= set(fields):
         return {"response_action": "update", "view": view}
     command = RecordOutcomes(
@@ -142,9 +141,9 @@ async def save_outcomes(desk: HandlerContext, tap: Interaction) -> Answer:
     if isinstance(result, FieldErrors):
         if (asking := add_to_ratification_form(tap.view, result.errors, words)) is not None:
             return {"response_action": "update", "view": asking}
-        errors = outcome_form.describe_errors(result.errors, pending, fields, words)
+        errors = ratification.describe_errors(result.errors, pending, fields, words)
         return {"response_action": "errors", "errors": errors}
-    return await desk.confirm(tap, outcome_form.render_confirmation(result, words))
+    return await desk.confirm(tap, ratification.render_confirmation(result, words))
 
 
 async def _render_outcome_form(
@@ -159,11 +158,11 @@ async def _render_outcome_form(
     if isinstance(pending, Finding):
         return await render_refusal_page(desk, tap, pending)
     meeting = await read_meeting_brief(desk, tap, pending.meeting.id) if pending.was_run else None
-    return outcome_form.render_form(pending, words, entered, render_undeclared(meeting, words) if meeting else ())
+    return ratification.render_form(pending, words, entered, render_undeclared(meeting, words) if meeting else ())
 
 
 def _read_outcome(tap: Interaction, decision: str, fields: Sequence[str]) -> ItemOutcome:
-    prefix, suffix = decision_forms.PROXY_FIELD, name_field("", decision)
+    prefix, suffix = forms.PROXY_FIELD, name_field("", decision)
     proxies = (name for name in fields if name.startswith(prefix) and name.endswith(suffix))
     return ItemOutcome(
         decision=decision,

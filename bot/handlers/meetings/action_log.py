@@ -7,22 +7,20 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from slack_sdk.errors import SlackApiError
 
-from bot.handlers.core.context import can_push, find_origin, get_meeting_below, mark_origin
+from bot.handlers.core.context import Answer, HandlerContext, can_push, find_origin, get_meeting_below, mark_origin
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
+    add_action_and_store,
+    change_action_and_store,
     open_meeting_modal,
     read_meeting_brief,
     refresh_parent_modal,
-    respond_to_meeting_form,
-)
-from bot.handlers.core.stored_minutes import (
-    add_action_and_store,
-    change_action_and_store,
     remove_action_and_store,
     reopen_action_and_store,
+    respond_to_meeting_form,
     tick_actions_and_store,
 )
 from bot.rules.facts.findings import Refusal
@@ -37,20 +35,16 @@ from bot.services.minutes.actions import (
     ReopenAction,
     TickActions,
     finish_action,
+    read_arising,
 )
-from bot.services.minutes.arising import read_arising
-from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
+from bot.services.participants.meeting_facts import ItemQuery, MeetingQuery
+from bot.text import Words
 from bot.views.components import pages
-from bot.views.minutes import action_forms, arising
-from bot.views.minutes.action_log import CALLBACK as LOG
-from bot.views.minutes.action_log import Position, render_log
+from bot.views.components.blocks import Block
+from bot.views.minutes import actions
+from bot.views.minutes.actions import LOG_CALLBACK as LOG
+from bot.views.minutes.actions import Position, render_log
 from storage.facts import EVERYONE
-
-if TYPE_CHECKING:
-    from bot.handlers.core.context import Answer, HandlerContext
-    from bot.handlers.core.interactions import Interaction
-    from bot.text import Words
-    from bot.views.components.blocks import Block
 
 _ON_TOP = "^"
 """Starts the way back if the log is still open beneath the form. Otherwise the form has replaced it."""
@@ -93,7 +87,7 @@ async def ask_to_add(desk: HandlerContext, tap: Interaction) -> Answer:
     await open_meeting_modal(
         desk,
         replace(tap, value=meeting),
-        lambda brief, words: action_forms.render_add(brief, words, item, back=back),
+        lambda brief, words: actions.render_add(brief, words, item, back=back),
         "action",
     )
     return None
@@ -123,7 +117,7 @@ async def ask_about_action(desk: HandlerContext, tap: Interaction) -> Answer:
     if action is None or brief is None:
         await _refresh_log(desk, tap, None, "action-unavailable")
         return None
-    render = action_forms.render_remove if tap.name == "action.remove" else action_forms.render_change
+    render = actions.render_remove if tap.name == "action.remove" else actions.render_change
     has_moved_on = await desk.read(is_draft_left_alone, ItemQuery(act=tap.act, about=action.id))
     await desk.open_modal(tap, render(brief, action, words, _describe_way_back(tap), has_moved_on=has_moved_on))
     return None
@@ -154,7 +148,7 @@ async def ask_about_arising(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open the form with a tick box for each earlier action."""
     earlier, back = await desk.read(read_arising, MeetingQuery(act=tap.act, meeting=tap.value)), _describe_way_back(tap)
     await open_meeting_modal(
-        desk, tap, lambda brief, words: arising.render_form(brief, earlier, words, back=back), "action"
+        desk, tap, lambda brief, words: actions.render_form(brief, earlier, words, back=back), "action"
     )
     return None
 
@@ -172,7 +166,7 @@ async def redraw_arising(desk: HandlerContext, tap: Interaction) -> Answer:
         view = pages.not_found(words)
     else:
         page, token = int(tap.value) if tap.value.isdecimal() else 0, "" if is_turning else tap.act.request[:8]
-        view = arising.render_form(brief, earlier, words, page=page, back=back, tick_all=token)
+        view = actions.render_form(brief, earlier, words, page=page, back=back, tick_all=token)
     await desk.update_modal(tap, view)
     return None
 
@@ -192,7 +186,7 @@ async def save_inline_ticks(desk: HandlerContext, tap: Interaction) -> None:
 
 
 def _read_ticks(tap: Interaction, meeting: str) -> TickActions:
-    closed, reopened = arising.read_ticks(tap.view)
+    closed, reopened = actions.read_ticks(tap.view)
     return TickActions(act=tap.act_on_page, meeting=meeting, closed=closed, reopened=reopened)
 
 

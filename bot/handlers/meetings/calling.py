@@ -1,10 +1,12 @@
-"""Slack handlers for calling, moving, cancelling and starting a meeting, and for a member's own attendance."""
+"""Handlers for calling, moving, cancelling and starting a meeting, and for members' requests for one."""
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
-from bot.handlers.core.answers import confirm_sent, keep_refused_form
+from bot.handlers.core.answers import confirm_sent, keep_refused_form, respond_to_form
+from bot.handlers.core.commands import build_ephemeral, with_words
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
@@ -16,42 +18,75 @@ from bot.handlers.core.meeting_answers import (
     respond_to_meeting_form,
     show_result_page,
 )
-from bot.handlers.core.naming import build_ephemeral
-from bot.handlers.core.typed_words import with_words
-from bot.handlers.meetings.agenda_check import ask_about_lines, find_shown_row, read_line_answers, render_check
-from bot.handlers.meetings.edit_agenda import read_added_items
+from bot.handlers.meetings.agenda import (
+    ask_about_lines,
+    find_shown_row,
+    read_added_items,
+    read_line_answers,
+    render_check,
+)
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
+from bot.services.agenda.pasting import LastAgendaQuery, find_last_agenda
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.briefs.meeting_lists import MeetingsQuery, meetings_listed
 from bot.services.meetings.attendance import Noted, NoteSelf, note_self
-from bot.services.meetings.calling import CallingQuery, CallMeeting, MeetingCalled, call_meeting, calling
-from bot.services.meetings.consent import AnswerShortNotice, answer_short_notice
-from bot.services.meetings.dates import DatesQuery, find_where_to_enter, where_to_call
-from bot.services.meetings.drafts import DraftMeeting, draft_meeting, get_drafted_answers
-from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting, moving
-from bot.services.meetings.recorded_apologies import (
+from bot.services.meetings.calling import (
+    CallingQuery,
+    CallMeeting,
+    DatesQuery,
+    DraftMeeting,
+    MeetingCalled,
+    call_meeting,
+    calling,
+    dates_of,
+    draft_meeting,
+    find_where_to_enter,
+    get_drafted_answers,
+    where_to_call,
+)
+from bot.services.meetings.notice import AnswerShortNotice, answer_short_notice
+from bot.services.meetings.officer_cover import (
     RecordApologies,
     list_possible_absentees,
     list_removable_apologies,
     record_apologies,
 )
-from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.meetings.venue import VenueChanged
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.petitions.meeting_requests import AskingQuery, MeetingAsked, where_to_ask
-from bot.services.petitions.single_requests import RequestQuery, find_request
-from bot.services.read_models.meeting import MeetingBrief
-from bot.services.read_models.meetings import MeetingsQuery, meetings_listed
+from bot.services.meetings.rescheduling import (
+    MoveMeeting,
+    MovingQuery,
+    StandDown,
+    VenueChanged,
+    move_meeting,
+    moving,
+    stand_down,
+)
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.petitions.meeting_requests import (
+    AskForMeeting,
+    AskingQuery,
+    MeetingAsked,
+    RequestQuery,
+    WantedQuery,
+    ask_for_meeting,
+    find_request,
+    wanted,
+    where_to_ask,
+)
+from bot.services.petitions.supporting import AskToStop, Join, ask_to_stop, join
 from bot.text import Words
 from bot.views.components import pages
 from bot.views.components.blocks import Message
-from bot.views.meetings import forms as meeting_forms
-from bot.views.meetings import moving as views
+from bot.views.meetings import forms, rescheduling
 from bot.views.meetings import pages as meeting_pages
 from bot.views.meetings.agenda_check import CHOOSE_PART_TWO, keep_check
-from bot.views.meetings.agenda_lines import add_last_agenda
+from bot.views.meetings.agenda_editing import add_last_agenda
 from bot.views.meetings.apologies import render_apologies_form
 from bot.views.votes import petitions
 from storage.facts import PresenceState
+
+_BUTTON_VALUE = re.compile(r"(\w+) ([\w-]+) (\d{4}-\d\d-\d\d)(?: (\d\d:\d\d))?", re.ASCII)
+"""A button's value: the committee, the meeting type, the date and an optional time. The form validates them."""
+
 
 # --- calling and cancelling ---
 
@@ -82,7 +117,7 @@ async def ask_call(desk: HandlerContext, tap: Interaction) -> Answer:
         if may_ask is not None:
             await desk.open_modal(tap, petitions.asking(may_ask, words))
             return None
-    await desk.open_modal(tap, pages.nothing_to_open(words) if brief is None else meeting_forms.calling(brief, words))
+    await desk.open_modal(tap, pages.nothing_to_open(words) if brief is None else forms.calling(brief, words))
     return None
 
 
@@ -108,7 +143,7 @@ async def redraw_call(desk: HandlerContext, tap: Interaction) -> Answer:
     )
     brief = await desk.read(calling, query)
     if brief is not None:
-        view = meeting_forms.calling(brief, await desk.words(tap), typed, request)
+        view = forms.calling(brief, await desk.words(tap), typed, request)
         await desk.update_modal(tap, view if tap.name == "call.body" else keep_check(view, tap.view))
     return None
 
@@ -307,7 +342,7 @@ async def ask_move_now(desk: HandlerContext, tap: Interaction) -> Answer:
 async def _open_move_form(desk: HandlerContext, tap: Interaction, meeting: str) -> None:
     brief = await desk.read(moving, MovingQuery(act=tap.act, meeting=meeting))
     words = await desk.words(tap)
-    await desk.open_modal(tap, pages.not_found(words) if brief is None else views.moving(brief, words))
+    await desk.open_modal(tap, pages.not_found(words) if brief is None else rescheduling.moving(brief, words))
 
 
 async def redraw_move(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -317,7 +352,7 @@ async def redraw_move(desk: HandlerContext, tap: Interaction) -> Answer:
     query = MovingQuery(act=tap.act, meeting=meeting, date=typed.get("date", ""), time=typed.get("time", ""))
     brief = await desk.read(moving, query)
     if brief is not None:
-        await desk.update_modal(tap, views.moving(brief, await desk.words(tap), typed))
+        await desk.update_modal(tap, rescheduling.moving(brief, await desk.words(tap), typed))
     return None
 
 
@@ -333,6 +368,87 @@ async def move(desk: HandlerContext, tap: Interaction) -> Answer:
     return await respond_to_meeting_form(desk, tap, result, done)
 
 
+async def show(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Suggest meeting dates privately, for this channel's committee or the user's own (`/quorate dates`)."""
+    words = await desk.words(tap)
+    brief = await desk.read(dates_of, DatesQuery(act=tap.act, channel=tap.channel))
+    if brief is None:
+        return words.say("calendar-nobody")
+    message = forms.dates(brief, words)
+    return build_ephemeral(message.text, message.blocks)
+
+
+async def open_page(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Show a committee's suggested meeting dates in a modal, from the button in the calendar."""
+    words = await desk.words(tap)
+    brief = await desk.read(dates_of, DatesQuery(act=tap.act, body=tap.value))
+    page = (
+        pages.not_found(words)
+        if brief is None
+        else pages.render_reply_page("dates", forms.dates(brief, words).blocks, words)
+    )
+    await desk.open_modal(tap, page)
+    return None
+
+
+async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open the form that calls a meeting, filled in with the chosen date."""
+    match = _BUTTON_VALUE.fullmatch(tap.value)
+    body, kind, date, time = match.groups(default="") if match else ("", "", "", "")
+    words = await desk.words(tap)
+    query = CallingQuery(act=tap.act, body=body, kind=kind, date=date, time=time)
+    brief = await desk.read(calling, query)
+    entered = {"date": date, "time": time}
+    form = pages.nothing_to_open(words) if brief is None else forms.calling(brief, words, entered)
+    await desk.open_modal(tap, form)
+    return None
+
+
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open the form that requests a meeting, for a member who cannot call one."""
+    brief = await desk.read(where_to_ask, AskingQuery(act=tap.act, body=tap.value, channel=tap.channel))
+    words = await desk.words(tap)
+    await desk.open_modal(tap, pages.nothing_to_open(words) if brief is None else petitions.asking(brief, words))
+    return None
+
+
+async def begin(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Start a members' request for a meeting, from the submitted form."""
+    result = await desk.run(ask_for_meeting, AskForMeeting(act=tap.act, body=tap.value, title=tap.entered("title")))
+    return await respond_to_form(desk, tap, result, "petition-asked-done")
+
+
+async def add(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Add the user's name to a request for a meeting, and confirm it privately."""
+    result = await desk.run(join, Join(act=tap.act, petition=tap.value))
+    if not isinstance(result, Refusal):
+        await desk.send_ephemeral(tap, (await desk.words(tap)).say("petition-joined"))
+    return None
+
+
+async def stop(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Record the user's request to stop a vote between meetings, and show the result in the modal."""
+    result = await desk.run(ask_to_stop, AskToStop(act=tap.act_on_page, decision=tap.value))
+    await show_result_page(desk, tap, result, "petition-stop-done")
+    return None
+
+
+async def call_requested_meeting(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open the form that calls a requested meeting, filled in with what the members want to discuss."""
+    words = await desk.words(tap)
+    request = await desk.read(wanted, WantedQuery(act=tap.act, petition=tap.value))
+    if request is None:
+        await desk.open_modal(tap, pages.page(words, "not-found", [words.say("petition-over")]))
+        return None
+    petition, kind = request
+    query = CallingQuery(act=tap.act, body=petition.body, kind=kind, settled=True)
+    brief = await desk.read(calling, query)
+    entered = {"matters": petition.title}
+    form = pages.nothing_to_open(words) if brief is None else forms.calling(brief, words, entered)
+    await desk.open_modal(tap, form)
+    return None
+
+
 ACTIONS = {
     "meeting.call": ask_call,
     "call.body": redraw_call,
@@ -343,7 +459,7 @@ ACTIONS = {
     "agenda.check-confidential": redraw_check,
     "agenda.check-earlier": redraw_check,
     "agenda.check-later": redraw_check,
-    "meeting.stand-down": make_meeting_handler(meeting_forms.stand_down),
+    "meeting.stand-down": make_meeting_handler(forms.stand_down),
     "meeting.agree-stand-down": agree_stand_down,
     "meeting.here": note_me,
     "meeting.apologies": on_apologies,
@@ -354,16 +470,24 @@ ACTIONS = {
     "meeting.move": ask_move,
     "move.date": redraw_move,
     "move.time": redraw_move,
+    "dates.show": open_page,
+    "dates.choose": choose,
+    "petition.ask": ask,
+    "petition.join": add,
+    "petition.call": call_requested_meeting,
+    "petition.stop": stop,
 }
 VIEWS = {
     "meeting.call": call,
     "meeting.apologies": save_apologies,
     "meeting.stand-down": stand,
     "meeting.move": move,
+    "petition.ask": begin,
 }
 VERBS = {
     "meeting": meetings,
     "meetings": meetings,
     **dict.fromkeys(("here", "coming", "leaving"), type_me),
     "reschedule": ask_move_now,
+    "dates": show,
 }

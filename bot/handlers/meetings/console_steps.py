@@ -2,41 +2,55 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from bot.handlers.core.answers import read_matter_answers
-from bot.handlers.core.console_answers import read_entered, render_current
-from bot.handlers.core.context import mark_origin
-from bot.handlers.core.meeting_answers import explain_partial_save
-from bot.handlers.core.motion_services import choose_service
-from bot.handlers.core.overspending import read_warning
-from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
-from bot.handlers.core.typed_people import describe_typed_address, read_typed_person, run_for_person
+from bot.handlers.core.answers import read_matter_answers, read_warning
+from bot.handlers.core.context import Answer, HandlerContext, mark_origin
+from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.meeting_answers import (
+    approve_and_store,
+    choose_service,
+    explain_partial_save,
+    read_entered,
+    render_current,
+    send_and_store,
+)
+from bot.handlers.core.people import describe_typed_address, read_typed_person, run_for_person
 from bot.rules.facts.findings import Refusal, Result
 from bot.rules.facts.record import Channel, Choice, Ruling
-from bot.services.bodies.new_people import check_new_person
-from bot.services.common.fields import FieldErrors, clean_text, pick_details
-from bot.services.common.refusals import refuse_stale
-from bot.services.conflicts.on_decisions import ConflictRuled, RuleOnConflict, rule_on_conflict
-from bot.services.conflicts.on_items import ItemConflictRuled, RuleOnItem, rule_on_item
-from bot.services.conflicts.withdrawing import AnswerWithdrawal, InterestWithdrawal, answer_withdrawal
+from bot.services.bodies.profiles import check_new_person
+from bot.services.briefs.meeting import meeting_brief
+from bot.services.checks.fields import FieldErrors, clean_text, pick_details
+from bot.services.conflicts.declaring_and_ruling import (
+    AnswerWithdrawal,
+    ConflictRuled,
+    InterestWithdrawal,
+    ItemConflictRuled,
+    RuleOnConflict,
+    RuleOnItem,
+    answer_withdrawal,
+    rule_on_conflict,
+    rule_on_item,
+)
 from bot.services.console import commands
 from bot.services.console.commands import (
     FinishItem,
+    MotionNoted,
     ProgressSet,
+    PutOrNote,
     SetProgress,
     TakeStep,
     finish_item,
+    put_or_note,
     set_progress,
     take_step,
 )
-from bot.services.console.overtaken import MotionNoted, PutOrNote, put_or_note
-from bot.services.console.reading import read_console
+from bot.services.console.screen import Console, read_console
 from bot.services.console.starting import CHAIR_FIELD, StartMeeting, Ticks, start_meeting
 from bot.services.console.steps import Stage
-from bot.services.decisions.amounts import SOME
 from bot.services.decisions.casting_vote import (
     Confirmed,
     DeclineCastingVote,
@@ -44,42 +58,42 @@ from bot.services.decisions.casting_vote import (
     decline_casting_vote,
     give_casting_vote,
 )
-from bot.services.decisions.decision_types import fit_type_to_cost, infer_type
-from bot.services.meetings.attendance import NoteActing, note_acting
-from bot.services.meetings.beginning import Preside, preside
-from bot.services.meetings.covered_parts import COVERS
-from bot.services.meetings.deputy_cover import NO_ONE
-from bot.services.meetings.earlier_lists import ChooseList, choose_list
-from bot.services.meetings.ending_votes import CloseVote, close_vote
-from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
-from bot.services.meetings.guests_invited import NAME_LIMIT, InviteGuest, invite_guest
-from bot.services.meetings.lack_of_authority import LACKS_AUTHORITY
-from bot.services.meetings.ratification import Ratified, Ratify, ratify
-from bot.services.meetings.ratification_hands import add_hands, list_hands
-from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
-from bot.services.meetings.running import CloseMeeting, MeetingClosed, close_meeting
-from bot.services.meetings.tabling import DecisionPut, PutDecision
+from bot.services.decisions.costs import SOME, fit_type_to_cost, infer_type
+from bot.services.meetings.attendance import NAME_LIMIT, NO_ONE, InviteGuest, NoteActing, invite_guest, note_acting
+from bot.services.meetings.chairing import Preside, preside
+from bot.services.meetings.closing_votes import CloseVote, RecordCastingVote, close_vote, record_casting_vote
+from bot.services.meetings.motions import COVERS, DecisionPut, PutDecision
+from bot.services.meetings.ratification import Ratified, Ratify, add_hands, list_hands, ratify
+from bot.services.meetings.running import (
+    LACKS_AUTHORITY,
+    CloseMeeting,
+    MeetingClosed,
+    NobodyDeclares,
+    close_meeting,
+    nobody_declares,
+)
+from bot.services.meetings.write_up_attendance import ChooseList, choose_list
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, MinutesSent, SendMinutes
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meeting import meeting_brief
-from bot.services.record.ratification_casting import CASTING_FIELD
-from bot.services.record.ratification_votes import needs_secret_vote
-from bot.services.votes.counts import MISSING_FIELD, RecordCount
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.results.ratification_votes import needs_secret_vote
+from bot.services.results.ties import CASTING_FIELD
+from bot.services.shared_writes.refusals import refuse_stale
 from bot.services.votes.show_of_hands import (
     CONSENSUS_FIELD,
+    MISSING_FIELD,
+    RecordCount,
     RecordHands,
     check_answers,
     resolve_answers,
 )
-from bot.text import body_words, own, plainly
+from bot.text import Words, body_words, own, plainly
 from bot.views.components import form
-from bot.views.components.boxes import read_boxes
-from bot.views.console import earlier_lists, motions
-from bot.views.console.business import APOLOGIES, PRESENT, WELCOME, list_apologies, list_ticked, read_start_ticks
-from bot.views.console.interest_form import render_declarer
-from bot.views.console.overtaken import write_overtaken_note
-from bot.views.console.parts import Entered, get_item, get_motion
-from bot.views.console.position import Mode, Position
+from bot.views.components.blocks import Block
+from bot.views.components.form import read_boxes
+from bot.views.console import motions, steps
+from bot.views.console.forms import render_declarer
+from bot.views.console.motions import write_overtaken_note
+from bot.views.console.parts import Entered, Mode, Position, get_item, get_motion
 from bot.views.console.screen import (
     NOTES,
     NOTICE,
@@ -89,30 +103,24 @@ from bot.views.console.screen import (
     read_step,
     render_console,
 )
-from bot.views.decisions.money import MONEY
-from bot.views.meetings.casting_question import read_casting_reply
-from bot.views.meetings.consensus_question import read_reply, render_questions
-from bot.views.meetings.count_form import ask_about_missing, has_count_fields
-from bot.views.meetings.cover_question import COVER
+from bot.views.console.steps import APOLOGIES, PRESENT, WELCOME, list_apologies, list_ticked, read_start_ticks
+from bot.views.decisions.spending_flags import MONEY
+from bot.views.meetings.attendance import COVER
+from bot.views.meetings.closing import PARTS, read_times
 from bot.views.meetings.forms import read_replaces
-from bot.views.meetings.times import read_times
-from bot.views.meetings.untouched_parts import PARTS
-from bot.views.minutes import drafted
-from bot.views.votes.decision_forms import field_errors
-from bot.views.votes.refused import knowing
-from storage.facts import Conflict, InError, ItemState
-
-if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
-
-    from bot.handlers.core.context import Answer, HandlerContext
-    from bot.handlers.core.interactions import Interaction
-    from bot.services.console.reading import Console
-    from bot.text import Words
-    from bot.views.components.blocks import Block
-    from storage.facts import Act
-    from storage.store import Command
-    from storage.transaction import Transaction
+from bot.views.meetings.show_of_hands import (
+    ask_about_missing,
+    has_count_fields,
+    read_casting_reply,
+    read_reply,
+    render_questions,
+)
+from bot.views.minutes import minutes
+from bot.views.votes.answers import knowing
+from bot.views.votes.forms import field_errors
+from storage.facts import Act, Conflict, InError, ItemState
+from storage.store import Command
+from storage.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True)
@@ -178,7 +186,7 @@ async def submit_step(desk: HandlerContext, tap: Interaction, *, has_saved_notes
         return _show_field_errors(tap, console, result, words, has_saved_notes=has_saved_notes)
     if plan.service is start_meeting:
         return _update(await _finish_start(desk, tap, result))
-    if isinstance(result, ProgressSet) and tap.entered("next") in (motions.AGREED, motions.HANDS):
+    if isinstance(result, ProgressSet) and tap.entered("next") in (motions.AGREED_CHOICE, motions.HANDS):
         return await _put_at_once(desk, tap, result.item)
     return _update(await _render_next(desk, tap, result))
 
@@ -253,7 +261,7 @@ def _update(view: Block) -> Answer:
 async def _render_next(desk: HandlerContext, tap: Interaction, result: object) -> Block:
     words = await desk.words(tap)
     if isinstance(result, MeetingClosed) and (closed := await desk.read(meeting_brief, _build_query(tap))) is not None:
-        return drafted.minutes(closed, words, words.say("meeting-closed-done"))
+        return minutes.minutes(closed, words, words.say("meeting-closed-done"))
     if isinstance(result, Ratified | MinutesApproved) and result.is_unconfirmed:
         key = "deputy-held" if result.awaits_deputy else "write-up-unconfirmed-done"
         return await render_current(desk, tap, done=words.say("nomination-held" if result.awaits_nomination else key))
@@ -394,7 +402,7 @@ def _plan_chair(console: Console, tap: Interaction, _words: Words) -> Plan:
 
 
 def _plan_list(console: Console, tap: Interaction, _words: Words) -> Plan:
-    return Call(choose_list, ChooseList(act=tap.act, item=console.step.item, key=tap.entered(earlier_lists.FIELD)))
+    return Call(choose_list, ChooseList(act=tap.act, item=console.step.item, key=tap.entered(steps.FIELD)))
 
 
 def _plan_declarations(_console: Console, tap: Interaction, _words: Words) -> Plan:
@@ -509,7 +517,7 @@ def _plan_put(
     if is_found_to_spend and decision_class == motions.suggest_class(terms, has_cost=False):
         # The type was filled in before the motion had a cost.
         decision_class = motions.suggest_class(terms, has_cost=True) or decision_class
-    if how not in (motions.AGREED, motions.HANDS, motions.SLACK) or decision_class not in terms.classes:
+    if how not in (motions.AGREED_CHOICE, motions.HANDS, motions.SLACK) or decision_class not in terms.classes:
         return None
     replaces, rescinds = read_replaces(values.get("replaces", ""))
     command = PutDecision(

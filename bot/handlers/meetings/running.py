@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.handlers.core.answers import ask_about_matters, read_matter_answers
-from bot.handlers.core.check_step import check_first
-from bot.handlers.core.closing_form import submit_closing
+from bot.handlers.core.answers import ask_about_matters, check_first, read_matter_answers
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
+    approve_and_store,
     ask_which_meeting,
     make_meeting_handler,
     read_meeting_brief,
@@ -17,28 +16,26 @@ from bot.handlers.core.meeting_answers import (
     refresh_run_modal,
     refuse_if_forbidden,
     respond_to_meeting_form,
+    send_and_store,
+    submit_closing,
 )
-from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
-from bot.services.agenda.agenda import AddItem, AgreeAgenda, LeaveOut, add_item, agree_agenda, leave_out
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.common.fields import clean_text
-from bot.services.console.reading import read_early_closing
-from bot.services.meetings.closing_checks import still_to_ask
-from bot.services.meetings.ending_votes import CloseVote, close_vote
-from bot.services.meetings.lack_of_authority import LACKS_AUTHORITY
-from bot.services.meetings.running import SettleItem, settle_item
+from bot.services.agenda.adding_items import AddItem, AgreeAgenda, LeaveOut, add_item, agree_agenda, leave_out
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.briefs.meeting import meeting_of_decision, meeting_of_item
+from bot.services.briefs.meeting_lists import MeetingsQuery, minutes_meant
+from bot.services.checks.fields import clean_text
+from bot.services.console.screen import read_early_closing
+from bot.services.meetings.closing_votes import CloseVote, close_vote, still_to_ask
+from bot.services.meetings.running import LACKS_AUTHORITY, SettleItem, settle_item
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
-from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
-from bot.services.read_models.meeting import meeting_of_decision, meeting_of_item
-from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
-from bot.services.record.matter_links import RESCINDS
+from bot.services.participants.meeting_facts import ItemQuery, MeetingQuery
+from bot.services.results.earlier_matters import RESCINDS
 from bot.views.components import pages
 from bot.views.components.blocks import Block
-from bot.views.components.check_step import Check
-from bot.views.decisions.money import MONEY
-from bot.views.meetings import before_vote, closing, confidences
-from bot.views.meetings import forms as meeting_forms
-from bot.views.minutes import drafted
+from bot.views.components.form import Check
+from bot.views.decisions.spending_flags import MONEY
+from bot.views.meetings import closing, confidentiality, forms
+from bot.views.minutes import minutes
 from storage.facts import ItemState
 
 
@@ -66,14 +63,14 @@ async def mark(desk: HandlerContext, tap: Interaction) -> Answer:
     """Mark an agenda item as confidential, or as no longer confidential."""
     command = KeepConfidential(act=tap.act, item=tap.entered("item"), reason=tap.entered("reason"), is_marking=True)
     result = await desk.run(keep_confidential, command)
-    key, facts = confidences.describe_marking(result, await desk.words(tap))
+    key, facts = confidentiality.describe_marking(result, await desk.words(tap))
     return await respond_to_meeting_form(desk, tap, result, key, **facts)
 
 
 async def _describe_opening_up(desk: HandlerContext, tap: Interaction) -> Check | None:
     """An empty reason ends an item's confidentiality, which is easily done by accident."""
     brief = None if clean_text(tap.entered("reason")) else await read_meeting_brief(desk, tap)
-    return confidences.describe_check(brief, tap.entered("item"), await desk.words(tap)) if brief else None
+    return confidentiality.describe_check(brief, tap.entered("item"), await desk.words(tap)) if brief else None
 
 
 async def agree(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -107,9 +104,7 @@ async def ask_settle(desk: HandlerContext, tap: Interaction) -> Answer:
     if located is None:
         await desk.open_modal(tap, pages.not_found(words))
     elif not await refuse_if_forbidden(desk, tap, located[0], "item"):
-        await desk.open_modal(
-            tap, meeting_forms.settle(*located, words, "deferred" if tap.name == "console.defer" else "done")
-        )
+        await desk.open_modal(tap, forms.settle(*located, words, "deferred" if tap.name == "console.defer" else "done"))
     return None
 
 
@@ -135,7 +130,7 @@ async def end_vote(desk: HandlerContext, tap: Interaction) -> Answer:
     if unheard is not None:
         meeting, words = await read_meeting_brief(desk, tap, meeting_id or ""), await desk.words(tap)
         await desk.open_modal(
-            tap, before_vote.unheard(unheard, tap.value, words if meeting is None else words.naming(meeting.held))
+            tap, forms.unheard(unheard, tap.value, words if meeting is None else words.naming(meeting.held))
         )
         return None
     result = await desk.run(close_vote, CloseVote(act=tap.act_on_page, decision=tap.value))
@@ -179,7 +174,7 @@ async def read_minutes(desk: HandlerContext, tap: Interaction) -> Answer:
     briefs = await desk.read(minutes_meant, MeetingsQuery(act=tap.act, channel=tap.channel))
     if len(briefs) != 1:
         return await ask_which_meeting(desk, tap, briefs, "minutes.show", "minutes-nothing")
-    await desk.open_modal(tap, drafted.minutes(briefs[0], await desk.words(tap)))
+    await desk.open_modal(tap, minutes.minutes(briefs[0], await desk.words(tap)))
     return None
 
 
@@ -201,15 +196,15 @@ async def approve(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 ACTIONS = {
-    "agenda.add": make_meeting_handler(meeting_forms.add_item, "agenda-item"),
+    "agenda.add": make_meeting_handler(forms.add_item, "agenda-item"),
     "agenda.agree": agree,
-    "agenda.confidential": make_meeting_handler(confidences.marking),
+    "agenda.confidential": make_meeting_handler(confidentiality.marking),
     "agenda.leave-out": leave,
     "meeting.settle": ask_settle,
     "console.defer": ask_settle,
     "meeting.close-vote": end_vote,
     "meeting.close": ask_to_close,
-    "minutes.show": make_meeting_handler(drafted.minutes),
+    "minutes.show": make_meeting_handler(minutes.minutes),
     "minutes.send": send,
     "minutes.approve": approve,
 }

@@ -3,20 +3,20 @@
 from __future__ import annotations
 
 from bot.handlers.bodies.members import not_recorded
+from bot.handlers.core.commands import build_ephemeral
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import build_ephemeral
-from bot.handlers.core.slack_people import read_person
+from bot.handlers.core.people import read_person
 from bot.handlers.core.web_codes import hash_long_code, new_long_code
-from bot.page_links import can_serve_pages, get_home_path
 from bot.rules.facts.findings import Refusal
-from bot.services.common.fields import FieldErrors
-from bot.services.web import address_changes, browsers, deputy_addresses, slack_accounts
-from bot.services.web.parts import OwnQuery
+from bot.services.checks.fields import FieldErrors
+from bot.services.web import address_changes, deputy_addresses, sign_in
+from bot.services.web.pages import OwnQuery
 from bot.text import person
 from bot.views.components import pages
 from bot.views.components.blocks import Block, note
-from bot.views.people import access as views
+from bot.views.components.page_links import can_serve_pages, get_home_path
+from bot.views.people import sign_in as views
 
 
 async def show_own(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -25,32 +25,32 @@ async def show_own(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 async def _render_own(desk: HandlerContext, tap: Interaction) -> Block:
-    access = await desk.read(browsers.read_own_access, OwnQuery(act=tap.act))
+    access = await desk.read(sign_in.read_own_access, OwnQuery(act=tap.act))
     return views.render_own(access, tap.act.browser, await desk.words(tap))
 
 
 async def end_own(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.run(browsers.end_own_browser, browsers.EndOwnBrowser(act=tap.act, browser=tap.value))
+    await desk.run(sign_in.end_own_browser, sign_in.EndOwnBrowser(act=tap.act, browser=tap.value))
     await desk.update_modal(tap, await _render_own(desk, tap))
     return None
 
 
 async def disown(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.run(browsers.disown_browser, browsers.EndOwnBrowser(act=tap.act, browser=tap.value))
+    await desk.run(sign_in.disown_browser, sign_in.EndOwnBrowser(act=tap.act, browser=tap.value))
     words = await desk.words(tap)
     await desk.open_modal(tap, pages.receipt(words.say("browser-disowned-done"), words))
     return None
 
 
-def _read_subject(tap: Interaction) -> browsers.AboutPerson:
+def _read_subject(tap: Interaction) -> sign_in.AboutPerson:
     body, _, subject = tap.value.partition(":")
-    return browsers.AboutPerson(act=tap.act, body=body, person=subject)
+    return sign_in.AboutPerson(act=tap.act, body=body, person=subject)
 
 
 async def show_people(desk: HandlerContext, tap: Interaction) -> Answer:
     """Open the officers' list of people who use the web page or, if the button names one, the form for an address."""
     query, words = _read_subject(tap), await desk.words(tap)
-    entries = await desk.read(browsers.list_access, query)
+    entries = await desk.read(sign_in.list_access, query)
     if isinstance(entries, Refusal):
         view = pages.refusal(entries.finding, None, words)
     elif query.person and entries:
@@ -63,7 +63,7 @@ async def show_people(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def end_all(desk: HandlerContext, tap: Interaction) -> Answer:
     command, words = _read_subject(tap), await desk.words(tap)
-    refusal = await desk.run(browsers.end_browsers_of, command)
+    refusal = await desk.run(sign_in.end_browsers_of, command)
     done = pages.receipt(words.say("access-signed-out", who=person(command.person)), words)
     await desk.update_modal(tap, pages.refusal(refusal.finding, None, words) if refusal else done)
     return None
@@ -134,8 +134,8 @@ async def give_web_code(desk: HandlerContext, tap: Interaction) -> Answer:
     words, code = await desk.words(tap), new_long_code()
     if not can_serve_pages(desk.site):
         return words.say("web-no-page")
-    command = slack_accounts.IssueCode(act=tap.act, digest=hash_long_code(code))
-    if (refusal := await desk.run(slack_accounts.issue_web_code, command)) is not None:
+    command = sign_in.IssueCode(act=tap.act, digest=hash_long_code(code))
+    if (refusal := await desk.run(sign_in.issue_web_code, command)) is not None:
         return words.refused(refusal)
     message = views.render_web_code(desk.site + get_home_path(tap.act.team), code, words)
     return build_ephemeral(message.text, message.blocks)
@@ -143,8 +143,8 @@ async def give_web_code(desk: HandlerContext, tap: Interaction) -> Answer:
 
 async def give_link_code(desk: HandlerContext, tap: Interaction) -> Answer:
     words, code = await desk.words(tap), new_long_code()
-    command = slack_accounts.IssueCode(act=tap.act, digest=hash_long_code(code))
-    refusal = await desk.run(slack_accounts.issue_link_code, command)
+    command = sign_in.IssueCode(act=tap.act, digest=hash_long_code(code))
+    refusal = await desk.run(sign_in.issue_link_code, command)
     view = pages.refusal(refusal.finding, None, words) if refusal else views.render_link_code(code, words)
     await desk.open_modal(tap, view)
     return None
@@ -157,8 +157,8 @@ async def link(desk: HandlerContext, tap: Interaction) -> Answer:
         return words.say("link-how")
     response = await desk.call_with_deadline(desk.client.users_info(user=tap.act.person))
     account = read_person(tap.act.team, response["user"])
-    command = slack_accounts.LinkAccount(act=tap.act, digest=hash_long_code(tap.text), account=account)
-    if (refusal := await desk.run(slack_accounts.link_account, command)) is not None:
+    command = sign_in.LinkAccount(act=tap.act, digest=hash_long_code(tap.text), account=account)
+    if (refusal := await desk.run(sign_in.link_account, command)) is not None:
         return words.reason(refusal.finding, None)
     await desk.store.linked_accounts.load(tap.act.team, fresh=True)
     return words.say("link-done")

@@ -1,59 +1,305 @@
-"""The "I'm away" and "Name your deputy" forms, every button and command that opens them, and "I'm back"."""
+"""Handlers for being away: absences, deputies and proxies, whether the member, an officer or the members act."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
 from bot.handlers.core.answers import FIELD_BY_REFUSAL, respond_to_form
+from bot.handlers.core.commands import build_ephemeral, make_decision_command
 from bot.handlers.core.context import Answer, Handler, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import make_decision_command
-from bot.handlers.core.typed_people import describe_typed_address, run_for_person
-from bot.handlers.personal.acting import refresh_list
-from bot.handlers.personal.officer_cover import explain_adding_deputy, open_for_typed_member
-from bot.handlers.personal.proxy_votes import open_for_officer
-from bot.rules.facts.findings import Refusal
+from bot.handlers.core.meeting_answers import (
+    answer_sending_and_store,
+    disown_and_store,
+    lodge_and_store,
+    respond_to_meeting_form,
+)
+from bot.handlers.core.people import describe_typed_address, run_for_person
+from bot.handlers.votes.voting import show_outcome
+from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Choice
-from bot.rules.parsing.references import body_typed
-from bot.services.alternates.cover_answers import StartHeldCover, start_held_cover
-from bot.services.alternates.mandate_answers import EndMandate, MandateEnded, end_mandate
-from bot.services.alternates.mandate_spans import MEETING, PERIOD
+from bot.rules.parsing.commands import body_typed
+from bot.services.alternates.at_meetings import AnswerReturn, AskToReturn, ReturnAsked, answer_return, ask_to_return
+from bot.services.alternates.chairs_deputy import (
+    AnswerProposedDeputy,
+    ProposeDeputy,
+    answer_proposed_deputy,
+    propose_deputy,
+    read_proposing_form,
+)
+from bot.services.alternates.cover import StartHeldCover, start_held_cover
+from bot.services.alternates.cover_list import ActingQuery, read_cover_list
+from bot.services.alternates.lodged_votes import WithdrawProxyVotes, withdraw_proxy_votes
+from bot.services.alternates.mandate_answers import (
+    AnswerMandate,
+    AnswerStanding,
+    EndMandate,
+    MandateEnded,
+    answer_mandate,
+    answer_standing,
+    end_mandate,
+)
+from bot.services.alternates.mandate_periods import MEETING, PERIOD
 from bot.services.alternates.nominations import CancelNomination, cancel_nomination
-from bot.services.alternates.returns import ReturnAsked
-from bot.services.common.fields import FieldErrors
+from bot.services.briefs.absences import (
+    AwayQuery,
+    CommitteeQuery,
+    ProxyVotesQuery,
+    TypedCover,
+    TypedCoverQuery,
+    find_meeting_to_lodge_for,
+    read_away_options,
+    read_proxy_votes_form,
+    read_typed_cover,
+)
+from bot.services.checks.fields import FieldErrors
 from bot.services.meetings.absences import (
     DEPUTY,
     NO_ONE,
     PROXY,
     VIEWS_ONLY,
     VOTE,
-    AbsenceRecorded,
-    LaterStepRefusedError,
-    ReportAbsence,
-    report_absence,
-)
-from bot.services.meetings.coming_back import (
     AbsenceCancelled,
+    AbsenceRecorded,
     ComeBack,
     EndUncoveredAbsence,
+    LaterStepRefusedError,
+    NameDeputy,
+    ReportAbsence,
     come_back,
     end_uncovered_absence,
+    name_deputy,
+    report_absence,
 )
-from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
-from bot.services.meetings.recorded_apologies import list_possible_absentees, list_removable_apologies
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.away import AwayQuery, read_away_options
-from bot.services.read_models.typed_cover import TypedCover, TypedCoverQuery, read_typed_cover
-from bot.services.votes.proxies import RevokeProxy, revoke_proxy
+from bot.services.meetings.alternate_confirmations import AnswerSending
+from bot.services.meetings.officer_cover import (
+    EndCoverAsOfficer,
+    RecordAbsence,
+    end_cover_as_officer,
+    list_possible_absentees,
+    list_removable_apologies,
+    record_absence,
+)
+from bot.services.meetings.proxy_votes import DisownProxyVotes, ProxyVotesLodged, RecordProxyVotes
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.votes.proxies import CastForProxy, ProxyVoteCast, RevokeProxy, cast_for_proxy, revoke_proxy
+from bot.text import body_words
 from bot.views.components import pages
 from bot.views.components.blocks import Block, Message, note
-from bot.views.components.fields import AUTHORITY, FREE
-from bot.views.components.person_field import EMAIL
+from bot.views.components.fields import AUTHORITY, EMAIL, FREE
 from bot.views.meetings.apologies import render_apologies_form
-from bot.views.meetings.proxy_votes import check_later_votes, read_votes
-from bot.views.people.away import TAKES_OVER, UNTIL_BACK, render_confirmation, render_form, render_naming_form
+from bot.views.meetings.proxy_votes import check_later_votes, read_votes, render_recording_form
+from bot.views.people import cover_list
+from bot.views.people.absences import (
+    END_COVER,
+    RECORD,
+    TAKES_OVER,
+    UNTIL_BACK,
+    render_absence_confirmation,
+    render_absence_form,
+    render_confirmation,
+    render_ending_form,
+    render_form,
+    render_naming_form,
+)
+from bot.views.people.chairs_deputy import render_form as render_deputy_proposal
+from storage.facts import ReceivedBy
+
+_CHOICES = {f"proxyvote.{choice.value}": choice for choice in Choice}
 
 _FIELD_BY_REFUSAL = FIELD_BY_REFUSAL | dict.fromkeys(("stand-in-is-a-member", "stand-in-is-away"), "chair")
+
+
+async def show(desk: HandlerContext, tap: Interaction) -> Answer:
+    """List the deputies and proxies in this channel's committee, or in the user's own (`/quorate acting [key]`)."""
+    words = await desk.words(tap)
+    query = ActingQuery(act=tap.act, channel=tap.channel, key=body_typed(tap.text))
+    brief = await desk.read(read_cover_list, query)
+    if brief is None:
+        return words.say("acting-nobody")
+    message = cover_list.acting(brief, words)
+    return build_ephemeral(message.text, message.blocks)
+
+
+async def show_committee(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Show the list for the committee in `tap.value`, in place of any that is open."""
+    brief, words = await desk.read(read_cover_list, ActingQuery(act=tap.act, body=tap.value)), await desk.words(tap)
+    blocks = cover_list.acting(brief, words).blocks if brief else pages.sentence(words.say("acting-nobody"))
+    show_page = desk.update_modal if tap.view.get("type") == "modal" else desk.open_modal
+    await show_page(tap, pages.render_reply_page("acting", blocks, words))
+    return None
+
+
+async def refresh_list(desk: HandlerContext, tap: Interaction) -> None:
+    """If a button was pressed in the list's modal, show what it has changed."""
+    for block in tap.view.get("blocks", ()):
+        if (block_id := block.get("block_id", "")).startswith(cover_list.BUTTONS):
+            await show_committee(desk, replace(tap, value=block_id.removeprefix(cover_list.BUTTONS)))
+
+
+async def on_standing_answer(desk: HandlerContext, tap: Interaction) -> Answer:
+    command = AnswerStanding(act=tap.act, mandate=tap.value, only_when_away=tap.name == "standing.change")
+    await desk.run(answer_standing, command)
+    return None
+
+
+async def answer_cover_request(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Accept or decline a request to be a deputy or hold a proxy."""
+    command = AnswerMandate(act=tap.act, mandate=tap.value, accept=tap.name == "mandate.accept")
+    await desk.run(answer_mandate, command)
+    return None
+
+
+async def end(desk: HandlerContext, tap: Interaction) -> Answer:
+    """End a deputy's or proxy holder's mandate."""
+    await desk.run(end_mandate, EndMandate(act=tap.act, mandate=tap.value))
+    await refresh_list(desk, tap)
+    return None
+
+
+async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Cast a vote as the holder of a proxy with no instruction. The outbox confirms it."""
+    result = await desk.run(cast_for_proxy, CastForProxy(act=tap.act, proxy=tap.value, choice=_CHOICES[tap.name]))
+    if tap.is_ephemeral:  # The outbox cannot update a temporary receipt, on which earlier versions put these buttons.
+        show_outcome(desk, replace(tap, value=result.decision) if isinstance(result, ProxyVoteCast) else tap, result)
+    return None
+
+
+async def ask_return(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Record a member's request to return to a meeting in place of their deputy."""
+    await desk.run(ask_to_return, AskToReturn(act=tap.act, mandate=tap.value))
+    return None
+
+
+async def answer_leave(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Allow or refuse a member's return to a meeting in place of their deputy."""
+    command = AnswerReturn(act=tap.act, mandate=tap.value, agree=tap.name == "return.agree")
+    await desk.run(answer_return, command)
+    return None
+
+
+async def answer_sent(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Record whether a member really sent the person noted as their deputy, and whether that person may vote."""
+    sent, attends = tap.name != "alternate.not-sent", tap.name == "alternate.attends"
+    await desk.run(answer_sending_and_store, AnswerSending(act=tap.act, sending=tap.value, sent=sent, attends=attends))
+    return None
+
+
+async def open_officer_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    brief, words = await desk.read(read_cover_list, ActingQuery(act=tap.act, body=tap.value)), await desk.words(tap)
+    if brief is not None and tap.name == RECORD and brief.can_record:
+        view = render_absence_form(brief, words)
+    elif brief is not None and tap.name == END_COVER and brief.endable:
+        view = render_ending_form(brief, words)
+    else:
+        view = pages.page(
+            words, "refusal", [words.say("ending-nothing" if tap.name == END_COVER else "absence-not-yours")]
+        )
+    await desk.open_modal(tap, view)
+    return None
+
+
+async def open_for_typed_member(desk: HandlerContext, tap: Interaction, typed: TypedCover) -> bool:
+    """Open Record absence if an officer with no vote to give away has named a member. Return whether it opened."""
+    brief = await desk.read(read_cover_list, ActingQuery(act=tap.act, channel=tap.channel, key=typed.key))
+    if brief is None or brief.seats or not brief.can_record:
+        return False
+    await desk.open_modal(tap, render_absence_form(brief, await desk.words(tap), typed))
+    return True
+
+
+async def explain_adding_deputy(desk: HandlerContext, tap: Interaction, typed: TypedCover) -> bool:
+    """Tell an officer who is not a member how to record a member's deputy. Return whether they were told."""
+    query = ActingQuery(act=tap.act, body=tap.value, channel=tap.channel, key=typed.key)
+    brief = await desk.read(read_cover_list, query)
+    if brief is None or brief.seats or not brief.can_record or brief.terms.alternates is None:
+        return False
+    words = await desk.words(tap)
+    advice = pages.sentence(words.say("naming-by-officer", **body_words(brief.terms)))
+    await desk.open_modal(tap, pages.render_reply_page("acting", advice, words))
+    return True
+
+
+async def submit_absence(desk: HandlerContext, tap: Interaction) -> Answer:
+    fields = {name: tap.entered(name) for name in ("member", "reason", "first", "last")}
+    result = await desk.run(record_absence, RecordAbsence(act=tap.act, body=tap.value, **fields))
+    if isinstance(result, AbsenceRecorded):
+        return await desk.confirm(tap, render_absence_confirmation(result, await desk.words(tap)))
+    return await respond_to_form(desk, tap, result, "")
+
+
+async def submit_ending(desk: HandlerContext, tap: Interaction) -> Answer:
+    command = EndCoverAsOfficer(act=tap.act, cover=tap.entered("cover"), reason=tap.entered("reason"))
+    return await respond_to_form(desk, tap, await desk.run(end_cover_as_officer, command), "ending-done")
+
+
+async def _render_proxy_votes(desk: HandlerContext, tap: Interaction, meeting: str, member: str = "") -> Block:
+    options = await desk.read(read_proxy_votes_form, ProxyVotesQuery(act=tap.act, meeting=meeting, member=member))
+    words = await desk.words(tap)
+    return pages.not_found(words) if options is None else render_recording_form(options, words)
+
+
+async def open_proxy_votes(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.open_modal(tap, await _render_proxy_votes(desk, tap, tap.value))
+    return None
+
+
+async def open_for_officer(desk: HandlerContext, tap: Interaction, typed: TypedCover) -> bool:
+    """Open the form for an officer who has no vote to give away. Return whether it opened."""
+    meeting = await desk.read(
+        find_meeting_to_lodge_for, CommitteeQuery(act=tap.act, channel=tap.channel, key=typed.key)
+    )
+    if meeting:
+        await desk.open_modal(tap, await _render_proxy_votes(desk, tap, meeting, typed.person))
+    return bool(meeting)
+
+
+async def change_member(desk: HandlerContext, tap: Interaction) -> Answer:
+    meeting = tap.view["private_metadata"].partition(" ")[0]
+    await desk.update_modal(tap, await _render_proxy_votes(desk, tap, meeting, tap.entered("member")))
+    return None
+
+
+async def submit_proxy_votes(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Lodge the votes. If the form was not showing what that member has already, show it instead."""
+    (meeting, _, shown), member = tap.value.partition(" "), tap.entered("member")
+    if errors := check_later_votes(tap.all_entered, await desk.words(tap)):
+        return {"response_action": "errors", "errors": errors}
+    command = RecordProxyVotes(
+        act=tap.act,
+        meeting=meeting,
+        member=member,
+        holder=tap.entered("holder"),
+        received=ReceivedBy(tap.entered("received")),
+        received_on=tap.entered("received_on"),
+        answers=read_votes(tap.all_entered, tap.view.get("blocks", ())),
+        shown=shown,
+        is_rest_free=bool(tap.entered("rest")),
+        reason=(await desk.words(tap)).say("proxy-votes-reason"),
+    )
+    result = await desk.run(lodge_and_store, command)
+    if isinstance(result, Refusal) and result.finding.code == "step-changed":
+        return {"response_action": "update", "view": await _render_proxy_votes(desk, tap, meeting, member)}
+    done = _name_outcome(result) if isinstance(result, ProxyVotesLodged) else ""
+    return await respond_to_meeting_form(desk, tap, result, done, meeting)
+
+
+def _name_outcome(lodged: ProxyVotesLodged) -> str:
+    if lodged.is_recounted:
+        return "proxy-votes-waiting-done" if lodged.is_waiting else "proxy-votes-recounted-done"
+    return "proxy-votes-removed-done" if lodged.is_removed else "proxy-votes-recorded-done"
+
+
+async def disown(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.run(disown_and_store, DisownProxyVotes(act=tap.act, meeting=tap.value))
+    return None
+
+
+async def withdraw(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.run(withdraw_proxy_votes, WithdrawProxyVotes(act=tap.act, meeting=tap.value))
+    return None
+
+
 _FIELD_BY_REFUSAL |= dict.fromkeys(("already-named", "already-your-deputy", "rules-on-the-seat"), "person")
 _FIELD_BY_REFUSAL |= dict.fromkeys(("alternate-too-late", "alternate-too-often"), "cover")
 _FIELD_BY_REFUSAL |= {"holder-has-no-seat": "holder"}
@@ -291,7 +537,51 @@ open_for_proxy = _make_opener(PERIOD, PROXY)
 open_for_vote_deputy = _make_opener(VOTE, DEPUTY, names_target=True)
 open_for_vote_views = _make_opener(VOTE, VIEWS_ONLY, names_target=True)
 
+
+async def open_deputy_proposal(desk: HandlerContext, tap: Interaction) -> Answer:
+    brief = await desk.read(read_proposing_form, ProposeDeputy(act=tap.act, body=tap.value))
+    words = await desk.words(tap)
+    if isinstance(brief, Finding):
+        await desk.open_modal(tap, pages.page(words, "refusal", [words.reason(brief, None)]))
+    else:
+        await desk.open_modal(tap, render_deputy_proposal(brief, words))
+    return None
+
+
+async def submit_deputy_proposal(desk: HandlerContext, tap: Interaction) -> Answer:
+    result = await desk.run(propose_deputy, ProposeDeputy(act=tap.act, body=tap.value, person=tap.entered("person")))
+    return await respond_to_form(desk, tap, result, "deputy-proposal-sent")
+
+
+async def answer_deputy_proposal(desk: HandlerContext, tap: Interaction) -> Answer:
+    body, _, request = tap.value.partition(" ")
+    command = AnswerProposedDeputy(act=tap.act, body=body, proposal=request, agrees=tap.name == "deputy.agree")
+    await desk.run(answer_proposed_deputy, command)
+    return None
+
+
 ACTIONS = {
+    "mandate.accept": answer_cover_request,
+    "mandate.decline": answer_cover_request,
+    "mandate.end": end,
+    "acting.show": show_committee,
+    "standing.change": on_standing_answer,
+    "standing.keep": on_standing_answer,
+    "alternate.sent": answer_sent,
+    "alternate.attends": answer_sent,
+    "alternate.not-sent": answer_sent,
+    "return.ask": ask_return,
+    "return.agree": answer_leave,
+    "return.refuse": answer_leave,
+    "proxyvote.for": choose,
+    "proxyvote.against": choose,
+    "proxyvote.abstain": choose,
+    "absence.record": open_officer_form,
+    "cover.end": open_officer_form,
+    "proxyvotes.record": open_proxy_votes,
+    "proxyvotes.member": change_member,
+    "proxyvotes.disown": disown,
+    "proxyvotes.withdraw": withdraw,
     "away.open": _make_opener(),
     "away.change": redraw_form,
     "away.end": end_cover,
@@ -306,12 +596,23 @@ ACTIONS = {
     "proxyvotes.change": _make_opener(MEETING, PROXY, names_target=True),
     "view.share": open_for_vote_views,
     "meeting.share-view": _make_opener(MEETING, VIEWS_ONLY, names_target=True),
+    "deputy.propose": open_deputy_proposal,
+    "deputy.agree": answer_deputy_proposal,
+    "deputy.disagree": answer_deputy_proposal,
 }
-VIEWS = {"away.send": submit_form, "deputy.name": submit_naming}
 VERBS = {
+    "acting": show,
     "alternate": open_naming,
     "proxy": _make_opener(VOTE, PROXY),
     "apologies": _make_opener(MEETING, NO_ONE),
     "share": _make_opener(MEETING, VIEWS_ONLY),
     "views": make_decision_command(open_for_vote_views, offered_for="view"),
+}
+VIEWS = {
+    "absence.record": submit_absence,
+    "cover.end": submit_ending,
+    "proxyvotes.record": submit_proxy_votes,
+    "away.send": submit_form,
+    "deputy.name": submit_naming,
+    "deputy.propose": submit_deputy_proposal,
 }

@@ -1,15 +1,36 @@
-"""Slack handlers for viewing the calendar, and for creating or stopping a private calendar link."""
+"""Handlers for viewing the calendar, and for creating or stopping a private, unguessable calendar link."""
 
 from __future__ import annotations
 
+import hashlib
+import secrets
+
+from bot.handlers.core.commands import build_ephemeral
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import build_ephemeral
-from bot.handlers.personal.feed_addresses import address, digest_of, new_secret
 from bot.rules.facts.findings import Refusal
 from bot.services.reminders.calendars import CalendarQuery, MakeFeed, StopFeed, calendar_of, make_feed, stop_feed
-from bot.views.components import home_pages, pages
-from bot.views.duties import calendars as views
+from bot.views.components import pages
+from bot.views.duties import calendars
+
+FEED_PATH = "/calendar/{feed}/{secret}.ics"
+SECRET_BYTES = 32
+"""256 bits, which is too many to guess."""
+
+
+def new_secret() -> str:
+    """Generate the random secret for a calendar link."""
+    return secrets.token_urlsafe(SECRET_BYTES)
+
+
+def digest_of(secret: str) -> str:
+    """Return the SHA-256 of a secret in hex. It is stored instead of the secret."""
+    return hashlib.sha256(secret.encode()).hexdigest()
+
+
+def address(site: str, feed: str, secret: str) -> str:
+    """Return the full URL of a calendar feed. `site` is Quorate's public URL, without a trailing slash."""
+    return site + FEED_PATH.format(feed=feed, secret=secret)
 
 
 async def show(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -18,7 +39,7 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     brief = await desk.read(calendar_of, CalendarQuery(act=tap.act, channel=tap.channel))
     if brief is None:
         return words.say("calendar-nobody")
-    message = views.calendar(brief, words, site=desk.site)
+    message = calendars.calendar(brief, words, site=desk.site)
     return build_ephemeral(message.text, message.blocks)
 
 
@@ -39,8 +60,8 @@ async def make(desk: HandlerContext, tap: Interaction) -> Answer:
     if brief is None or result.digest != digest:
         await desk.open_modal(tap, pages.receipt(words.say("feed-made-twice"), words))
         return None
-    subject = views.what_of(brief, body, words)
-    await desk.open_modal(tap, views.address(subject, address(desk.site, result.feed, secret), words))
+    subject = calendars.what_of(brief, body, words)
+    await desk.open_modal(tap, calendars.address(subject, address(desk.site, result.feed, secret), words))
     return None
 
 
@@ -51,15 +72,15 @@ async def stop(desk: HandlerContext, tap: Interaction) -> Answer:
     done = words.say("feed-stopped" if stopped.count else "feed-stopped-already")
     brief = await desk.read(calendar_of, CalendarQuery(act=tap.act))
     if tap.view.get("type") == "modal" and brief is not None:
-        message = views.calendar(brief, words, site=desk.site, first=done)
-        await desk.update_modal(tap, home_pages.page("calendar", message.blocks, words))
+        message = calendars.calendar(brief, words, site=desk.site, first=done)
+        await desk.update_modal(tap, pages.render_reply_page("calendar", message.blocks, words))
     else:
         await desk.send_ephemeral(tap, done)
     return None
 
 
 def _read_body_id(tap: Interaction) -> str:
-    return "" if tap.value == views.ALL else tap.value
+    return "" if tap.value == calendars.ALL else tap.value
 
 
 ACTIONS = {"feed.make": make, "feed.stop": stop}

@@ -2,56 +2,52 @@
 
 from __future__ import annotations
 
+from collections.abc import Awaitable, Callable
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
-from bot.handlers.decisions.decision_log import render_log
+from bot.handlers.core.context import Answer, Handler, HandlerContext
+from bot.handlers.core.interactions import Interaction
+from bot.handlers.decisions.looking_up import render_log
 from bot.handlers.meetings.action_log import render_action_log
 from bot.handlers.meetings.calling import render_meetings
 from bot.handlers.personal.interests import render_register
 from bot.rules.facts.findings import Refusal
-from bot.services.bodies.matters import MattersQuery, matters
 from bot.services.bodies.members import MembersQuery, members
+from bot.services.bodies.risks import MattersQuery, matters
 from bot.services.bodies.sub_groups import SubGroupsQuery, sub_groups
+from bot.services.briefs.attendance import AttendanceQuery, attendance
+from bot.services.briefs.search import Search
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
+from bot.services.documents.downloads import OfferQuery, offered
 from bot.services.duties.committee_page import CommitteeQuery, find_own_committee, load_committee_page
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.interests.register import InterestsQuery, interests_of
-from bot.services.meetings.bringing_forward import BringForward, bring_forward
-from bot.services.read_models.asking import OfferQuery, offered
-from bot.services.read_models.attendance import AttendanceQuery, attendance
-from bot.services.read_models.decision_log import Search
-from bot.views.bodies import matters as matter_views
+from bot.services.meetings.agenda_editing import BringForward, bring_forward
+from bot.views.bodies import risks_and_sub_groups as matter_views
 from bot.views.bodies.budgets import MAX_USED, budgets
-from bot.views.bodies.written_terms import written_terms
-from bot.views.components import home_pages, pages
-from bot.views.duties import committees
-from bot.views.duties.pages import duties
-from bot.views.minutes.action_log import Position
-from bot.views.papers.file_form import asking
-from bot.views.people.attendance import attendance as attendance_page
+from bot.views.bodies.terms import written_terms
+from bot.views.components import pages
+from bot.views.components.blocks import Block
+from bot.views.duties import committee_page
+from bot.views.duties.lists import duties
+from bot.views.minutes.actions import Position
+from bot.views.papers.downloads import asking
+from bot.views.people.members import attendance as attendance_page
 from bot.views.people.members import members as members_message
+from storage.facts import Body
 
-if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable
-
-    from bot.handlers.core.context import Answer, Handler, HandlerContext
-    from bot.handlers.core.interactions import Interaction
-    from bot.views.components.blocks import Block
-    from storage.facts import Body
-
-    Render = Callable[[HandlerContext, Interaction, Body], Awaitable[Block]]
+Render = Callable[[HandlerContext, Interaction, Body], Awaitable[Block]]
 
 
 async def open_committee(desk: HandlerContext, tap: Interaction) -> Answer:
     words = await desk.words(tap)
-    if tap.value == committees.ALL:
+    if tap.value == committee_page.ALL:
         home = await desk.read(home_of, HomeQuery(act=tap.act))
-        view = committees.render_list(home.committees, words)
+        view = committee_page.render_list(home.committees, words)
     else:
         page = await desk.read(load_committee_page, CommitteeQuery(act=tap.act, body=tap.value))
-        view = committees.render_not_yours(words) if page is None else committees.render_page(page, words)
+        view = committee_page.render_not_yours(words) if page is None else committee_page.render_page(page, words)
     await desk.open_modal(tap, view)
     return None
 
@@ -66,7 +62,7 @@ async def bring_business_forward(desk: HandlerContext, tap: Interaction) -> Answ
     else:
         outcome = words.say("committee-year-moved-late" if result.needs_agreement else "committee-year-moved")
     page = await desk.read(load_committee_page, CommitteeQuery(act=tap.act, body=body))
-    view = committees.render_not_yours(words) if page is None else committees.render_page(page, words, outcome)
+    view = committee_page.render_not_yours(words) if page is None else committee_page.render_page(page, words, outcome)
     await (desk.update_modal if tap.view.get("type") == "modal" else desk.open_modal)(tap, view)
     return None
 
@@ -76,8 +72,8 @@ async def render_screen(desk: HandlerContext, tap: Interaction, render: Render) 
     body = await desk.read(find_own_committee, CommitteeQuery(act=tap.act, body=tap.value))
     words = await desk.words(tap)
     if body is None:
-        return committees.render_not_yours(words)
-    return committees.add_way_back(await render(desk, tap, body), words)
+        return committee_page.render_not_yours(words)
+    return committee_page.add_way_back(await render(desk, tap, body), words)
 
 
 def _make_handler(render: Render) -> Handler:
@@ -94,30 +90,32 @@ async def _render_decisions(desk: HandlerContext, tap: Interaction, body: Body) 
 
 async def _render_meetings(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
     message = await render_meetings(desk, tap, body.id)
-    return home_pages.page("meetings", message.blocks, await desk.words(tap))
+    return pages.render_reply_page("meetings", message.blocks, await desk.words(tap))
 
 
 async def _render_members(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
     briefs, words = await desk.read(members, MembersQuery(act=tap.act, body=body.id)), await desk.words(tap)
-    return home_pages.page("members", members_message(briefs, words).blocks, words)
+    return pages.render_reply_page("members", members_message(briefs, words).blocks, words)
 
 
 async def render_tasks(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
     brief, words = await desk.read(duties_of, DutiesQuery(act=tap.act, body=body.id)), await desk.words(tap)
-    view = home_pages.page("duties", [committees.name_committee(body.name), *duties(brief, words).blocks], words)
+    view = pages.render_reply_page(
+        "duties", [committee_page.name_committee(body.name), *duties(brief, words).blocks], words
+    )
     return {**view, "private_metadata": body.id}
 
 
 async def _render_rules(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
     briefs, words = await desk.read(members, MembersQuery(act=tap.act, body=body.id)), await desk.words(tap)
-    return written_terms(briefs[0], words) if briefs else committees.render_not_yours(words)
+    return written_terms(briefs[0], words) if briefs else committee_page.render_not_yours(words)
 
 
 async def _render_budgets(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
     query = BudgetsQuery(act=tap.act, body=body.id, only_recent=True, max_statuses=MAX_USED)
     briefs = await desk.read(budgets_shown, query)
     words = await desk.words(tap)
-    return home_pages.page("budgets", budgets(briefs, words).blocks, words)
+    return pages.render_reply_page("budgets", budgets(briefs, words).blocks, words)
 
 
 async def _render_documents(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
@@ -133,7 +131,7 @@ async def _render_actions(desk: HandlerContext, tap: Interaction, body: Body) ->
 async def _render_interests(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
     register = await desk.read(interests_of, InterestsQuery(act=tap.act, body=body.id))
     if register is None:
-        return committees.render_not_yours(await desk.words(tap))
+        return committee_page.render_not_yours(await desk.words(tap))
     return await render_register(desk, tap, replace(register, others=()))
 
 

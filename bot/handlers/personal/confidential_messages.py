@@ -2,27 +2,21 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from bot.handlers.core.answers import render_refusal_page
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.message_loading import has_subject, load_message_data
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
-from bot.services.read_models.decision import DecisionBrief
-from bot.services.web.own_messages import OwnMessageQuery, find_own_message
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.web.pages import OwnMessageQuery, find_own_message
 from bot.views.components import pages
-from bot.views.components.blocks import divider
+from bot.views.components.blocks import Block, divider
 from bot.views.confidential_messages import render_window
-from bot.views.decisions.readers import find_own_statement
-from bot.views.decisions.translation import read_in
-from bot.views.decisions.wording import running
+from bot.views.decisions.own_vote import find_own_statement
+from bot.views.decisions.wording import read_in, running
 from bot.views.messages import render
 from bot.views.votes.receipts import render_own_vote
-
-if TYPE_CHECKING:
-    from bot.handlers.core.context import Answer, HandlerContext
-    from bot.handlers.core.interactions import Interaction
-    from bot.views.components.blocks import Block
 
 _VOTES = frozenset(f"vote.{choice.value}" for choice in Choice)
 

@@ -1,16 +1,16 @@
-"""Slack handlers for declaring and changing interests, and for reading the register of interests."""
+"""Handlers for declaring, changing and reading interests, and for the yearly confirmations."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
 from bot.handlers.core.answers import render_refusal_page, respond_to_form
+from bot.handlers.core.commands import make_decision_command, run_keeping_words, split_text
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import make_decision_command
-from bot.handlers.core.typed_words import run_keeping_words, split_text
 from bot.handlers.votes import conflicts
-from bot.handlers.votes.declaring import (
+from bot.handlers.votes.conflicts import (
+    confirm,
     list_chosen_votes,
     open_for_vote,
     open_form,
@@ -19,10 +19,11 @@ from bot.handlers.votes.declaring import (
     record,
 )
 from bot.rules.facts.findings import Refusal
-from bot.rules.parsing.references import telling
-from bot.rules.terms.interests import NOTHING
-from bot.services.conflicts.declaration_options import DeclarationQuery
-from bot.services.conflicts.withdrawing import WithdrawableQuery, list_withdrawable
+from bot.rules.parsing.commands import telling
+from bot.rules.terms.interests import NOTHING, Confirms
+from bot.services.conflicts.declaring_and_ruling import WithdrawableQuery, list_withdrawable
+from bot.services.conflicts.subjects import DeclarationQuery
+from bot.services.interests.confirmations import ConfirmYearly, YearlyConfirmed, confirm_yearly
 from bot.services.interests.declarations import (
     ChangeInterest,
     DeclareInterest,
@@ -31,12 +32,7 @@ from bot.services.interests.declarations import (
     declare_interest,
     end_interest,
 )
-from bot.services.interests.publication_notices import (
-    BodyRequest,
-    WithholdInterest,
-    load_own_interests,
-    withhold_interest,
-)
+from bot.services.interests.publication import BodyRequest, WithholdInterest, load_own_interests, withhold_interest
 from bot.services.interests.register import (
     InterestQuery,
     InterestsBrief,
@@ -44,10 +40,9 @@ from bot.services.interests.register import (
     interest_of,
     interests_of,
 )
-from bot.views.bodies import publication
+from bot.views.bodies import publishing
 from bot.views.components.blocks import Block
-from bot.views.people import declaration_form
-from bot.views.people import interests as views
+from bot.views.people import interests
 
 REGISTER = "page.interests"
 _ITEM = (("item",), ("agenda", "item"), ("eitem",))
@@ -85,9 +80,9 @@ async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
         return await conflicts.ask_for_item(desk, tap)
     is_about_register = tap.value not in {"", "any"}
     query = DeclarationQuery(act=tap.act, body=body or tap.value, channel=tap.channel)
-    entered = {"about": declaration_form.REGISTER} if is_about_register else {}
+    entered = {"about": interests.REGISTER} if is_about_register else {}
     if typed in _NOTHING:
-        entered = {"about": declaration_form.REGISTER, "kind": NOTHING}
+        entered = {"about": interests.REGISTER, "kind": NOTHING}
     await open_form(desk, tap, query, entered)
     return None
 
@@ -127,7 +122,7 @@ async def use(desk: HandlerContext, tap: Interaction) -> Answer:
     decision, _, interest_id = tap.value.partition(":")
     interest = await desk.read(interest_of, InterestQuery(act=tap.act, interest=interest_id))
     words = await desk.words(tap)
-    entered = declaration_form.prefill(interest.kind, interest.nature, interest.organisation, words) if interest else {}
+    entered = interests.prefill(interest.kind, interest.nature, interest.organisation, words) if interest else {}
     return await open_for_vote(desk, replace(tap, value=decision), entered)
 
 
@@ -139,13 +134,15 @@ async def show(desk: HandlerContext, tap: Interaction) -> Answer:
     query = InterestsQuery(act=tap.act, body=tap.value, channel=tap.channel)
     register = await desk.read(interests_of, query)
     words = await desk.words(tap)
-    await desk.open_modal(tap, views.nobody(words) if register is None else await render_register(desk, tap, register))
+    await desk.open_modal(
+        tap, interests.nobody(words) if register is None else await render_register(desk, tap, register)
+    )
     return None
 
 
 async def show_publication(desk: HandlerContext, tap: Interaction) -> Answer:
     own = await desk.read(load_own_interests, BodyRequest(act=tap.act, body=tap.value))
-    await desk.open_modal(tap, publication.render_page(own, await desk.words(tap)))
+    await desk.open_modal(tap, publishing.render_page(own, await desk.words(tap)))
     return None
 
 
@@ -157,7 +154,7 @@ async def withhold(desk: HandlerContext, tap: Interaction) -> Answer:
         await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
         return None
     own = await desk.read(load_own_interests, BodyRequest(act=tap.act, body=result.body))
-    await desk.update_modal(tap, publication.render_page(own, await desk.words(tap)))
+    await desk.update_modal(tap, publishing.render_page(own, await desk.words(tap)))
     return None
 
 
@@ -170,7 +167,7 @@ async def _refresh_register(desk: HandlerContext, tap: Interaction) -> None:
 async def render_register(desk: HandlerContext, tap: Interaction, register: InterestsBrief) -> Block:
     own = tuple(declared.made.id for declared in register.mine.on_matters) if register.mine else ()
     withdrawable = await desk.read(list_withdrawable, WithdrawableQuery(act=tap.act, conflicts=own))
-    return views.register(register, await desk.words(tap), withdrawable)
+    return interests.register(register, await desk.words(tap), withdrawable)
 
 
 async def _open_interest_form(desk: HandlerContext, tap: Interaction) -> None:
@@ -179,11 +176,55 @@ async def _open_interest_form(desk: HandlerContext, tap: Interaction) -> None:
     register = await desk.read(interests_of, InterestsQuery(act=tap.act, body=interest.body)) if interest else None
     words = await desk.words(tap)
     if interest is None or register is None:
-        await desk.open_modal(tap, views.nobody(words))
+        await desk.open_modal(tap, interests.nobody(words))
     elif tap.name == "interest.end":
-        await desk.open_modal(tap, views.ending(interest, register.today.isoformat(), words))
+        await desk.open_modal(tap, interests.ending(interest, register.today.isoformat(), words))
     else:
-        await desk.open_modal(tap, views.changing(interest, words, await read_open_votes(desk, tap)))
+        await desk.open_modal(tap, interests.changing(interest, words, await read_open_votes(desk, tap)))
+
+
+async def open_confirmation(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open the form that confirms both membership and declared interests, from `/quorate confirm` or a button."""
+    query = InterestsQuery(act=tap.act, body=tap.value, channel=tap.channel)
+    register = await desk.read(interests_of, query)
+    words = await desk.words(tap)
+    await desk.open_modal(tap, interests.nobody(words) if register is None else interests.confirming(register, words))
+    return None
+
+
+async def send(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Record each answer in the yearly confirmation form. If the user's interests have changed, show the register."""
+    done: list[str] = []
+    words = await desk.words(tap)
+    if membership := tap.entered("membership"):
+        result = await desk.run(confirm_yearly, _build_command(tap, Confirms.MEMBERSHIP, confirmed=membership == "yes"))
+        if not isinstance(result, YearlyConfirmed):
+            return await respond_to_form(desk, tap, result, "")
+        done.append("confirm-done-membership" if result.confirmed else "confirm-done-stops")
+    declared = tap.entered("declarations")
+    if declared == "right":
+        result = await desk.run(confirm_yearly, _build_command(tap, Confirms.DECLARATIONS))
+        if not isinstance(result, YearlyConfirmed):
+            return await respond_to_form(desk, tap, result, "")
+        done.append("confirm-done-nothing" if result.nothing else "confirm-done-declarations")
+    if declared == "changed":
+        register = await desk.read(interests_of, InterestsQuery(act=tap.act, body=tap.value))
+        if register is not None:
+            return {"response_action": "update", "view": interests.register(register, words)}
+    lines = [words.say(key) for key in done or ("confirm-done-neither",)]
+    return await confirm(desk, tap, lines, offer_votes=declared == "right")
+
+
+async def go_on(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Confirm from a button that the user continues as a member. The request message is then updated."""
+    await desk.run(confirm_yearly, _build_command(tap, Confirms.MEMBERSHIP))
+    return None
+
+
+def _build_command(tap: Interaction, confirms: Confirms, *, confirmed: bool = True) -> ConfirmYearly:
+    """Build the command for one of the form's two answers, each of which needs its own idempotency key."""
+    act = replace(tap.act, request=f"{tap.act.request}:{confirms.value}") if tap.act.request else tap.act
+    return ConfirmYearly(act=act, body=tap.value, confirms=confirms, confirmed=confirmed)
 
 
 ACTIONS = {
@@ -196,6 +237,8 @@ ACTIONS = {
     "interests.publication": show_publication,
     "interest.withhold": withhold,
     "interest.allow": withhold,
+    "confirm.open": open_confirmation,
+    "confirm.member": go_on,
 }
-VIEWS = {"interest.change": change, "interest.end": end}
-VERBS = {"declare": ask, "interests": show}
+VIEWS = {"interest.change": change, "interest.end": end, "confirm.yearly": send}
+VERBS = {"declare": ask, "interests": show, "confirm": open_confirmation}

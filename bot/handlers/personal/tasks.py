@@ -1,33 +1,35 @@
-"""Open a task from its row, keep the open task or list up to date, and remind others of an overdue task."""
+"""Handlers for tasks: list and open them, mark one as done or reopen it, and remind others of an overdue one."""
 
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
+from bot.handlers.core.commands import build_ephemeral
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
 from bot.handlers.personal.committees import render_screen, render_tasks
-from bot.services.duties.lists import DutiesQuery, duties_of
-from bot.services.duties.single_task import (
+from bot.rules.facts.findings import Refusal
+from bot.services.briefs.messages import RequestQuery, read_ruling_request, read_write_up_request
+from bot.services.briefs.register import BriefQuery, brief
+from bot.services.checks.fields import FieldErrors
+from bot.services.duties.lists import (
+    DutiesQuery,
     RemindOwners,
     TaskQuery,
+    duties_of,
+    duties_to_say,
     find_request,
     find_task,
     remind_owners,
 )
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.register import BriefQuery, brief
-from bot.services.read_models.ruling_request import RequestQuery, read_ruling_request
-from bot.services.read_models.write_up_request import read_write_up_request
-from bot.views.components import home_pages
-from bot.views.components.blocks import note
+from bot.services.duties.marking_done import SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.views.components import pages
+from bot.views.components.blocks import Block, note
 from bot.views.components.form import modal
-from bot.views.duties import pages, task
+from bot.views.duties import lists
 from bot.views.messages import render
-
-if TYPE_CHECKING:
-    from bot.handlers.core.context import Answer, HandlerContext
-    from bot.handlers.core.interactions import Interaction
-    from bot.views.components.blocks import Block
+from bot.views.votes import forms
 
 _LIST = "page.duties"
 _COVER_TASKS = {
@@ -46,6 +48,52 @@ _REQUESTS = {
     "result-confirmation": ("confirmation-request", ""),
 }
 """Maps the name in a task's key, `name:decision[:ID]`, to its request message and that message's field for the ID."""
+
+
+async def show(desk: HandlerContext, tap: Interaction) -> Answer:
+    """List the user's tasks (`/quorate duties`). Someone who runs a committee also sees everyone's tasks in it."""
+    brief = await desk.read(duties_of, DutiesQuery(act=tap.act, channel=tap.channel))
+    message = lists.duties(brief, await desk.words(tap))
+    return build_ephemeral(message.text, message.blocks)
+
+
+async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open the form that marks a task as done. `/quorate done` asks which task, whereas a button already names one."""
+    tasks = await desk.read(duties_to_say, DutiesQuery(act=tap.act, channel="" if tap.value else tap.channel))
+    words = await desk.words(tap)
+    if not tap.value:
+        await desk.open_modal(tap, lists.choosing_duty(tasks, words))
+        return None
+    earlier = (replace(task, owed=duty, earlier=()) for task in tasks for duty in task.earlier)
+    line = next((task for task in (*tasks, *earlier) if f"{task.owed.body}:{task.owed.key}" == tap.value), None)
+    await desk.open_modal(tap, lists.choosing_duty((), words) if line is None else lists.saying(line, words))
+    return None
+
+
+async def record(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Mark a task as done or no longer needed, from the submitted form."""
+    chosen, alike, _ = (tap.entered("duty") or tap.value).partition(lists.ALIKE)
+    body, _, duty = chosen.partition(":")
+    needed = tap.entered("became") != lists.BECAME[1]
+    command = SayDutyDone(act=tap.act, body=body, duty=duty, note=tap.entered("note"), needed=needed, alike=bool(alike))
+    result = await desk.run(say_duty_done, command)
+    words = await desk.words(tap)
+    if isinstance(result, FieldErrors):
+        return {"response_action": "errors", "errors": forms.field_errors(result.errors, tap.view, words)}
+    if isinstance(result, Refusal):
+        return {"response_action": "update", "view": pages.refusal(result.finding, None, words)}
+    return await desk.confirm(tap, note([words.say("action-finished-done" if needed else "duty-recorded-dropped")]))
+
+
+async def undo(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Reopen a task. In the list of tasks, the list itself shows the change."""
+    result = await desk.run(take_back_duty, TakeBackDuty(act=tap.act, done=tap.value))
+    words = await desk.words(tap)
+    if not isinstance(result, Refusal):
+        await desk.send_ephemeral(tap, words.say("duty-undone"))
+    elif tap.view.get("type") == "modal":
+        await desk.update_modal(tap, pages.refusal(result.finding, None, words))
+    return None
 
 
 async def open_task(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -80,12 +128,12 @@ async def _render_task(desk: HandlerContext, tap: Interaction, *, has_acted: boo
         query = BriefQuery(act=tap.act, decision=decision, reader=tap.act.person, owed=current is not None)
         request = render(kind, await desk.read(brief, query), {field: about}, (words,), again=current is None)
     if request is not None:
-        return task.render_page(request.blocks, tap.value, words)
-    return task.render_page(task.render_task(current.line, words) if current else [], tap.value, words)
+        return lists.render_page(request.blocks, tap.value, words)
+    return lists.render_page(lists.render_task(current.line, words) if current else [], tap.value, words)
 
 
 def shows_tasks(tap: Interaction) -> bool:
-    return tap.view.get("callback_id") in {task.CALLBACK_ID, _LIST}
+    return tap.view.get("callback_id") in {lists.CALLBACK_ID, _LIST}
 
 
 async def refresh_tasks(desk: HandlerContext, tap: Interaction) -> None:
@@ -94,7 +142,7 @@ async def refresh_tasks(desk: HandlerContext, tap: Interaction) -> None:
         view = await render_screen(desk, replace(tap, value=tap.view["private_metadata"]), render_tasks)
     elif tap.view["callback_id"] == _LIST:
         words, tasks = await desk.words(tap), await desk.read(duties_of, DutiesQuery(act=tap.act))
-        view = home_pages.page("duties", pages.duties(tasks, words).blocks, words)
+        view = pages.render_reply_page("duties", lists.duties(tasks, words).blocks, words)
     else:
         view = await _render_task(desk, replace(tap, value=tap.view["private_metadata"]), has_acted=True)
     await desk.update_modal(tap, view)
@@ -104,7 +152,7 @@ async def remind(desk: HandlerContext, tap: Interaction) -> Answer:
     body, _, key = tap.value.partition(":")
     result = await desk.run(remind_owners, RemindOwners(act=tap.act, body=body, key=key))
     words = await desk.words(tap)
-    outcome = note([task.describe_reminded(result, words)])
+    outcome = note([lists.describe_reminded(result, words)])
     if tap.channel:
         await desk.send_ephemeral(tap, outcome.text, outcome.blocks)
     else:
@@ -113,4 +161,6 @@ async def remind(desk: HandlerContext, tap: Interaction) -> Answer:
     return None
 
 
-ACTIONS = {"task.open": open_task, "task.remind": remind}
+ACTIONS = {"duty.done": ask, "duty.undo": undo, "task.open": open_task, "task.remind": remind}
+VIEWS = {"duty.done": record}
+VERBS = {"duties": show, "done": ask}

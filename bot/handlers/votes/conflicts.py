@@ -1,38 +1,279 @@
-"""Rulings on declared interests, and requests to abstain."""
+"""Handlers for declaring an interest from any entry point, for rulings on it and for requests to abstain."""
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import respond_to_form
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from bot.handlers.core.answers import confirm_about, render_refusal_page, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext, get_meeting_below
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import RUN, refresh_current_modal, respond_to_meeting_form, show_result_page
-from bot.handlers.votes.declaring import open_form
+from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.abstaining import AskedToAbstain, AskToAbstain, ask_to_abstain
-from bot.services.conflicts.changed_rulings import ChangeRuling, RulingQuery, change_ruling, find_ruling_to_change
-from bot.services.conflicts.covering import ExtendRuling, extend_ruling
-from bot.services.conflicts.declaration_options import DeclarationQuery, SubjectQuery, find_name
-from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
-from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
-from bot.services.conflicts.withdrawing import (
+from bot.rules.terms.interests import NOTHING
+from bot.services.briefs.meeting import meeting_of_item
+from bot.services.briefs.register import BriefQuery, brief
+from bot.services.checks.fields import REASON_LIMIT, FieldErrors
+from bot.services.conflicts.declaring_and_ruling import (
     AnswerWithdrawal,
+    AskedToAbstain,
+    AskToAbstain,
+    ChangeRuling,
+    ConflictDeclared,
+    DeclareConflict,
+    DeclareOnItem,
+    ExtendRuling,
     InterestWithdrawal,
+    ItemConflictDeclared,
+    RuleOnConflict,
+    RuleOnItem,
+    RulingQuery,
     WithdrawInterest,
     answer_withdrawal,
+    ask_to_abstain,
+    change_ruling,
+    declare_conflict,
+    declare_on_item,
+    extend_ruling,
+    find_ruling_to_change,
+    rule_on_conflict,
+    rule_on_item,
     withdraw_interest,
 )
-from bot.services.people.meeting_facts import ItemQuery
-from bot.services.read_models.meeting import meeting_of_item
-from bot.services.read_models.register import BriefQuery, brief
-from bot.text import own, person
-from bot.views.components import pages
-from bot.views.components.blocks import note
-from bot.views.decisions.in_error import AGREE
-from bot.views.people.declaration_form import MEETING
-from bot.views.votes import abstaining, earlier_rulings
-from storage.facts import InError
+from bot.services.conflicts.subjects import (
+    DeclarationQuery,
+    SubjectQuery,
+    check_vote,
+    find_name,
+    find_title,
+    is_confidential,
+    read_declaration_options,
+)
+from bot.services.interests.declarations import (
+    ChangeInterest,
+    DeclareInterest,
+    InterestDeclared,
+    OpenVote,
+    OpenVotesQuery,
+    change_interest,
+    declare_interest,
+    list_open_votes,
+)
+from bot.services.interests.form import read_interest
+from bot.services.participants.meeting_facts import ItemQuery
+from bot.text import Words, own, person, stress
+from bot.views.components import fields, pages
+from bot.views.components.blocks import Block, note, section, top_text
+from bot.views.decisions.interests import AGREE, FIELD, NO_VOTE, DeclaredIn, render_confirmation, render_problems
+from bot.views.people import interests
+from bot.views.people.interests import MEETING, REGISTER, VOTE, render_form
+from bot.views.votes import rulings
+from storage.facts import Act, InError
+
+Entry = DeclareInterest | ChangeInterest
 
 _RULINGS = {f"{subject}.rule.{ruling.value}": ruling for subject in ("conflict", "item") for ruling in Ruling}
+
+
+async def open_form(
+    desk: HandlerContext, tap: Interaction, query: DeclarationQuery, entered: Mapping[str, str]
+) -> None:
+    await desk.open_modal(tap, await render_declaration(desk, tap, query, entered))
+
+
+async def open_for_vote(desk: HandlerContext, tap: Interaction, entered: Mapping[str, str] | None = None) -> Answer:
+    """Open the form for the vote whose ID or reference is `tap.value`, or say why that is not possible."""
+    query = BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, reader=tap.act.person, outlook=False)
+    about = await desk.read(brief, query)
+    if about is None:
+        await desk.open_modal(tap, pages.not_found(await desk.words(tap)))
+    elif (finding := await desk.read(check_vote, SubjectQuery(act=tap.act, id=about.decision.id))) is not None:
+        await desk.open_modal(tap, await _render_vote_refusal(desk, tap, finding))
+    else:
+        values = {**(entered or {}), "about": f"{VOTE}:{about.decision.id}"}
+        await open_form(desk, tap, DeclarationQuery(act=tap.act, vote=about.decision.id), values)
+    return None
+
+
+async def _render_vote_refusal(desk: HandlerContext, tap: Interaction, finding: Finding) -> Block:
+    """Someone who is too late for a vote can still declare an interest in its ratification."""
+    page = await render_refusal_page(desk, tap, finding)
+    vote = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
+    can_declare = finding.code == "decision-closed" and vote is not None and Waiting.RATIFICATION in vote.status.steps
+    advice = [section((await desk.words(tap)).say("declare-on-ratification"))] if can_declare else []
+    return {**page, "blocks": [*page["blocks"], *advice]}
+
+
+async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
+    await desk.update_modal(tap, await _render_as_entered(desk, tap))
+    return None
+
+
+async def submit(desk: HandlerContext, tap: Interaction) -> Answer:
+    scope, _, subject = tap.entered("about").partition(":")
+    body = tap.entered("body") or tap.value
+    if body != tap.value or not scope or (scope == MEETING) != ("item" in tap.all_entered):
+        # The form was submitted before it could be redrawn for the latest choice.
+        return {"response_action": "update", "view": await _render_as_entered(desk, tap)}
+    entry = DeclareInterest(act=tap.act, body=body, **read_register_fields(tap))
+    return await record(
+        desk,
+        tap,
+        votes=[subject] if scope == VOTE else [],
+        item=tap.entered("item"),
+        entry=entry if scope == REGISTER or tap.entered(REGISTER) else None,
+    )
+
+
+def read_register_fields(tap: Interaction) -> dict[str, str]:
+    return {
+        name: tap.entered(name) for name in ("kind", "nature", "organisation", "starts_on", "ends_on", "changed_on")
+    }
+
+
+def list_chosen_votes(tap: Interaction) -> list[str]:
+    """Return the IDs of the votes chosen in a form that asks which open votes an interest concerns."""
+    return [vote for vote in tap.entered(FIELD).split(",") if vote not in {"", NO_VOTE}]
+
+
+async def record(
+    desk: HandlerContext, tap: Interaction, *, votes: Sequence[str] = (), item: str = "", entry: Entry | None = None
+) -> Answer:
+    """Declare the form's interest on an agenda item and on votes, store `entry` in the register, and say so.
+
+    A new interest in confidential business is kept out of the register, which more people can read.
+    """
+    words = await desk.words(tap)
+    subjects = [*([item] if item else []), *votes]
+    if tap.entered("kind") == NOTHING and subjects:
+        return {"response_action": "errors", "errors": {"kind": words.say("open-votes-need-interest")}}
+    if entry and isinstance(errors := read_interest(entry, nothing=isinstance(entry, DeclareInterest)), FieldErrors):
+        return await respond_to_form(desk, tap, errors, "")
+    lines: list[str] = []
+    results: list[object] = []
+    is_sole = len(subjects) == 1 and entry is None
+    for subject in subjects:
+        # Each declaration is deduplicated separately.
+        act = tap.act if is_sole else replace(tap.act, request=f"{tap.act.request}:{subject}")
+        result = await _declare(desk, tap, act, subject, is_item=subject == item)
+        if is_sole and isinstance(result, Refusal) and result.finding.code == "decision-closed":
+            page = await _render_vote_refusal(desk, replace(tap, value=subject), result.finding)
+            return {"response_action": "update", "view": page}
+        if isinstance(result, FieldErrors) or (is_sole and isinstance(result, Refusal)):
+            return await respond_to_form(desk, tap if subject == item else replace(tap, value=subject), result, "")
+        results.append(result)
+        lines.append(await _describe_declaration(desk, tap, result, words))
+    secrets = [
+        subject for subject in subjects if await desk.read(is_confidential, SubjectQuery(act=tap.act, id=subject))
+    ]
+    if secrets and isinstance(entry, DeclareInterest):
+        lines.append(words.say("open-vote-confidential"))
+    elif entry is not None:
+        stored = await (
+            desk.run(declare_interest, entry)
+            if isinstance(entry, DeclareInterest)
+            else desk.run(change_interest, entry)
+        )
+        if not subjects and not isinstance(stored, InterestDeclared):
+            return await respond_to_form(desk, tap, stored, "")
+        results.append(stored)
+        lines += _describe_entry(stored, entry, words)
+    if any(isinstance(result, Refusal) for result in results):
+        return {"response_action": "update", "view": render_problems(lines, words)}
+    return await confirm(desk, tap, lines, offer_votes=tap.entered("kind") != NOTHING, results=results)
+
+
+async def confirm(
+    desk: HandlerContext,
+    tap: Interaction,
+    lines: list[str],
+    *,
+    offer_votes: bool = True,
+    results: Sequence[object] = (),
+) -> Answer:
+    """Close the form and show its outcome, with the open votes that still have no declaration from this person."""
+    votes = await read_open_votes(desk, tap) if offer_votes else ()
+    uncovered, declared = [vote for vote in votes if not vote.declared], []
+    quoted = [vote.decision.id for vote in uncovered if vote.decision.confidential is None]
+    for result in results:
+        if isinstance(result, ConflictDeclared | ItemConflictDeclared):
+            is_vote = isinstance(result, ConflictDeclared)
+            query = SubjectQuery(
+                act=tap.act, id=result.decision if isinstance(result, ConflictDeclared) else result.item
+            )
+            title = await desk.read(find_title, query)
+            declared.append(DeclaredIn(result.conflict, title, is_vote=is_vote))
+            quoted.append(query.id)
+    lines = list(dict.fromkeys(lines))
+    receipt = render_confirmation(lines, uncovered, await desk.words(tap), declared)
+    return await confirm_about(desk, tap, receipt, quoted, top_text(lines))
+
+
+async def read_open_votes(desk: HandlerContext, tap: Interaction) -> tuple[OpenVote, ...]:
+    return await desk.read(list_open_votes, OpenVotesQuery(act=tap.act))
+
+
+async def render_declaration(
+    desk: HandlerContext, tap: Interaction, query: DeclarationQuery, entered: Mapping[str, str]
+) -> Block:
+    options, words = await desk.read(read_declaration_options, query), await desk.words(tap)
+    return interests.nobody(words) if options is None else render_form(options, words, entered)
+
+
+async def _render_as_entered(desk: HandlerContext, tap: Interaction) -> Block:
+    body, entered = tap.entered("body") or tap.value, tap.all_entered
+    if body != tap.value:
+        entered["about"] = ""
+    scope, _, subject = entered.get("about", "").partition(":")
+    query = DeclarationQuery(act=tap.act, body=body, vote=subject if scope == VOTE else "")
+    return await render_declaration(desk, tap, query, entered)
+
+
+async def _declare(
+    desk: HandlerContext, tap: Interaction, act: Act, subject: str, *, is_item: bool
+) -> ConflictDeclared | ItemConflictDeclared | Refusal | FieldErrors:
+    kind, votes = tap.entered("kind"), fields.VOTES.get(tap.entered("votes"), False)
+    nature, organisation = tap.entered("nature").strip(), tap.entered("organisation").strip()
+    if organisation not in nature and len(with_organisation := f"{nature} ({organisation})") <= REASON_LIMIT:
+        nature = with_organisation
+    if is_item:
+        return await desk.run(
+            declare_on_item, DeclareOnItem(act=act, item=subject, kind=kind, nature=nature, votes=votes)
+        )
+    return await desk.run(
+        declare_conflict, DeclareConflict(act=act, decision=subject, kind=kind, nature=nature, votes=votes)
+    )
+
+
+async def _describe_declaration(
+    desk: HandlerContext, tap: Interaction, result: ConflictDeclared | ItemConflictDeclared | Refusal, words: Words
+) -> str:
+    if isinstance(result, Refusal):
+        return words.say("open-vote-not-declared", reason=words.why(result.finding, None, marked=True))
+    if result.ruling is not None:
+        outcome = words.say(f"own-ruling-done-{result.ruling.value}")
+    elif result.asked is None:
+        outcome = words.say("interest-done.no-one")
+    else:
+        who = own(await desk.read(find_name, SubjectQuery(act=tap.act, id=result.asked))) or person(result.asked)
+        key = "interest-done.vote" if isinstance(result, ConflictDeclared) else "interest-done.item"
+        outcome = words.say("directors-will.asked" if result.is_for_directors else key, who=who)
+    return f"{stress(words.say('interest-done'))} {outcome}"
+
+
+def _describe_entry(result: InterestDeclared | Refusal | FieldErrors, entry: Entry, words: Words) -> list[str]:
+    if not isinstance(result, InterestDeclared):
+        return [
+            words.say("interest-not-registered"),
+            words.why(result.finding, None) if isinstance(result, Refusal) else "",
+        ]
+    is_change = isinstance(entry, ChangeInterest)
+    done = "changed" if is_change else "nothing" if entry.kind == NOTHING else "declared"
+    lines = [stress(words.say(f"interest-{done}-done"))]
+    if result.late is not None:
+        lines.append(words.say("interest-change-late-done" if is_change else "interest-late-done", days=result.late))
+    return lines
 
 
 async def rule(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -57,14 +298,14 @@ async def _ask_for_reason(desk: HandlerContext, tap: Interaction, ruling: Ruling
     current = await desk.read(find_ruling_to_change, RulingQuery(act=tap.act, conflict=tap.value))
     if current is None or not current.needs_reason or current.ruling is ruling:
         return False
-    await desk.open_modal(tap, earlier_rulings.render_form(current, await desk.words(tap)))
+    await desk.open_modal(tap, rulings.render_change_form(current, await desk.words(tap)))
     return True
 
 
 async def open_ruling_form(desk: HandlerContext, tap: Interaction) -> Answer:
     current = await desk.read(find_ruling_to_change, RulingQuery(act=tap.act, conflict=tap.value))
     is_for_part = tap.name == "ruling.change-part"
-    await desk.open_modal(tap, earlier_rulings.render_form(current, await desk.words(tap), is_for_part=is_for_part))
+    await desk.open_modal(tap, rulings.render_change_form(current, await desk.words(tap), is_for_part=is_for_part))
     return None
 
 
@@ -127,7 +368,7 @@ async def ask_abstain(desk: HandlerContext, tap: Interaction) -> Answer:
         seats = (seat.id for seat in located[0].terms.seats if seat.votes and seat.id not in located[1].recused)
         title = located[1].about.title if located[1].about else located[1].item.title
         await desk.open_modal(
-            tap, abstaining.asking(tap.value, title, seats, located[0].terms, words.naming(located[0].held))
+            tap, rulings.asking(tap.value, title, seats, located[0].terms, words.naming(located[0].held))
         )
         return None
     query = BriefQuery(act=tap.act, decision=tap.value, reader=tap.act.person, outlook=False, names=True)
@@ -137,7 +378,7 @@ async def ask_abstain(desk: HandlerContext, tap: Interaction) -> Answer:
         return None
     voting = (member.seat for member in about.seats if not member.recused and member.seat in about.terms.voters)
     await desk.open_modal(
-        tap, abstaining.asking(tap.value, about.decision.title, voting, about.terms, words.naming(about.held))
+        tap, rulings.asking(tap.value, about.decision.title, voting, about.terms, words.naming(about.held))
     )
     return None
 
@@ -154,6 +395,10 @@ async def abstain(desk: HandlerContext, tap: Interaction) -> Answer:
 
 
 ACTIONS = {
+    "conflict.declare": open_for_vote,
+    "interest.body": redraw,
+    "interest.about": redraw,
+    "interest.register": redraw,
     "abstain.ask": ask_abstain,
     "conflict.rule.take-part": rule,
     "conflict.rule.speak": rule,
@@ -171,7 +416,4 @@ ACTIONS = {
     "ruling.change-part": open_ruling_form,
     "ruling.extend": extend,
 }
-VIEWS = {
-    "abstain.ask": abstain,
-    "ruling.change": submit_ruling_form,
-}
+VIEWS = {"interest.submit": submit, "abstain.ask": abstain, "ruling.change": submit_ruling_form}

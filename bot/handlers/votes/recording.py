@@ -3,20 +3,26 @@
 from __future__ import annotations
 
 from bot.handlers.core.answers import make_modal_handler, respond_to_form
+from bot.handlers.core.commands import build_ephemeral, make_decision_command
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import build_ephemeral, make_decision_command
 from bot.rules.facts.record import Choice
-from bot.services.conflicts.on_decisions import ConflictDeclared
-from bot.services.conflicts.received import RecordVoteInterest, record_vote_interest
-from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
-from bot.services.decisions.presence_denied import Deny, deny
+from bot.services.conflicts.declaring_and_ruling import ConflictDeclared
+from bot.services.conflicts.recording import RecordVoteInterest, record_vote_interest
+from bot.services.decisions.objections import (
+    Deny,
+    ObjectToVote,
+    WithdrawObjection,
+    deny,
+    object_to_vote,
+    withdraw_objection,
+)
 from bot.services.votes.my_votes import VotesQuery, my_votes
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.text import person
-from bot.views.votes import recorded_interests, statement_forms
-from bot.views.votes.my_votes import my_votes as message_of
-from bot.views.votes.objection import ON_COUNT, ON_VOTE, VOTE, render_objection
+from bot.views.votes import forms, rulings
+from bot.views.votes.objections import ON_COUNT, ON_VOTE, VOTE, render_objection
+from bot.views.votes.receipts import my_votes as message_of
 from storage.facts import ReceivedBy
 from storage.facts.around_meetings import Denies
 
@@ -77,13 +83,13 @@ async def votes(desk: HandlerContext, tap: Interaction) -> Answer:
     return build_ephemeral(message.text, message.blocks)
 
 
-ask = make_modal_handler(statement_forms.record)
+ask = make_modal_handler(forms.record)
 ask_objection = make_modal_handler(render_objection)
 
 ACTIONS = {
     "vote.record": ask,
     "vote.object": ask_objection,
-    "conflict.record": make_modal_handler(recorded_interests.render_form),
+    "conflict.record": make_modal_handler(rulings.render_recording_form),
 }
 VIEWS = {"vote.record": record, "vote.object": objects, "conflict.record": record_interest}
 VERBS = {

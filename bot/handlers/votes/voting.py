@@ -1,19 +1,142 @@
-"""Slack handlers for the For, Against and Abstain buttons, and for `/quorate vote`."""
+"""Handlers for For, Against and Abstain, for a member's own vote, and for reminders. A typed "agree" is no vote."""
 
 from __future__ import annotations
 
-from bot.handlers.core.answers import open_decision_modal, respond_to_form
+import asyncio
+
+from bot.handlers.bodies.channels import message_deleted
+from bot.handlers.core.answers import open_decision_modal, read_refusal_context, render_refusal_page, respond_to_form
+from bot.handlers.core.commands import make_message_command
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.naming import make_message_command
-from bot.handlers.votes.own_vote import on_change_vote, on_check_vote, show_outcome
+from bot.handlers.core.people import SLACKBOT
+from bot.handlers.decisions.looking_up import answer_direct_message, split_mention
+from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
-from bot.services.common.fields import FieldErrors
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.briefs.register import BriefQuery, brief
+from bot.services.checks.fields import FieldErrors
+from bot.services.decisions.reminders import RemindNow, remind_now
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from bot.services.votes.typed_votes import is_like_a_vote
-from bot.views.votes import statement_forms
+from bot.services.votes.typed_votes import TypedWords, find_signature, is_like_a_vote, nudge
+from bot.text import person
+from bot.views.components import pages
+from bot.views.components.blocks import note
+from bot.views.decisions.wording import read_in, running
+from bot.views.notifications import as_rich_text
+from bot.views.votes import explanation, forms
+from bot.views.votes.answers import decision_of, knowing, name_act
+from bot.views.votes.details import CALLBACK_ID, render_details
+from bot.views.votes.receipts import render_own_vote
+
+RECEIPT_DELAY_SECONDS = 0.1
+"""The receipt in the channel waits this long, so that the vote is acknowledged first."""
+MAX_COMMANDS_DURING_DELAY = 10
+"""More commands than this during the delay mean a burst of votes, which receipts in the channel must not slow."""
 
 _CHOICES = {f"vote.{choice.value}": choice for choice in Choice}
+
+_WRITTEN_BY_PEOPLE = frozenset({"", "file_share", "me_message", "thread_broadcast"})
+"""Subtypes of a new message that a person wrote. The others are edits, notices from Slack and posts by apps."""
+
+
+def show_outcome(desk: HandlerContext, tap: Interaction, result: object) -> None:
+    """Show a vote where it was cast, in the background. The outbox sends the lasting receipt, or the refusal."""
+    refresh_details(desk, tap, result)
+    is_in_channel = tap.message and (tap.is_ephemeral or not tap.channel.startswith("D"))
+    if (
+        isinstance(result, Refusal)
+        and result.finding.code == "no-such-decision"
+        and tap.view.get("callback_id") != CALLBACK_ID
+    ):
+        desk.run_in_background(_report_unknown_decision(desk, tap))
+    elif is_in_channel and isinstance(result, Refusal):
+        desk.run_in_background(_show_refusal(desk, tap, result))
+    elif is_in_channel:
+        desk.vote_rate.record(asyncio.get_running_loop().time())
+        if tap.is_ephemeral or not desk.vote_rate.is_high:
+            desk.run_in_background(_show_receipt(desk, tap))
+
+
+async def _report_unknown_decision(desk: HandlerContext, tap: Interaction) -> None:
+    """Tell the voter directly, because there is no committee in whose name the outbox could send this refusal."""
+    await desk.confirm(tap, note([(await desk.words(tap)).say("vote-not-found")]))
+
+
+async def _show_refusal(desk: HandlerContext, tap: Interaction, refusal: Refusal) -> None:
+    words, subject = await desk.words(tap), await read_refusal_context(desk, tap)
+    act = name_act(
+        "ballot" if tap.name.startswith(("vote.", "proxyvote.")) else "consensus", refusal.finding, decision_of(subject)
+    )
+    reason = knowing(words, subject).reason(refusal.finding, subject.terms if subject else None, act=act)
+    await desk.send_ephemeral(tap, reason)
+
+
+def refresh_details(desk: HandlerContext, tap: Interaction, result: object) -> None:
+    """If the button was in Vote details, show the new state or the refusal there, in the background."""
+    if tap.view.get("callback_id") == CALLBACK_ID:
+        desk.run_in_background(_show_in_details(desk, tap, result))
+
+
+async def _show_in_details(desk: HandlerContext, tap: Interaction, result: object) -> None:
+    if isinstance(result, Refusal):
+        await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
+    else:
+        await update_details(desk, tap)
+
+
+async def _show_receipt(desk: HandlerContext, tap: Interaction) -> None:
+    commands_before = desk.store.acts
+    await asyncio.sleep(RECEIPT_DELAY_SECONDS)
+    if tap.is_ephemeral or desk.store.acts - commands_before <= MAX_COMMANDS_DURING_DELAY:
+        await _show_own_vote(desk, tap, replace=tap.is_ephemeral)
+
+
+async def on_check_vote(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Show the reader's vote privately. Home has no conversation to show it in, so there it opens Details."""
+    if tap.channel:
+        await _show_own_vote(desk, tap, replace=False)
+    else:
+        await open_decision_modal(desk, tap, explanation.needed)
+    return None
+
+
+async def on_change_vote(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Put the vote buttons in place of Change vote. Nothing is recorded until one of them is pressed."""
+    if tap.view:
+        await update_details(desk, tap, changing=True)
+    else:
+        await _show_own_vote(desk, tap, replace=True, changing=True)
+    return None
+
+
+async def update_details(desk: HandlerContext, tap: Interaction, *, changing: bool = False, outcome: str = "") -> None:
+    """Render the open Vote details modal again from the current facts."""
+    decision, words = await _read_decision(desk, tap, outlook=True), await desk.words(tap)
+    if decision is None:
+        view = pages.not_found(words)
+    elif running(decision):
+        view = render_details(read_in(decision, words), words, changing=changing, outcome=outcome)
+    else:
+        view = explanation.needed(read_in(decision, words), words)
+    await desk.update_modal(tap, view)
+
+
+async def _read_decision(desk: HandlerContext, tap: Interaction, *, outlook: bool) -> DecisionBrief | None:
+    reader = tap.act.person
+    query = BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, reader=reader, outlook=outlook, names=True)
+    return await desk.read(brief, query)
+
+
+async def _show_own_vote(desk: HandlerContext, tap: Interaction, *, replace: bool, changing: bool = False) -> None:
+    about, words = await _read_decision(desk, tap, outlook=False), await desk.words(tap)
+    if about is None:
+        message = note([words.say("page-not-found")])
+    else:
+        message = render_own_vote(read_in(about, words), words, changing=changing, is_temporary=True)
+        if about.decision.confidential is not None and not tap.is_ephemeral:
+            replace = False  # A direct message lasts, so it must not be given the decision's words.
+    await desk.send_ephemeral(tap, message.text, as_rich_text(message).blocks, replace=replace)
 
 
 async def on_vote_button(desk: HandlerContext, tap: Interaction) -> Answer:
@@ -24,7 +147,7 @@ async def on_vote_button(desk: HandlerContext, tap: Interaction) -> Answer:
     command = CastBallot(act=tap.act, decision=tap.value, choice=_CHOICES[tap.name])
     result = await desk.run(cast_ballot, command)
     if isinstance(result, FieldErrors):
-        await open_decision_modal(desk, tap, statement_forms.against)
+        await open_decision_modal(desk, tap, forms.against)
     else:
         show_outcome(desk, tap, result)
     return None
@@ -44,12 +167,54 @@ async def on_vote_command(desk: HandlerContext, tap: Interaction) -> Answer:
     return await make_message_command("nudge" if is_like_a_vote(tap.text) else "card")(desk, tap)
 
 
+async def said(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Handle a message event: a deletion, a direct message to Quorate, a mention of it, or a typed vote.
+
+    Someone whose message is only a word of assent or dissent, signed or not, is offered the vote buttons.
+    """
+    event = tap.event
+    if event.get("subtype") == "message_deleted":
+        await message_deleted(desk, tap)
+        return None
+    subtype = str(event.get("subtype") or "")
+    # A file that Quorate shares can come back with no `bot_id`.
+    if tap.act.person in {"", SLACKBOT, tap.bot} or event.get("bot_id") or subtype not in _WRITTEN_BY_PEOPLE:
+        return None
+    text, thread = str(event.get("text", "")), str(event.get("thread_ts", ""))
+    # A mention arrives as an ordinary message, so the app_mentions:read scope is not needed.
+    if event.get("channel_type") == "im" or split_mention(text, tap.bot)[0]:
+        await answer_direct_message(desk, tap)
+    elif (signature := find_signature(text)) is not None:
+        await desk.run(nudge, TypedWords(act=tap.act, channel=tap.channel, thread=thread, signature=signature))
+    return None
+
+
+async def remind(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Remind everyone who has not voted, and say who they were."""
+    result = await desk.run(remind_now, RemindNow(act=tap.act_on_page, decision=tap.value))
+    if isinstance(result, Refusal):
+        if tap.view:  # Otherwise the refusal comes as a message.
+            await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
+        return None
+    words = await desk.words(tap)
+    people = words.listing(person(reminded) for reminded in result.people)
+    outcome = words.say("reminded-now", people=people)
+    if tap.view:
+        await update_details(desk, tap, outcome=outcome)
+    else:
+        confirmation = note([outcome])
+        await desk.send_ephemeral(tap, confirmation.text, confirmation.blocks)
+    return None
+
+
 ACTIONS = {
     "vote.for": on_vote_button,
     "vote.against": on_vote_button,
     "vote.abstain": on_vote_button,
     "vote.check": on_check_vote,
     "vote.change": on_change_vote,
+    "vote.remind": remind,
 }
 VIEWS = {"vote.against": on_against_form}
 VERBS = {"vote": on_vote_command}
+EVENTS = {"message": said}

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 
-from bot.rules.conduct.support import enough_ask
+from bot.rules.conduct.meetings import enough_ask
 from bot.rules.facts.findings import Finding
+from bot.rules.terms.building import short_notice_key
 from bot.rules.terms.parts import Terms
-from bot.rules.terms.supporting import short_notice_key
 
 SHORT_NOTICE = "short-notice"
 

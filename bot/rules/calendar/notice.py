@@ -9,8 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.conduct.actors import not_met
 from bot.rules.days.dates import DAY, after_clear_days, after_working_days
 from bot.rules.facts.findings import Fact, Finding
-from bot.rules.schema.meeting_slots import MeetingKind
-from bot.rules.schema.period_slots import NoticeForm
+from bot.rules.schema.calendar import MeetingKind, NoticeForm
 from bot.rules.terms.parts import Terms
 
 

@@ -7,19 +7,20 @@ from collections.abc import Set as AbstractSet
 from dataclasses import dataclass
 from datetime import datetime
 
-from bot.rules.conduct.acting import are_deputies_voteless, find_casting_only
-from bot.rules.decision.lodged import count_proxies, list_uncast_proxies
+from bot.rules.conduct.actors import are_deputies_voteless, find_casting_only
 from bot.rules.decision.rights import (
     NOT_THE_LEAD,
     ORGANISATION_SPLIT,
     Facts,
     build_facts,
     count_ballots,
+    count_proxies,
     find_able_to_vote,
+    list_uncast_proxies,
     split_alternates,
 )
+from bot.rules.facts.conditions import COUNTS_IN, IN_PERSON, MAY_VOTE, QUORUM_STAND_IN, STANDING_IN, VOTING, Sets
 from bot.rules.facts.record import Capacity, Channel, Choice, Record
-from bot.rules.facts.sets import COUNTS_IN, IN_PERSON, MAY_VOTE, QUORUM_STAND_IN, STANDING_IN, VOTING, Sets
 from bot.rules.terms.parts import Terms
 
 

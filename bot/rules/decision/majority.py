@@ -7,13 +7,10 @@ from typing import NamedTuple
 
 from bot.rules.decision.naming import name_blockers, name_group
 from bot.rules.decision.quorum import describe_share, explain_other_count, select_explanation
-from bot.rules.facts.comparing import Count, Op, Weighed
-from bot.rules.facts.conditions import weigh
+from bot.rules.facts.conditions import Count, Op, Sets, Weighed, weigh
 from bot.rules.facts.findings import Fact, Finding
 from bot.rules.facts.record import EDITION, FIRST_EDITION, SECOND_EDITION
-from bot.rules.facts.sets import Sets
-from bot.rules.terms.parts import Terms
-from bot.rules.terms.requirements import Rule
+from bot.rules.terms.parts import Rule, Terms
 
 _MIN_VOTES_FOR = 1
 """Carrying a decision takes at least one vote for, even if the required share works out at zero."""

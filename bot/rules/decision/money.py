@@ -1,4 +1,4 @@
-"""Reclassify a decision when a member says that it commits money, without ever making it easier to carry."""
+"""Reclassify a decision that a member says commits money, and say who can then stand in for the chair."""
 
 from __future__ import annotations
 
@@ -8,7 +8,8 @@ from functools import lru_cache
 from bot.rules.conduct.actors import not_met
 from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.decision.majority import evaluate_majority
-from bot.rules.facts.comparing import Count
+from bot.rules.decision.quorum import get_quorum_rules
+from bot.rules.facts.conditions import Count, counts
 from bot.rules.facts.findings import Fact, Finding, Outcome, Result
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
 from bot.rules.terms.bands import at_cost, find_band, find_class_for_cost, is_below_bands
@@ -154,3 +155,24 @@ def combine_outcomes(terms: Terms, record: Record, money: Outcome, own: Outcome)
     return replace(
         money, waiting_for=money.waiting_for | own.waiting_for, findings=(reclassified, *money.findings, *approvals)
     )
+
+
+def allows_stand_in(terms: Terms, record: Record) -> bool:
+    """Return whether this vote's quorum counts the chair, and accepts another member instead."""
+    if terms.stand_in is None or record.channel is not Channel.REMOTE:
+        return False
+    conditions = _list_chair_conditions(terms, record)
+    return bool(conditions) and not any(count.in_person for count in conditions)
+
+
+def lacks_chair(terms: Terms, record: Record) -> bool:
+    """Return whether the quorum's condition on the chair would be unmet without a stand-in."""
+    sets = build_sets(terms, build_roll(terms, replace(record, quorum_stand_in=None)))
+    return any(count.weigh(sets).met is False for count in _list_chair_conditions(terms, record))
+
+
+def _list_chair_conditions(terms: Terms, record: Record) -> list[Count]:
+    terms, record = apply_cost(terms, record)
+    rules = get_quorum_rules(terms, terms.decision_class(record.decision_class), record).rules
+    comparisons = (count for rule in rules for count in counts(rule.condition))
+    return [count for count in comparisons if count.what == "present" and "chair" in count.offices]

@@ -3,15 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
+from bot.rules.facts.conditions import IN_PERSON, Count, Sets, Weighed
+from bot.rules.facts.findings import Fact, Finding
 from bot.rules.facts.record import THIRD_EDITION
-from bot.rules.facts.sets import IN_PERSON
-
-if TYPE_CHECKING:
-    from bot.rules.facts.comparing import Count, Weighed
-    from bot.rules.facts.findings import Fact, Finding
-    from bot.rules.facts.sets import Sets
 
 BLOCKED_BY = "blocked_by"
 _COUNTS_OF_A_GROUP = frozenset({"quorum-some", "quorum-weighed", "votes-of-some", "votes-weighed", "floor", "ceiling"})

@@ -1,27 +1,28 @@
-"""Decide a record with no missing answers: build the roll, check the quorum, count the votes, apply later stages."""
+"""Validate and decide a record with no missing answers: the roll, the quorum, the votes and the later stages."""
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from typing import NamedTuple
 
 from bot.rules.conduct.actors import not_met
-from bot.rules.conduct.periods import assent, too_early
+from bot.rules.conduct.votes import assent, too_early
 from bot.rules.decision import stages
 from bot.rules.decision.franchise import Roll, build_roll, build_sets
 from bot.rules.decision.majority import Majority, evaluate_majority
 from bot.rules.decision.money import combine_outcomes
-from bot.rules.decision.people import check_recusal_limit, explain_participation
+from bot.rules.decision.participation import check_recusal_limit, explain_participation
 from bot.rules.decision.quorum import InForce, resolve_rules
-from bot.rules.decision.quorum_of_votes import label_votes
+from bot.rules.decision.quorum_questions import label_votes
 from bot.rules.decision.rights import find_attending_only
+from bot.rules.decision.stages import decide_by_one_person, decide_planned, is_agreed_in_plan
 from bot.rules.decision.tie import evaluate_tie, explain_unused_casting_vote
-from bot.rules.decision.without_a_vote import decide_by_one_person, decide_planned, is_agreed_in_plan
-from bot.rules.facts.findings import Fact, Finding, Outcome, Result
+from bot.rules.facts.conditions import Sets
+from bot.rules.facts.findings import OPEN_QUESTIONS, Fact, Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import Channel, Choice, Record
-from bot.rules.facts.sets import Sets
-from bot.rules.terms.by_class import as_for
-from bot.rules.terms.parts import DecisionClass, Terms
+from bot.rules.schema.counting import UncheckedForm
+from bot.rules.terms.parts import DecisionClass, Terms, as_for
 
 _Verdict = tuple[Result, tuple[Finding, ...]]
 """The group's result and its findings, before later stages such as ratification."""
@@ -212,3 +213,89 @@ def _decide_by_vote(case: _Case, majority: Majority) -> _Verdict:
     if tie.casting is None and record.casting_ended is None:
         return Result.TIED, findings
     return Result.CARRIED if tie.casting is Choice.FOR else Result.LOST, findings
+
+
+def find_missing_facts(terms: Terms, record: Record) -> tuple[Finding, ...]:
+    """Return a finding for each problem that prevents a result. A complete record has none."""
+    return tuple(
+        Finding(code="record-incomplete", facts={"what": what, "names": tuple(sorted(names))})
+        for what, names in _find_gaps(terms, record)
+        if names
+    )
+
+
+def _find_gaps(terms: Terms, record: Record) -> Iterator[tuple[str, Collection[str]]]:
+    seats, places = terms.seat_ids, terms.places
+    yield "vacant", record.vacant - seats
+    yield "recused", record.recused - places
+    if record.unruled:
+        yield "unruled", record.unruled - places
+    yield "present", record.present - places
+    if record.objections:
+        yield "objections", record.objections - places
+    yield "lacks-authority", record.lacks_authority - seats
+    if record.positions:
+        yield "positions", record.positions.keys() - terms.organisations.keys()
+    if record.presiding is not None:
+        yield "presiding", {record.presiding} - seats
+    yield "two-ballots", _find_duplicates([ballot.seat for ballot in record.ballots])
+    if record.alternates:
+        yield "alternates", {alternate.seat for alternate in record.alternates} - seats
+        yield "two-alternates", _find_duplicates([alternate.seat for alternate in record.alternates])
+    if record.proxies:
+        yield "proxies", {proxy.grantor for proxy in record.proxies} - seats
+        yield "proxy-holders", {proxy.holder for proxy in record.proxies if not proxy.binding} - places
+        yield "two-proxies", _find_duplicates([proxy.grantor for proxy in record.proxies])
+    if record.attempt < 1:
+        yield "attempt", (str(record.attempt),)
+    channel = terms.channels[record.channel]
+    if channel.allowed and channel.alone and not record.decided_by:
+        yield "decided-by", ("?",)
+
+
+def _find_duplicates(names: list[str]) -> Collection[str]:
+    return () if len(names) == len(set(names)) else {name for name in names if names.count(name) > 1}
+
+
+def list_unchecked(terms: Terms, record: Record) -> tuple[UncheckedForm, ...]:
+    """Return the rules that apply to a decision. One that was reported as spending has both of its classes.
+
+    A rule for a cost band applies to all spending that reaches the band, even if it also reaches a higher one, and to
+    reported spending with no amount.
+    """
+    names = {record.decision_class, record.opened_as} - {""}
+    is_spending = not record.rescinds and any(terms.classes[name].financial for name in names)
+    scopes = {"every", record.channel.value, *(["spending"] if is_spending else [])}
+    cost = max(record.cost_pence or 0, *(terms.classes[name].least_pence for name in names))
+    is_unknown = bool(record.opened_as) and not record.cost_pence
+    names |= {other for name in names for other in terms.classes[name].spending_classes}
+    names -= {band.id for band in terms.bands}
+    names |= {band.id for band in terms.bands if is_spending and (is_unknown or band.least_pence <= cost)}
+    return tuple(rule for rule in terms.unchecked if rule.applies in scopes or rule.of_class in names)
+
+
+def apply_unchecked(terms: Terms, record: Record, outcome: Outcome) -> Outcome:
+    """Return the outcome once these rules are considered. Their answers can stop a decision, but never carry one."""
+    rules = list_unchecked(terms, record) if terms.unchecked and _has_passed(outcome) else ()
+    findings = tuple(_explain(rule, record) for rule in rules)
+    if any(finding.met is False for finding in findings):
+        answered = (finding for finding in findings if finding.met is not None)
+        return replace(outcome, result=Result.LOST, waiting_for=frozenset(), findings=(*answered, *outcome.findings))
+    if any(finding.met is None for finding in findings):
+        waiting = frozenset({Waiting.CONFIRMATION})
+        return replace(
+            outcome, result=Result.UNDETERMINED, waiting_for=waiting, findings=(*findings, *outcome.findings)
+        )
+    return replace(outcome, findings=(*outcome.findings, *findings)) if findings else outcome
+
+
+def _has_passed(outcome: Outcome) -> bool:
+    """Return whether it is carried, or would be once signed."""
+    needs_only_signing = Waiting.SIGNATURE in outcome.waiting_for and outcome.waiting_for.isdisjoint(OPEN_QUESTIONS)
+    return outcome.result is Result.CARRIED or needs_only_signing
+
+
+def _explain(rule: UncheckedForm, record: Record) -> Finding:
+    met = False if rule.id in record.rules_not_met else True if rule.id in record.rules_met else None
+    code = {None: "rule-unchecked", True: "rule-confirmed", False: "rule-not-met"}[met]
+    return Finding(code=code, clause=rule.clause, met=met, facts={"rule": rule.id}, reading=rule.reading)

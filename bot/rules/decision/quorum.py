@@ -6,13 +6,10 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from bot.rules.decision.naming import name_group
-from bot.rules.facts.comparing import Count, Weighed, written
-from bot.rules.facts.conditions import Answer, all_of, counts, weigh
+from bot.rules.facts.conditions import VOTING, Answer, Count, Sets, Weighed, all_of, counts, weigh, written
 from bot.rules.facts.findings import Fact, Finding
 from bot.rules.facts.record import EDITION, FIRST_EDITION, Channel, Record
-from bot.rules.facts.sets import VOTING, Sets
-from bot.rules.terms.parts import DecisionClass, Terms
-from bot.rules.terms.requirements import Fallback, Quorums, Rule
+from bot.rules.terms.parts import DecisionClass, Fallback, Quorums, Rule, Terms
 
 QUORUM_VOTES = "quorum-votes"
 

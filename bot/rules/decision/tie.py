@@ -6,13 +6,23 @@ from dataclasses import dataclass, replace
 from fractions import Fraction
 
 from bot.rules.decision.rights import ALTERNATE_OVER_LIMIT, NOT_NOTIFIED, is_recognised, split_alternates
-from bot.rules.facts.comparing import Count
-from bot.rules.facts.conditions import AllOf, AnyOf, Condition, NotOf, counts, weigh
+from bot.rules.facts.conditions import (
+    HEADS,
+    IN_PERSON,
+    SUM,
+    VOTES,
+    AllOf,
+    AnyOf,
+    Condition,
+    Count,
+    NotOf,
+    Sets,
+    counts,
+    weigh,
+)
 from bot.rules.facts.findings import Fact, Finding
 from bot.rules.facts.record import EDITION, FIRST_EDITION, SECOND_EDITION, THIRD_EDITION, Channel, Choice, Record
-from bot.rules.facts.sets import HEADS, IN_PERSON, SUM, VOTES, Sets
-from bot.rules.terms.parts import Terms
-from bot.rules.terms.requirements import Rule
+from bot.rules.terms.parts import Rule, Terms
 
 CASTING = "a casting vote"
 """A pseudo-seat for the casting vote. It matches no real seat, and counts as one in any set."""

@@ -2,15 +2,25 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterator
+from typing import Any
 
-from bot.rules.editing.classes import OWN_LIMIT, ensure_spending, reshaping
-from bot.rules.editing.questions import CLAUSE, NO, Question, Topic, UnfitAnswerError, choose, make_id, put
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from bot.rules.editing.questions import Answers, Data, Source
+from bot.rules.editing.questions import (
+    CLAUSE,
+    NO,
+    OWN_LIMIT,
+    Answers,
+    Data,
+    Question,
+    Source,
+    Topic,
+    UnfitAnswerError,
+    choose,
+    ensure_spending,
+    make_id,
+    put,
+    reshaping,
+)
 
 MAX_RULES, MAX_WORDS, MAX_AT_ONCE = 30, 1000, 7
 _SCOPES = ("every", "spending", "remote", "urgent")

@@ -3,57 +3,74 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from bot.rules.editing import between_meetings, business, confirmed, majorities, members, quorum, taking_part, timing
-from bot.rules.editing.citing import cite_main_rule
-from bot.rules.editing.classes import Limits, get_own_limit_rule, remove_limits
-from bot.rules.editing.head_counts import keep_counts_right
-from bot.rules.editing.listed_roles import Membership, write_membership
+from bot.rules.editing import confirmed, majorities, members, procedure, quorum
+from bot.rules.editing.examples import list_faults
+from bot.rules.editing.members import LISTS, Membership, read_lists, write_membership
 from bot.rules.editing.questions import (
+    BECAME,
     CLAUSE,
     NEW,
+    NO,
     OTHER,
+    PLACE,
+    ROLES,
     SHARE,
     Answers,
+    Data,
+    Limits,
     Question,
     Source,
     UnfitAnswerError,
+    get_own_limit_rule,
+    list_unanswered,
     make_id,
+    mark_answered,
     pick_renamings,
     put,
+    remove_limits,
+    tidy_share,
 )
-from bot.rules.editing.sense import list_faults
-from bot.rules.editing.shares import tidy_share
-from bot.rules.editing.tidying import carry_over, drop_titles
-from bot.rules.editing.unanswered import PLACE, ROLES, list_unanswered, mark_answered
-from bot.rules.editing.voteless import keep_voteless_out
+from bot.rules.editing.quorum import keep_voteless_out
+from bot.rules.editing.roles import (
+    MAX_CHOICES,
+    TASK_KEYS,
+    Matches,
+    NewLists,
+    OldLists,
+    ask_leads,
+    compare_titles,
+    find_named,
+    list_missing,
+    map_unmatched,
+    match_roles,
+    match_unchanged,
+    name_line,
+    name_organisation_question,
+)
+from bot.rules.editing.tidying import carry_over, cite_main_rule, drop_titles, keep_counts_right
 from bot.rules.schema.basics import OWN_RULE
-from bot.rules.terms.choosing import as_chosen
-from bot.rules.terms.following import fitting, following, proposed
-from bot.rules.terms.reading import TermsError, form_of, read_terms
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from bot.rules.editing.questions import Data
-    from bot.rules.terms.parts import Terms
+from bot.rules.terms.blanks import as_chosen
+from bot.rules.terms.parts import Terms
+from bot.rules.terms.reading import TermsError, fitting, following, form_of, proposed, read_terms
 
 TOPICS = {
     "members": members.MEMBERS,
     "quorum": quorum.QUORUM,
     "majority": majorities.MAJORITY,
-    "business": business.BUSINESS,
+    "business": majorities.BUSINESS,
     "spending": majorities.SPENDING,
-    "interests": taking_part.INTERESTS,
-    "deputies": taking_part.COVER,
-    "remote": between_meetings.REMOTE,
-    "urgent": between_meetings.URGENT,
-    "notice": timing.NOTICE,
-    "tasks": timing.TASKS,
-    "place": timing.PLACE,
+    "interests": procedure.INTERESTS,
+    "deputies": procedure.COVER,
+    "remote": procedure.REMOTE,
+    "urgent": procedure.URGENT,
+    "notice": procedure.NOTICE,
+    "tasks": procedure.TASKS,
+    "place": procedure.PLACE,
     "confirmed": confirmed.CONFIRMED,
     "left": confirmed.LEFT,
 }
@@ -63,6 +80,11 @@ _FROM_NOTHING = "Entered in Quorate"
 _OWN_RULE = "The committee entered this rule without a clause number."
 _REQUIRED = {"members": (), "quorum": (), "majority": ("share", "base", "tie"), "notice": ()}
 """The topics that a committee without a model must answer, each with the questions that then have no preset."""
+
+_MAX_ASKED = 55
+"""As many as fit on the form beside its other questions."""
+_CLOSE = 65
+"""The percentage of their letters that two titles must share to preset an answer, wherever they are in the list."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -256,3 +278,89 @@ def _check_terms(written: Written, source: Source, data: Data, name: str) -> dic
         if why not in known:
             raise UnfitAnswerError(name, why, **facts)
     return fill
+
+
+def ask_about_names(written: Written, values: Mapping[str, str], *, has_people: bool) -> list[Question]:
+    """Return the questions that the lists in `values` raise. Nothing is asked unless something depends on it."""
+    source = written.open("members")
+    answers = Answers({name: values[name] for name in LISTS if name in values}, frozenset(values))
+    if source.is_placeholder:
+        return []
+    try:
+        old, new = read_lists(source, answers)
+    except UnfitAnswerError:
+        return []  # Saving the form reports it.
+    presets = _preset_roles(source, answers, old, new)
+    roles = _ask_roles(source, old, new, presets, has_people=has_people)
+    return [*_ask_organisations(source, new, presets, has_people=has_people), *roles][:_MAX_ASKED]
+
+
+def _preset_roles(source: Source, answers: Answers, old: OldLists, new: NewLists) -> Matches:
+    """Pair the closest lines first, and only then go by their positions."""
+    matches = match_unchanged(old, new)
+    lines = list(map_unmatched(new, matches).items())[:MAX_CHOICES]
+    scores = [
+        (compare_titles(earlier.title, line.title), compare_titles(str(earlier), str(line)), entry["id"], str(line))
+        for earlier, entry in list_missing(old, matches)[:_MAX_ASKED]
+        for _, line in lines
+    ]
+    closest: dict[str, str] = {}
+    for score, _, role, text in sorted(scores, reverse=True):
+        if score >= _CLOSE and name_line(text) not in closest.values():
+            closest.setdefault(BECAME + role, name_line(text))
+    return match_roles(source, Answers({**answers.values, **closest}, frozenset(LISTS)), old, new)
+
+
+def _ask_roles(
+    source: Source, old: OldLists, new: NewLists, presets: Matches, *, has_people: bool
+) -> Iterator[Question]:
+    unchanged = match_unchanged(old, new)
+    missing = list_missing(old, unchanged)
+    needed = find_named(source.data, "seats", *TASK_KEYS) | {question.value for question in ask_leads(source.terms)}
+    needed |= {entry["id"] for _, entry in missing if has_people or entry.keys() & {"classes", "weights", "chair_of"}}
+    lines = list(map_unmatched(new, unchanged).values())[:MAX_CHOICES]
+    if not lines or needed.isdisjoint(entry["id"] for _, entry in missing):
+        return
+    # An office alone is asked about after saving. Asking here too saves that step.
+    needed.update(*source.terms.offices.values())
+    titles = {name_line(str(line)): str(line) for line in lines}
+    values = {entry["id"]: name_line(str(new[name][at])) for (name, at), entry in presets.items()}
+    for line, entry in missing:
+        if entry["id"] in needed:
+            yield _ask(BECAME + entry["id"], str(line), values.get(entry["id"], ""), titles)
+
+
+def _ask_organisations(source: Source, new: NewLists, presets: Matches, *, has_people: bool) -> Iterator[Question]:
+    """Ask about each new name if it could give an organisation a second vote, or take it out of a rule."""
+    terms = source.terms
+    known = {title.casefold(): name for name, title in terms.organisations.items()}
+    typed = {title.casefold(): title for lines in new.values() for line in lines for title in line.organisations}
+    voting = {title.casefold() for line in new["voters"] for title in line.organisations}
+    needed = find_named(source.data, "organisations")
+    needed |= {entry["id"] for entry in source.data.get("organisations", ()) if "weights" in entry}
+    asked: set[str] = set()
+    if any(name in needed and title not in typed for title, name in known.items()):
+        asked = set(typed)
+    elif terms.ballots.unit == "organisation" and (has_people or known.keys() & typed.keys()):
+        asked = voting
+    titles = dict(list(terms.organisations.items())[:MAX_CHOICES])
+    for key, title in typed.items():
+        if key in asked and key not in known:
+            yield _ask(
+                name_organisation_question(title), title, _preset_organisation(source, title, new, presets), titles
+            )
+
+
+def _preset_organisation(source: Source, title: str, new: NewLists, presets: Matches) -> str:
+    """Return the organisation that has this name in the committee's details, or the one that its roles were in."""
+    for blank in source.terms.blanks:
+        name = blank.name.replace("_", "-")
+        if name in source.terms.organisations and str(blank.value).casefold() == title.casefold():
+            return name
+    entries = (entry for (name, at), entry in presets.items() if new[name][at].organisations == (title,))
+    earlier = {name for entry in entries for name in entry.get("organisations", ())}
+    return str(earlier.pop()) if len(earlier) == 1 else ""
+
+
+def _ask(name: str, about: str, value: str, titles: Mapping[str, str]) -> Question:
+    return Question(name=name, kind="choice", about=about, value=value, options=(*titles, NO), titles=titles)

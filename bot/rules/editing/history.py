@@ -1,30 +1,36 @@
-"""Apply a draft's answers to the terms that it started from, so that changing an answer back restores them.
-
-A form can't undo its own work: it drops quotations, and rewrites rules that follow from its answers. So a draft keeps
-its first terms and each saved form. Answering a question again amends the earlier form, and all are applied afresh.
-"""
+"""Apply a draft's answers to the terms that it started from, so that changing an answer back restores them."""
 
 from __future__ import annotations
 
 import hashlib
 import json
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, dataclass, field, replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from bot.rules.editing.classes import OWN_LIMIT, read_limits
 from bot.rules.editing.edit import Written, apply_answers, list_questions, list_unset, tidy_answer
-from bot.rules.editing.questions import CLAUSE, KEEP, NO, UnfitAnswerError, pick_renamings
-from bot.rules.terms.following import following, proposed
-from bot.rules.terms.reading import TermsError, read_terms
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-
-    from bot.rules.editing.questions import Question
+from bot.rules.editing.questions import (
+    CLAUSE,
+    KEEP,
+    NO,
+    OWN_LIMIT,
+    Question,
+    UnfitAnswerError,
+    pick_renamings,
+    read_limits,
+)
+from bot.rules.terms.blanks import place_in
+from bot.rules.terms.parts import Blank
+from bot.rules.terms.reading import TermsError, following, proposed, read_terms
 
 ORIGINAL = "original"
 """The answer that goes back to a rule which the form can't express."""
+
+
+# Apply a draft's answers to the terms that it started from, so that changing an answer back restores them.
+# A form can't undo its own work: it drops quotations, and rewrites rules that follow from its answers. So a draft keeps
+# its first terms and each saved form. Answering a question again amends the earlier form, and all are applied afresh.
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -339,3 +345,39 @@ def _cancel_entries(history: History, topic: str) -> History | None:
 def _list_entries(written: Written) -> list[object]:
     """Return the rules that a form can add. A type for spending is left out, as it is added only to carry them."""
     return [*written.data.get("unchecked", ()), *(kind for kind in written.data["classes"] if not kind["financial"])]
+
+
+# Keep a model's choices open in a draft, after a form has written their answers into the terms.
+# New rules can be built from those answers. So another answer goes to the first terms, and the forms are applied
+# afresh.
+
+
+def list_settled(history: History) -> list[Blank]:
+    """Return the choices that the current terms no longer ask, unless a form has replaced what they chose."""
+    if not history.steps:
+        return []
+    asked = {blank["name"] for blank in history.current.data.get("blanks", ())}
+    choices = (blank for blank in history.start.terms.blanks if blank.answers and blank.name not in asked)
+    return [blank for blank in choices if _is_in_force(blank.name, history.start, history.current)]
+
+
+def choose_again(history: History, name: str, answer: str) -> History | None:
+    """Return the history as if this answer had come first, or None if a form conflicts. "" is the default answer."""
+    fill = {blank: value for blank, value in history.start.fill.items() if blank != name}
+    start = replace(history.start, fill=fill | {name: answer} if answer else fill)
+    try:
+        current = replay(start, history.steps)
+    except (UnfitAnswerError, TermsError):
+        return None
+    return replace(history, start=start, current=current) if _is_in_force(name, start, current) else None
+
+
+def _is_in_force(name: str, start: Written, current: Written) -> bool:
+    """The form for members lists every role, so it replaces any choice about one."""
+    answers = place_in(start.data, ["blanks", name, "answers"])
+    paths = [path.split(".") for answer in answers for path in answer.get("instead", {})]
+    rules = [
+        path[:1] if path[0] == "seats" else path for path in paths if path[-1] not in ("clause", "words", "reading")
+    ]
+    before, after = (written.open("details").data for written in (start, current))
+    return all(place_in(before, path) == place_in(after, path) for path in rules)

@@ -1,29 +1,51 @@
-"""The form for roles, officers, and whether members or organisations have the votes."""
+"""The form for roles, officers and who has the votes, and a committee's own list in place of a model's roles."""
 
 from __future__ import annotations
 
 import re
 from collections import Counter
-from dataclasses import replace
-from typing import TYPE_CHECKING
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 
-from bot.rules.editing.leads import LEAD, ask_leads, write_lead
-from bot.rules.editing.officers import ALTERNATES, MAX_CHOICES, REMOVED, find_chair_word, follow_chair_title, name_line
-from bot.rules.editing.questions import NEW, NO, Question, Topic, UnfitAnswerError, choose, make_id, put
-from bot.rules.editing.required import check_roles_kept
-from bot.rules.editing.role_lines import Line, find_organisation, read_lines, rename_organisations
-from bot.rules.editing.role_matching import match_roles
-from bot.rules.editing.role_uses import check_named_roles, drop_empty_organisations
-from bot.rules.schema.basics import MAX_SEATS, Office
-from bot.rules.terms.labels import label_seats
-from bot.rules.terms.numbered import list_copy_ids
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator
-
-    from bot.rules.editing.questions import Answers, Data, Source
-    from bot.rules.editing.role_matching import NewLists, OldLists
-    from bot.rules.terms.seats import Seat
+from bot.rules.editing.questions import (
+    NEW,
+    NO,
+    Answers,
+    Data,
+    Question,
+    Source,
+    Topic,
+    UnfitAnswerError,
+    choose,
+    make_id,
+    put,
+)
+from bot.rules.editing.quorum import check_roles_kept
+from bot.rules.editing.roles import (
+    ALTERNATES,
+    LEAD,
+    MAX_CHOICES,
+    REMOVED,
+    TASK_KEYS,
+    Line,
+    NewLists,
+    OldLists,
+    ask_leads,
+    check_named_roles,
+    drop_empty_organisations,
+    find_chair_word,
+    find_named,
+    find_organisation,
+    follow_chair_title,
+    match_roles,
+    name_line,
+    read_lines,
+    rename_organisations,
+    write_lead,
+)
+from bot.rules.schema.basics import MAX_SEATS, Actor, Office
+from bot.rules.terms.parts import Seat
+from bot.rules.terms.titles import label_seats, list_copy_ids
 
 LISTS = ("voters", "voteless", "attendees")
 MAX_LIST = 3000
@@ -311,3 +333,84 @@ def _check_roles(source: Source, answers: Answers) -> None:
 
 
 MEMBERS = Topic(_ask, _write)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ListedRole:
+    """One person's role. `organisations` are titles, and `offices` are named as on the form for roles."""
+
+    title: str
+    organisations: tuple[str, ...] = ()
+    is_member: bool = True
+    votes: bool = True
+    leads: bool = False
+    chair_of: str | None = None
+    offices: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Membership:
+    roles: Sequence[ListedRole]
+    renamed: Mapping[str, str] = field(default_factory=dict)
+    """The list's titles for organisations that the terms already have, by ID."""
+
+
+def write_membership(source: Source, membership: Membership) -> list[str]:
+    """Write the roles into the terms, and return their IDs. A role whose title is unchanged keeps its ID and tasks."""
+    data, terms = source.data, source.terms
+    earlier = [*list_seats(source), *data.get("attendees", ())]
+    taken = {*terms.places, *terms.organisations, *(entry["id"] for entry in earlier), "members"}
+    taken |= {*find_named(data, *TASK_KEYS), *(actor.value for actor in Actor)}
+    homes = _write_organisations(source, membership, taken)
+    entries = []
+    for role in membership.roles:
+        organisations = [homes[title] for title in role.organisations]
+        entry = _take_earlier(earlier, role.title, organisations) or {"id": make_id(role.title, taken)}
+        taken.add(entry["id"])
+        entries.append(_build_listed_entry(entry, role, organisations))
+    listed = list(zip(membership.roles, entries, strict=True))
+    data["seats"] = [entry for role, entry in listed if role.is_member]
+    put(data, "attendees", [entry for role, entry in listed if not role.is_member])
+    data.pop("more_members", None)
+    data.get("membership", {}).pop("reading", None)
+    for name, office in map_office_entries(data).items():
+        office["seat"] = next(entry["id"] for role, entry in listed if name in role.offices)
+    check_roles_kept(source)
+    check_named_roles(source)
+    drop_empty_organisations(source)
+    data["organisations"] = [entry for entry in data.get("organisations", ()) if entry["id"] in homes.values()]
+    removed = {*(entry["id"] for entry in earlier), *terms.organisations} - {*homes.values()}
+    pass_on_tasks(data, removed, Actor.CHAIR.value)
+    return [entry["id"] for entry in entries]
+
+
+def _write_organisations(source: Source, membership: Membership, taken: set[str]) -> dict[str, str]:
+    """Add the list's organisations to the terms, and return their IDs by title."""
+    known = {entry["id"]: entry for entry in source.data.get("organisations", ())}
+    ids = {entry["title"].casefold(): name for name, entry in known.items() if name not in membership.renamed}
+    ids |= {title.casefold(): name for name, title in membership.renamed.items()}
+    homes, entries = {}, {}
+    for title in (title for role in membership.roles for title in role.organisations):
+        name = homes[title] = ids.setdefault(title.casefold(), make_id(title, taken, "organisation"))
+        taken.add(name)
+        entries[name] = {**known.get(name, {}), "id": name, "title": title}
+    source.data["organisations"] = list(entries.values())
+    return homes
+
+
+def _take_earlier(earlier: list[Data], title: str, organisations: list[str]) -> Data | None:
+    same = [entry for entry in earlier if entry["title"].casefold() == title.casefold()]
+    same.sort(key=lambda entry: entry.get("organisations", []) != organisations)
+    return earlier.pop(earlier.index(same[0])) if same else None
+
+
+def _build_listed_entry(earlier: Data, role: ListedRole, organisations: list[str]) -> Data:
+    entry = {"id": earlier["id"], "title": role.title}
+    if not role.is_member:
+        put(entry, "organisation", "".join(organisations[:1]))
+        return entry
+    entry |= {key: earlier[key] for key in ("classes", "weights") if key in earlier}
+    put(entry, "organisations", organisations)
+    put(entry, "leads", role.leads and organisations[0])
+    put(entry, "chair_of", role.chair_of)
+    return entry if role.votes else entry | {"votes": False}

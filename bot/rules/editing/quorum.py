@@ -1,33 +1,48 @@
-"""The form for the quorum to decide, and any lower one to meet."""
+"""The form for the quorum to decide and to meet: how many, who must be in it, and whether non-voters count."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Mapping, Sequence
+from copy import deepcopy
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, NamedTuple, cast
 
 from bot.rules.editing.questions import (
     KEEP,
     NO,
     YES,
+    Answers,
+    Data,
+    Question,
+    Source,
     Topic,
     UnfitAnswerError,
     ask_number,
+    ask_share,
     ask_whether,
     choose,
+    get_comparison,
+    name_typed,
+    put,
+    read_share,
     strip_citation,
+    tick,
 )
-from bot.rules.editing.required import GROUPS, NO_GROUPS, add_condition, ask_groups, build_groups
-from bot.rules.editing.shares import ask_share, get_comparison, name_typed, read_share
-from bot.rules.editing.voteless import exclude_voteless, include_voteless, read_voteless
-from bot.rules.schema.basics import MAX_SEATS
+from bot.rules.facts.conditions import counts
+from bot.rules.parsing.numbers import Share
+from bot.rules.schema.basics import MAX_SEATS, Office
 from bot.rules.terms.checking_rules import VOTES_CAST
+from bot.rules.terms.offices import is_named_after_office, map_offices
+from bot.rules.terms.parts import Seat, Terms
+from bot.rules.terms.titles import label_seats
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator
+GROUPS = (("needs", "needed"), ("also-needs", "also-needed"))
+"""The two questions about each group: who is in it, and how many of them."""
+_CHAIR, _EVERY, _ROLE, _ORGANISATION = "chair", "organisations", "role:", "organisation:"
+_FIXED = (_CHAIR, _EVERY)
+_MAX_OPTIONS = 100
 
-    from bot.rules.editing.questions import Answers, Data, Question, Source
-    from bot.rules.editing.required import Groups
-    from bot.rules.parsing.shares import Share
+_MEMBERSHIP = ("in_post", "seats")
 
 NEAREST = "nearest-third"
 _SHARES = (NO, "quarter", NEAREST, "third", "half", "majority", "two-thirds", "three-quarters", "all")
@@ -41,6 +56,247 @@ _BASES: dict[str, Data] = {
 }
 _LARGEST = 28
 """A table for the nearest third is compared up to this many members."""
+
+
+class Group(NamedTuple):
+    """Options from the list, and how many people are needed from them. Without a number, it is one from each."""
+
+    options: tuple[str, ...] = ()
+    number: int | None = None
+
+
+Groups = tuple[Group, Group]
+NO_GROUPS: Groups = (Group(), Group())
+
+
+def _map_fixed(source: Source) -> dict[str, Data]:
+    """Return the keys of the condition for each option that is not a role or an organisation."""
+    return {_CHAIR: {"who": {"office": source.chair_office}}, _EVERY: {"each": "organisation"}}
+
+
+def _list_seats(source: Source) -> dict[str, list[Seat]]:
+    """Return the seats that each option stands for. A role that a blank names can be reached only by organisation."""
+    terms = source.terms
+    options: dict[str, list[Seat]] = {}
+    written = {entry["id"] for entry in source.data["seats"] if "each" not in entry}
+    for seat in (seat for seat in terms.seats if seat.role in written):
+        if seat.id == terms.chair:
+            options[_CHAIR] = [seat]
+        if seat.id != terms.chair or not is_named_after_office(terms, seat):
+            options.setdefault(_ROLE + seat.role, []).append(seat)
+    for name in (entry["id"] for entry in source.data.get("organisations", ())):
+        if seats := [seat for seat in terms.seats if name in seat.organisations]:
+            options[_ORGANISATION + name] = seats
+    return options
+
+
+def _list_titles(source: Source) -> dict[str, str]:
+    labels, options = label_seats(source.terms), _list_seats(source)
+    roles = {name: labels[seats[0].id] for name, seats in options.items() if name.startswith(_ROLE)}
+    named = (name for name in options if name.startswith(_ORGANISATION))
+    return roles | {name: source.terms.organisations[name.removeprefix(_ORGANISATION)] for name in named}
+
+
+def _read_group(condition: Data, source: Source) -> Group | None:
+    """Return the group that a condition of the quorum asks for, or None if it is not one that the form writes."""
+    number, who = condition.get("at_least"), condition.get("who", {})
+    rest = {key: value for key, value in condition.items() if key not in ("count", "at_least")}
+    if condition.get("count") != "present" or not isinstance(number, int) or not number:
+        return None
+    if fixed := [name for name, keys in _map_fixed(source).items() if keys == rest and number == 1]:
+        return Group(tuple(fixed))
+    if rest.keys() != {"who"} or who.keys() not in ({"seats"}, {"organisations"}):
+        return None
+    seats = {name: {seat.role for seat in seats} for name, seats in _list_seats(source).items()}
+    if "seats" in who:
+        names = [name for name in seats if not name.startswith(_ORGANISATION) and seats[name] <= set(who["seats"])]
+        if _CHAIR in names and (role := _ROLE + next(iter(seats[_CHAIR]))) in names:
+            names.remove(role if _means_chair(source.terms, set(who["seats"])) else _CHAIR)
+        is_whole = {seat for name in names for seat in seats[name]} == set(who["seats"])
+    else:
+        names = [_ORGANISATION + name for name in who["organisations"]]
+        is_whole = seats.keys() >= set(names)
+    return Group(tuple(names), None if number == len(names) == 1 else number) if names and is_whole else None
+
+
+def _means_chair(terms: Terms, roles: set[str]) -> bool:
+    """Return whether a list that has the Chair's own role, such as Treasurer, names it for the office.
+
+    It does if it lists just the two officers, or leaves out others who have the same role.
+    """
+    labels, officers = label_seats(terms), {terms.seat(seat).role for seat in map_offices(terms).values()}
+    alike = {seat.role for seat in terms.seats if labels[seat.id] == labels[terms.chair or ""]}
+    return (len(officers) > 1 and roles == officers) or not alike <= roles
+
+
+def add_condition(groups: Groups, condition: Data, source: Source) -> Groups | None:
+    """Return the groups with a condition of the quorum added, or None if it is not about a group or there is no room.
+
+    The second group's conditions are written in a list of their own, so that the form shows them where they were put.
+    """
+    first, second = groups
+    if condition.keys() == {"all"}:
+        joined: Group | None = second
+        for part in condition["all"]:
+            joined = joined and _join_groups(joined, _read_group(part, source))
+        return joined and (first, joined)
+    group = _read_group(condition, source)
+    if joined := _join_groups(first, group):
+        return joined, second
+    return (first, joined) if (joined := _join_groups(second, group)) else None
+
+
+def _join_groups(group: Group, other: Group | None) -> Group | None:
+    """All who are each needed make one group. A group with a number can take no more."""
+    if other is None or not group.options:
+        return other
+    return Group((*group.options, *other.options)) if group.number is None and other.number is None else None
+
+
+def ask_groups(source: Source, groups: Groups) -> Iterator[Question]:
+    titles = _list_titles(source)
+    has_organisations = any(seat.organisations for seat in source.terms.seats)
+    chosen = {name for group in groups for name in group.options}
+    listed = sorted(titles, key=lambda name: name not in chosen)[: _MAX_OPTIONS - len(_FIXED)]
+    options = [_CHAIR, *([_EVERY] if has_organisations else []), *(name for name in titles if name in listed)]
+    for at, ((who, many), group) in enumerate(zip(GROUPS, groups, strict=True)):
+        yield tick(who, group.options, options, titles=titles, optional=True, is_rare=at > 0)
+        yield ask_number(many, group.number, is_rare=at > 0)
+
+
+def build_groups(source: Source, answers: Answers) -> list[Data]:
+    """Return the conditions that the answers add to the quorum."""
+    first, second = (_build_group(source, answers, who, many) for who, many in GROUPS)
+    return [*first, {"all": second}] if second else first
+
+
+def _build_group(source: Source, answers: Answers, who: str, many: str) -> list[Data]:
+    names, number = answers.get_several(who), answers.get_number(many, least=1, most=MAX_SEATS)
+    if number is None:
+        return [_build_condition(source, [name], 1) for name in names]
+    _check_number(source, names, number, many)
+    return [_build_condition(source, names, number)]
+
+
+def _find_members(source: Source, names: Sequence[str]) -> list[Seat]:
+    """Return the seats that some options stand for, in the order of the terms."""
+    options = _list_seats(source)
+    chosen = {seat.id for name in names for seat in options.get(name, ())}
+    chosen |= set(source.terms.offices.get(Office(source.chair_office), ())) if _CHAIR in names else set()
+    return [seat for seat in source.terms.seats if seat.id in chosen]
+
+
+def _check_number(source: Source, names: Sequence[str], number: int, question: str) -> None:
+    if not names:
+        raise UnfitAnswerError(question, "no-group")
+    if _EVERY in names and (number > 1 or len(names) > 1):
+        raise UnfitAnswerError(question, "every-organisation")
+    if _EVERY not in names and number > (most := len(_find_members(source, names))):
+        raise UnfitAnswerError(question, "group-too-small", most=most)
+
+
+def _build_condition(source: Source, names: Sequence[str], number: int) -> Data:
+    if len(names) == 1 and names[0] in _FIXED:
+        keys = _map_fixed(source)[names[0]]
+    elif all(name.startswith(_ORGANISATION) for name in names):
+        keys = {"who": {"organisations": [name.removeprefix(_ORGANISATION) for name in names]}}
+    else:
+        keys = {"who": {"seats": list(dict.fromkeys(seat.role for seat in _find_members(source, names)))}}
+    return {"count": "present", **keys, "at_least": number}
+
+
+def check_roles_kept(source: Source) -> None:
+    """Refuse to remove a role that the quorum names, which would change the quorum unnoticed."""
+    kept = {entry["id"] for entry in source.data["seats"]}
+    named = {role for who in _list_filters(source.data["quorum"]) for role in who["seats"]}
+    for seat in source.terms.seats:
+        if seat.role in named - kept:
+            raise UnfitAnswerError("voters", "role-in-quorum", line=str(seat.shown_title))
+
+
+def rename_roles(quorum: Data, renamed: Mapping[str, str]) -> Data:
+    """Return a quorum that names these roles by their new IDs."""
+    quorum = deepcopy(quorum)
+    for who in _list_filters(quorum):
+        who["seats"] = [renamed.get(role, role) for role in who["seats"]]
+    return quorum
+
+
+def _list_filters(node: object) -> Iterator[Data]:
+    """Yield every filter within `node` that lists seats."""
+    if isinstance(node, dict) and isinstance(node.get("seats"), list):
+        yield node
+    elif isinstance(node, dict | list):
+        for child in node.values() if isinstance(node, dict) else node:
+            yield from _list_filters(child)
+
+
+def _list_counts(node: object) -> Iterator[Data]:
+    """Yield each comparison of a quorum that names no role or office. Anyone who is named always counts."""
+    if isinstance(node, dict) and node.get("count") in ("present", VOTES_CAST):
+        if node.get("who", {}).keys() <= {"votes", "in_person", "organisations"}:
+            yield node
+    elif isinstance(node, dict | list):
+        for child in node.values() if isinstance(node, dict) else node:
+            yield from _list_counts(child)
+
+
+def _is_of_voters(count: Data) -> bool:
+    if count["count"] == VOTES_CAST:  # Only the base of its share can include members without a vote.
+        return "of" not in count or count.get("of_who") == {"votes": True}
+    return count.get("who", {}).get("votes") is True
+
+
+def read_voteless(quorum: object) -> set[bool]:
+    """Return whether members without a vote count in a quorum: both answers if its parts differ, or neither."""
+    counts = list(_list_counts(quorum))
+    overall = [count for count in counts if "each" not in count and "organisations" not in count.get("who", {})]
+    return {not _is_of_voters(count) for count in overall or counts}
+
+
+def include_voteless(rule: Data) -> Data:
+    """Return a rule as it would be if every member counted. A count of organisations is always of those with a vote."""
+    rule = deepcopy(rule)
+    for count in _list_counts(rule):
+        is_whole = "of" not in count or count.get("of_who") == {"votes": True}
+        if _is_of_voters(count) and is_whole and "each_organisation_at_most" not in count:
+            put(count, "who", {key: value for key, value in count.get("who", {}).items() if key != "votes"})
+            count.pop("of_who", None)
+    return rule
+
+
+def exclude_voteless(quorum: object, voting: set[str]) -> None:
+    """Make a quorum count only members with a vote, except where it names an organisation that is not `voting`."""
+    for count in _list_counts(quorum):
+        who = count.get("who", {})
+        if "votes" not in who and voting.issuperset(who.get("organisations", ())):
+            if count["count"] != VOTES_CAST:
+                count["who"] = {**who, "votes": True}
+            if count.get("of") in _MEMBERSHIP:
+                count["of_who"] = {**count.get("of_who", {}), "votes": True}
+
+
+def keep_voteless_out(source: Source) -> None:
+    """Leave new members without a vote out of every quorum, unless such members already count."""
+    data = source.data
+    quorums = [part.get("quorum") for part in (data, *data["classes"], *data.get("channels", {}).values())]
+    known = {name for seat in source.terms.seats if not seat.votes for name in (seat.id, seat.role)}
+    voteless = [seat for seat in data["seats"] if seat.get("votes") is False and "each" not in seat]
+    is_added = any(seat["id"] not in known for seat in voteless)
+    if is_added and not (known and True in read_voteless(quorums)):
+        voters = (seat for seat in data["seats"] if seat not in voteless)
+        exclude_voteless(quorums, {name for seat in voters for name in seat.get("organisations", ())})
+
+
+def is_counting_voteless(terms: Terms) -> bool:
+    """Return whether the quorum counts every member without a vote, and not only those whom it names."""
+    heads = (count for rule in terms.quorums.rules for count in counts(rule.condition) if count.what == "present")
+    return terms.voters != terms.seat_ids and any(count.among in (None, terms.seat_ids) for count in heads)
+
+
+def has_more_voteless_counted(before: Terms, after: Terms) -> bool:
+    """Return whether a change adds members without a vote to a quorum that counts them."""
+    return is_counting_voteless(after) and not after.seat_ids - after.voters <= before.seat_ids - before.voters
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,17 +1,35 @@
-"""After a change, remove the blanks, readings and translations that belonged to the rule that it replaced."""
+"""Tidy terms after a change: drop what belonged to the old rule, cite the committee's clause and count votes."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+import json
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from typing import Any
 
-from bot.rules.editing.questions import put
+from bot.rules.editing.questions import (
+    CLAUSE,
+    HALF_OF_HEADS,
+    Answers,
+    Data,
+    UnfitAnswerError,
+    build_half_rule,
+    get_ordinary,
+    get_remote_citation,
+    list_spending,
+    put,
+    read_remote_mode,
+    write_remote_mode,
+)
 from bot.rules.schema.basics import OWN_RULE
-from bot.rules.terms.choosing import place_in
+from bot.rules.terms.blanks import as_chosen, place_in
+from bot.rules.terms.reading import form_of
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping
+_DEADLINES = ("agenda-items", "papers", "minutes")
 
-    from bot.rules.editing.questions import Data
+_TOPICS = frozenset({"members", "majority", "spending", "interests", "deputies", "remote"})
+"""The forms that could write a majority of heads, or make one wrong."""
+_VOTERS = {"votes": True}
+_PLAIN_KEYS = frozenset({"count", "at_least", "more_than", "of", "of_who"})
 
 
 def carry_over(
@@ -109,3 +127,137 @@ def drop_titles(data: Data) -> None:
     }
     if kept != titles:
         data["titles"] = kept
+
+
+def _list_majority(data: Data) -> list[Data | None]:
+    ordinary = get_ordinary(data)["vote"]
+    return [kind["vote"] for kind in data["classes"] if kind["vote"] == ordinary and not kind.get("special")]
+
+
+def _list_spending(data: Data) -> list[Data | None]:
+    """Return the larger majority or, if there is none, the one that spending shares with other business."""
+    votes = [kind["vote"] for kind in list_spending(data)]
+    return [vote for vote in votes if vote["rule"] != get_ordinary(data)["vote"]["rule"]] or [*votes]
+
+
+def _list_remote(data: Data) -> list[Data | None]:
+    votes = (kind.get("vote_by_channel", {}).get("remote") for kind in data["classes"])
+    return [data.setdefault("channels", {}).setdefault("remote", {"allowed": False}), *votes]
+
+
+def _list_notices(data: Data) -> list[Data | None]:
+    return [kind.get("notice_by") or kind for kind in data.get("meetings", {}).get("kinds", {}).values()]
+
+
+def _list_tasks(data: Data) -> list[Data | None]:
+    deadlines = [duty for duty in data.get("duties", ()) if duty["name"] in _DEADLINES]
+    return deadlines or [data.get("meetings", {}).get("rhythm")]
+
+
+_MAIN_RULES: dict[str, Callable[[Data], list[Data | None]]] = {
+    "members": lambda data: [data.setdefault("membership", {})],
+    "quorum": lambda data: [data["quorum"].get(key) for key in ("to_decide", "to_meet")],
+    "majority": _list_majority,
+    "spending": _list_spending,
+    "interests": lambda data: [data.setdefault("conflicts", {})],
+    "deputies": lambda data: [data.get("alternates"), data.get("proxies")],
+    "remote": _list_remote,
+    "urgent": lambda data: [data.setdefault("channels", {}).setdefault("urgent", {"allowed": False})],
+    "notice": _list_notices,
+    "tasks": _list_tasks,
+}
+
+
+def cite_main_rule(data: Data, topic: str, answers: Answers) -> None:
+    """Replace the clause number. The model's quotation goes with it, since it is not the text of that clause."""
+    listed = _MAIN_RULES[topic](data) if topic in _MAIN_RULES else []
+    sections = [section for section in listed if section is not None]
+    if not sections:
+        raise UnfitAnswerError(CLAUSE, "nothing-to-cite")
+    for section in sections:
+        if section.get("clause") != answers[CLAUSE]:
+            cited = answers.cite(section)
+            section.clear()
+            section.update(cited)
+
+
+def keep_counts_right(before: Data, data: Data) -> None:
+    """Count votes instead of heads in `data`, if the change from `before` gives a new reason for them to differ."""
+    if reasons := _list_differences(data) - _list_differences(before):
+        _count_votes(data, _list_comparisons(data), reasons)
+    _count_casting_vote(before, data)
+
+
+def _count_casting_vote(before: Data, data: Data) -> None:
+    """Add a Chair's only vote to the total of a new majority of all members, so that it can't carry half of them."""
+    old, new = (_list_of_eligible(terms) for terms in (before, data))
+    if any(comparison not in old for comparison in new):
+        data["tie"] = {**data["tie"], "joins_total": True}
+
+
+def _list_of_eligible(data: Data) -> list[Data]:
+    """Return the majorities of all who can vote, if the Chair is left out of them until there is a tie."""
+    comparisons = _list_comparisons(data) if (data.get("tie") or {}).get("only_vote") else ()
+    return [comparison for comparison in comparisons if comparison.get("of") == "eligible"]
+
+
+def correct_head_counts(written: Mapping[str, Any], fill: Mapping[str, object]) -> Data | None:
+    """Return the terms with votes counted instead of heads, or None unless the forms left a rule that can miscount."""
+    if _TOPICS.isdisjoint(written.get("varied", ())):
+        return None
+    chosen = json.dumps(as_chosen(form_of(written, fill), written, fill))
+    before, after = json.loads(chosen), json.loads(chosen)
+    _count_votes(after, filter(_is_plain, _list_comparisons(after)), _list_differences(after))
+    _count_casting_vote(before, after)
+    return None if after == before else carry_over(written, before, after, fill, own_rule="")
+
+
+def _list_differences(data: Data) -> set[str]:
+    """Name each rule by which the number of people can differ from the number of votes."""
+    deputies, proxies, conflicts = data.get("alternates"), data.get("proxies"), data.get("conflicts") or {}
+    is_counted = deputies is not None and deputies.get("counts_as_present", True)
+    reasons = {
+        "organisations": (data.get("ballots") or {}).get("unit") == "organisation",
+        "non-voters": any(seat.get("votes", True) is not True for seat in data["seats"]),
+        "chair": (data.get("tie") or {}).get("only_vote"),
+        "deputies": is_counted,  # Any deputy can be sent only to attend.
+        "deputy-votes": deputies is not None and deputies.get("votes", True) != is_counted,
+        "proxies": proxies is not None and not proxies.get("counts_as_present"),
+        "interests": conflicts.get("counts_as_present", False) != conflicts.get("stays_in_base", False),
+    }
+    return {reason for reason, applies in reasons.items() if applies}
+
+
+def _is_plain(comparison: Data) -> bool:
+    """Return whether a form could have written this comparison."""
+    return comparison.keys() <= _PLAIN_KEYS and comparison.get("of_who") in (None, _VOTERS)
+
+
+def _count_votes(data: Data, comparisons: Iterable[Data], reasons: set[str]) -> None:
+    """Rewrite the majorities that these reasons make wrong. Each keeps its share and its clause."""
+    mode, citation = read_remote_mode(data), get_remote_citation(data)
+    for comparison in comparisons:
+        is_of_voters = comparison.get("of_who") == _VOTERS
+        affecting = reasons - {"non-voters"} if is_of_voters else reasons
+        if comparison.get("of") == "present" and affecting:
+            comparison["of"] = "votes_present"
+            put(comparison, "of_who", None if is_of_voters else comparison.get("of_who"))
+        elif comparison in HALF_OF_HEADS and affecting & {"organisations", "non-voters", "chair"}:
+            comparison.pop("of_who", None)
+            comparison.update(build_half_rule(data))
+    if mode is not None:  # Two types may now have the same majority.
+        write_remote_mode(data, mode, citation)
+
+
+def _list_comparisons(data: Data) -> Iterator[Data]:
+    """Yield each comparison of the votes in favour, in the majority of any type of decision."""
+    conditions = [
+        section["rule"]
+        for kind in data["classes"]
+        for section in (kind["vote"], *kind.get("vote_by_channel", {}).values())
+    ]
+    while conditions:
+        condition = conditions.pop()
+        conditions += [*condition.get("all", ()), *condition.get("any", ())]
+        if condition.get("count") == "for":
+            yield condition

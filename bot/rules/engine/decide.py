@@ -1,9 +1,4 @@
-"""The entry point of the rules engine: `decide` gives a decision's result, what it waits for, and the reasons.
-
-Four questions can be unanswered: whether the chair nominated the member who presided, whether a member was present,
-whether they sent the alternate who acted for them, and whether a declared interest bars someone. Each combination of
-answers is a scenario, which `decide_certain` decides. A result is reported only if every scenario gives the same one.
-"""
+"""The entry point of the rules engine: `decide` gives a decision's result, what it waits for, and the reasons."""
 
 from __future__ import annotations
 
@@ -15,14 +10,11 @@ from functools import partial
 from itertools import chain
 from typing import Literal, NamedTuple
 
-from bot.rules.conduct.acting import asks_for_authority
+from bot.rules.conduct.actors import asks_for_authority
 from bot.rules.decision.money import apply_cost
-from bot.rules.decision.outcome import decide_certain
-from bot.rules.decision.sufficiency import find_missing_facts
-from bot.rules.decision.unchecked import apply_unchecked
-from bot.rules.engine.alike import enumerate_distinct_subsets, make_seat_key
-from bot.rules.engine.ends import make_cached_decider
-from bot.rules.engine.unnamed import decide_count
+from bot.rules.decision.outcome import apply_unchecked, decide_certain, find_missing_facts
+from bot.rules.decision.participation import set_aside_lost_votes
+from bot.rules.engine.scenarios import decide_count, enumerate_distinct_subsets, make_cached_decider, make_seat_key
 from bot.rules.facts.findings import OPEN_QUESTIONS, Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import (
     FOURTH_EDITION,
@@ -33,11 +25,12 @@ from bot.rules.facts.record import (
     Entry,
     Proxy,
     Record,
+    UnnamedCount,
     Weighed,
 )
 from bot.rules.schema.basics import Said
-from bot.rules.terms.editions import in_edition
 from bot.rules.terms.parts import Terms
+from bot.rules.terms.reading import in_edition
 
 MAX_MISSING_ANSWERS = 6
 """Every scenario is tried for up to this many missing answers.
@@ -50,6 +43,12 @@ _Decider = Callable[[Record], Outcome]
 """A function that decides a record with no missing answers."""
 _Strategy = Literal["every", "alike", "none"]
 """How to handle missing answers: try "every" scenario, rely on all being "alike", or claim no result ("none")."""
+
+
+# The entry point of the rules engine: `decide` gives a decision's result, what it waits for, and the reasons.
+# Four questions can be unanswered: whether the chair nominated the member who presided, whether a member was present,
+# whether they sent the alternate who acted for them, and whether a declared interest bars someone. Each combination of
+# answers is a scenario, which `decide_certain` decides. A result is reported only if every scenario gives the same one.
 
 
 def decide(terms: Terms, record: Record, at: datetime | None = None) -> Outcome:
@@ -353,3 +352,52 @@ _MAY_VOTE = _Question(
     "ruling-missing", "ruling-needed", Waiting.RULING,
 )  # fmt: skip
 _QUESTIONS = (_WAS_NOMINATED, _WAS_PRESENT, _WAS_SENT, _MAY_VOTE)
+
+
+def check_count(terms: Terms, record: Record, count: UnnamedCount) -> Finding | None:
+    """Return why this count cannot decide the record, or None if it can. It replaces any count that the record has.
+
+    A result may wait for a ruling or a member's answer only if no answer would then make it depend on names. It may
+    not wait for someone who gave a proxy to say whether they came, because a vote in their name would settle that.
+    """
+    record = replace(record, unnamed=count, entry=None)
+    outcome = judge_votes(terms, record)
+    awaited = next((wait for wait in (Waiting.RULING, Waiting.MEMBER) if wait in outcome.waiting_for), None)
+    if awaited is None:
+        return outcome.count_problem
+    scenarios = (set_aside_lost_votes(record, scenario) for scenario in enumerate_answers(terms, record))
+    needs_names = (awaited is Waiting.MEMBER and bool(record.unsure)) or any(
+        tried >= 1 << MAX_MISSING_ANSWERS or judge_votes(terms, scenario).is_void
+        for tried, scenario in enumerate(scenarios)
+    )
+    return Finding(code="names-needed", met=False, facts={"why": awaited.value}) if needs_names else None
+
+
+def has_head_count(terms: Terms, outcome: Outcome) -> bool:
+    """Return whether a count without names gave figures for people, although it is organisations that vote.
+
+    It does when the organisations' figures depend on who voted. The outcome then has no base.
+    """
+    has_figures = outcome.present is not None and outcome.result is not Result.INQUORATE
+    return terms.ballots.unit == "organisation" and has_figures and outcome.base is None
+
+
+def judge_count(terms: Terms, record: Record, count: UnnamedCount) -> Outcome:
+    """Return what a count would decide. Anyone who awaits a ruling may vote so far."""
+    return judge_votes(terms, next(enumerate_rulings(terms, replace(record, unnamed=count, entry=None))))
+
+
+def could_missing_hands_matter(terms: Terms, record: Record, count: UnnamedCount, missing: int) -> bool:
+    """Return whether the result would differ if `missing` more hands were all for, all against or all abstaining.
+
+    Anyone who awaits a ruling may vote so far.
+    """
+    record = next(enumerate_rulings(terms, replace(record, entry=None)))
+    counts = (
+        count,
+        replace(count, votes_for=count.votes_for + missing),
+        replace(count, votes_against=count.votes_against + missing),
+        replace(count, abstentions=count.abstentions + missing),
+    )
+    outcomes = (judge_votes(terms, replace(record, unnamed=tried)) for tried in counts)
+    return len({(outcome.result, Waiting.CASTING_VOTE in outcome.waiting_for) for outcome in outcomes}) > 1

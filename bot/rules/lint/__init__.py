@@ -5,6 +5,6 @@ altogether belong in `bot.rules.terms`, and the text shown to users is in the me
 
 - `run`: the entry point, used by `quorate lint` and by set-up.
 - `remarks`: every kind of remark, with its severity.
-- `written`, `numbers`, `misread` and `offices`: checks that only read the terms.
-- `tried`: checks that simulate votes, using the voting patterns of `trials` and the verdicts of `verdicts`.
+- `settings`, `wording`, `settings` and `settings`: checks that only read the terms.
+- `voting`: checks that simulate votes, using the voting patterns of `trials` and the verdicts of `trials`.
 """

@@ -7,14 +7,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any
 
-from bot.rules.lint.costs import check_costs
-from bot.rules.lint.ignored import check_ignored
-from bot.rules.lint.misread import misread
-from bot.rules.lint.numbers import numbers
-from bot.rules.lint.offices import held_together
 from bot.rules.lint.remarks import Grade, Remark, remark
-from bot.rules.lint.tried import tried
-from bot.rules.lint.written import baseless, uncovered, written
+from bot.rules.lint.settings import baseless, check_costs, check_ignored, held_together, misread, uncovered, written
+from bot.rules.lint.voting import tried
+from bot.rules.lint.wording import numbers
 from bot.rules.schema.form import TermsForm
 from bot.rules.terms.reading import TermsError, read_terms
 

@@ -5,8 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from bot.rules.parsing.letters import seen
-from bot.rules.parsing.lists import lines_typed
+from bot.rules.parsing.text import lines_typed, seen
 
 EMAIL = re.compile(r"\w[^@\s<>,;:\"()\[\]|“”]{0,63}@(?:[^\W_](?:[\w-]*[^\W_])?\.)+[^\W\d_]{2,}")
 _ATOM = r"[A-Za-z0-9!#$%&'*+/=?^_`{|}~-]+"

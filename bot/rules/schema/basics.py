@@ -1,4 +1,4 @@
-"""The building blocks of the schema: IDs, clauses with their wording, thresholds and blanks."""
+"""The building blocks of the schema: IDs, clauses with their wording, thresholds, blanks, readings and guidance."""
 
 from __future__ import annotations
 
@@ -6,9 +6,9 @@ import re
 from enum import StrEnum
 from typing import Annotated, Literal
 
-from pydantic import BaseModel, ConfigDict, Field, PlainValidator, field_validator
+from pydantic import BaseModel, ConfigDict, Field, JsonValue, PlainValidator, field_validator
 
-from bot.rules.facts.sets import SUM
+from bot.rules.facts.conditions import SUM
 
 MAX_NUMBER = 1_000_000_000
 ALL = "all"
@@ -31,6 +31,15 @@ Heads = Annotated[int, Field(ge=0, le=MAX_SEATS)]
 Weight = Annotated[int, Field(ge=0, le=MAX_NUMBER)]
 Weekday = Literal["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"]
 TimeOfDay = Annotated[str, Field(pattern=r"^([01]\d|2[0-3]):[0-5]\d$")]
+
+GAP = re.compile(r"\b[xX]{2,}\b|\bTBC\b|\bTBA\b|_{3,}|\[[^\]]*\]|<[^>]*>|\.{4,}")
+"""Matches a placeholder within a sentence of the terms."""
+_PLACEHOLDERS = (
+    r"x+|tb[acd]|to be (?:confirmed|agreed|added|decided|determined)|n/?a|unknown|to ?do",
+    r"(?:(?:add|insert|enter|your|the|cluster|body|board|group|committee)[ _]+)*name(?: here| of (?:the )?\w+)?",
+    r"i[’']w gadarnhau|enw(?:[’']r| y| eich)?(?: clwstwr| corff| grŵp)?",
+)
+_EMPTY = re.compile(rf"[\W_]*(?:{'|'.join(_PLACEHOLDERS)})?[\W_]*", re.IGNORECASE)
 
 
 class Office(StrEnum):
@@ -127,3 +136,77 @@ IdOrBlank = Annotated[str | BlankRef, PlainValidator(_parse_id_or_blank)]
 VotesOrBlank = Annotated[bool | BlankRef, PlainValidator(_parse_bool_or_blank)]
 CountedSets = Annotated[str, PlainValidator(_parse_sets)]
 Threshold = Annotated[int | str | BlankRef, PlainValidator(_parse_threshold)]
+
+
+def is_gap(value: str) -> bool:
+    """Return whether a value entered for a blank is empty or is still a placeholder."""
+    return GAP.search(value) is not None or is_no_answer(value)
+
+
+def is_no_answer(value: str) -> bool:
+    """Return whether a value is nothing but a placeholder, such as "n/a"."""
+    return _EMPTY.fullmatch(value) is not None
+
+
+class AnswerForm(Slot):
+    """One answer to a `choice` blank, with the `reading` that it adopts.
+
+    `instead` maps the dotted path of each setting that the answer changes to its new value. `uncited_with` maps an
+    answer to another blank to the sections whose clause does not say this, and so is not cited, if both are chosen.
+    """
+
+    name: Id
+    title: Annotated[str, Field(min_length=1, max_length=75)]
+    reading: str = ""
+    instead: dict[str, JsonValue] = Field(default_factory=dict)
+    uncited_with: dict[Id, tuple[str, ...]] = Field(default_factory=dict)
+
+
+class BlankForm(Said):
+    """A blank in the terms, and the question that is asked to fill it.
+
+    `confirms` means that the number follows from the terms and the body only confirms it. It is "members", "quorum", or
+    a decision class whose majority at full strength is meant. `while_open` is the result of a rule that depends on the
+    blank until it is filled. An `optional` blank may stay empty. With `every_channel`, a majority that the body changes
+    also replaces the class's `vote_by_channel`.
+
+    A `names` blank lists seats, one per line. A `choice` blank asks how to read an ambiguous point, and the first of
+    its `answers` applies until the body chooses another. With `no_preset`, set-up presets none and needs an answer.
+    """
+
+    name: Id
+    question: Words
+    kind: Literal["text", "number", "date", "seat", "organisation", "names", "choice"] = "text"
+    confirms: str = ""
+    at_least: Heads | None = None
+    at_most: Heads | Literal["members"] | None = None
+    optional: bool = False
+    answers: tuple[AnswerForm, ...] = ()
+    while_open: Literal["undetermined", "not-asked"] = "undetermined"
+    every_channel: bool = False
+    no_preset: bool = False
+
+
+class Reading(Slot):
+    """An interpretation of an ambiguous point. `setting` is the place in the terms that would change it.
+
+    `number` is its position in the body's own list of readings, and has no effect.
+    """
+
+    name: Id
+    number: Small = 0
+    words: Words
+    clause: str = ""
+    setting: str = ""
+
+
+class GuidanceForm(Slot):
+    """Guidance that members must follow besides the clauses. Without `points`, the body supplies where to read it.
+
+    With `consulted`, the proposer of a matter that falls under it can record who was consulted.
+    """
+
+    title: Words
+    clause: Annotated[str, Field(max_length=20)] = ""
+    points: Annotated[tuple[Words, ...], Field(max_length=30)] = ()
+    consulted: bool = False

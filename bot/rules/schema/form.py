@@ -7,33 +7,34 @@ from typing import Annotated
 from pydantic import Field, field_validator
 
 from bot.rules.facts.record import Channel
-from bot.rules.schema.after_slots import AbsenceForm, FailureForm, RatificationForm, SignatureForm, TieForm
-from bot.rules.schema.basics import MAX_SEATS, Id, Said, Slot, Words
-from bot.rules.schema.blank_slots import BlankForm, Reading
-from bot.rules.schema.duty_slots import BodyLadderForm, DutyForm
-from bot.rules.schema.guidance_slots import GuidanceForm
-from bot.rules.schema.meeting_slots import MeetingsForm
-from bot.rules.schema.people_slots import (
+from bot.rules.schema.basics import MAX_SEATS, BlankForm, GuidanceForm, Id, Reading, Said, Slot, Words
+from bot.rules.schema.calendar import BodyLadderForm, DutyForm, MeetingsForm
+from bot.rules.schema.counting import (
+    AbsenceForm,
+    FailureForm,
+    QuorumForm,
+    RatificationForm,
+    SignatureForm,
+    TieForm,
+    UncheckedForm,
+)
+from bot.rules.schema.membership import (
     AlternatesForm,
+    AttendeeForm,
     BallotsForm,
     ChairsDeputyForm,
-    ConflictsForm,
-    ContractorForm,
-    ProxiesForm,
-    VacanciesForm,
-)
-from bot.rules.schema.rule_slots import QuorumForm
-from bot.rules.schema.slots import (
-    AttendeeForm,
     ChannelForm,
     ClassForm,
+    ConflictsForm,
     ConsensusForm,
+    ContractorForm,
     MoreMembersForm,
     OfficeForm,
     OrganisationForm,
+    ProxiesForm,
     SeatForm,
+    VacanciesForm,
 )
-from bot.rules.schema.unchecked_slots import UncheckedForm
 
 Language = Annotated[str, Field(pattern="^[a-z]{2,3}$")]
 

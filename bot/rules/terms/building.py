@@ -1,20 +1,45 @@
-"""Build rules that can be evaluated from the conditions, quorums and classes in the written terms."""
+"""Build rules that can be evaluated from the conditions, quorums, classes and weights in the written terms."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from fractions import Fraction
 
-from bot.rules.facts.comparing import Count, Measure, Op
-from bot.rules.facts.conditions import AllOf, AnyOf, Condition, negated
-from bot.rules.facts.sets import HEADS, IN_PERSON, VOTES, VOTING, Sets, is_of_heads
+from bot.rules.facts.conditions import (
+    HEADS,
+    IN_PERSON,
+    VOTES,
+    VOTING,
+    AllOf,
+    AnyOf,
+    Condition,
+    Count,
+    Measure,
+    Op,
+    Sets,
+    is_of_heads,
+    negated,
+)
+from bot.rules.facts.problems import Path, Problem, near
+from bot.rules.facts.record import Channel
 from bot.rules.schema.basics import ALL, TABLE, BlankRef, Office
-from bot.rules.schema.rule_slots import ConditionForm, QuorumForm, RuleForm, WhoForm
-from bot.rules.schema.slots import ClassForm, OrganisationForm
-from bot.rules.terms.parts import DecisionClass
-from bot.rules.terms.requirements import Fallback, Quorums, Rule
-from bot.rules.terms.seats import Seat
+from bot.rules.schema.counting import ConditionForm, QuorumForm, RuleForm, WhoForm
+from bot.rules.schema.form import TermsForm
+from bot.rules.schema.membership import ClassForm, OrganisationForm
+from bot.rules.terms.checking_rules import parts_of
+from bot.rules.terms.parts import DecisionClass, Fallback, Quorums, Rule, Seat
+
+MEETING = "meeting"
+"""The key of the rule for requesting a meeting."""
+VOTE = "vote"
+"""The key of the rule for seconding a proposal between meetings."""
+MOTION = "motion"
+"""The key of the rule for seconding a motion at a meeting."""
+STOP = "stop"
+"""The key of the rule for stopping an open vote."""
+WHO_ASKS = ("for", "present")
+OF_WHOM = ("seats", "in_post", "entitled", "eligible")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -253,3 +278,130 @@ def full_strength(ground: Ground) -> Sets:
     votes = ("eligible", "entitled", "silent", "votes_cast", VOTING, "responded", "votes_present")
     sets.update(dict.fromkeys(votes, ground.units))
     return sets
+
+
+def support_rules(form: TermsForm) -> Iterator[tuple[str, Path, RuleForm]]:
+    """Yield each rule on support in the terms, with its key and its path."""
+    if form.meetings.on_request is not None:
+        yield MEETING, ("meetings", "on_request"), form.meetings.on_request
+    for name, meeting in form.meetings.kinds.items():
+        if meeting.short_notice is not None:
+            yield short_notice_key(name), ("meetings", "kinds", name, "short_notice"), meeting.short_notice
+    for channel, settings in form.channels.items():
+        opening = MOTION if channel is Channel.MEETING else VOTE
+        for name, slot, rule in ((opening, "seconded", settings.seconded), (STOP, "stopped", settings.stopped)):
+            if rule is not None:
+                yield name, ("channels", channel.value, slot), rule
+    for index, kind in enumerate(form.classes):
+        if kind.seconded is not None:
+            yield of_class(kind.id), ("classes", index, "seconded"), kind.seconded
+
+
+def of_class(name: str) -> str:
+    """Return the key of a decision class's own rule on seconders."""
+    return f"{VOTE}:{name}"
+
+
+def short_notice_key(kind: str) -> str:
+    """Return the key of the rule on consent to short notice for a kind of meeting."""
+    return f"short-notice:{kind}"
+
+
+def build_supports(form: TermsForm, ground: Ground) -> dict[str, Rule]:
+    """Build the rules on support, by key."""
+    return {name: build_rule(rule, ground) for name, _, rule in support_rules(form)}
+
+
+def support_problems(form: TermsForm) -> Iterator[Problem]:
+    """Yield the problems that are specific to rules on support."""
+    for _, path, rule in support_rules(form):
+        yield from _check_sets((*path, "rule"), rule.rule)
+        if path[1:] == (Channel.URGENT, "seconded"):
+            yield Problem(path, "cannot be used for a chair’s action")
+        if path[-1] == "stopped" and path[1] != Channel.REMOTE:
+            yield Problem(path, "is allowed only under channels.remote")
+    for name, meeting in form.meetings.kinds.items():
+        if meeting.short_notice is not None and meeting.notice is None:
+            yield Problem(("meetings", "kinds", name, "short_notice"), "needs a notice period to shorten")
+    request = form.meetings.on_request
+    if request is not None and request.kind not in form.meetings.kinds:
+        known = form.meetings.kinds
+        yield Problem(
+            ("meetings", "on_request", "kind"), "is not a type of meeting", request.kind, near(request.kind, known)
+        )
+
+
+def _check_sets(path: Path, condition: ConditionForm) -> Iterator[Problem]:
+    if condition.count is not None and condition.count not in WHO_ASKS:
+        yield Problem((*path, "count"), "must be “for” (those who ask and have a vote) or “present” (all who ask)")
+    if condition.of is not None and condition.of not in OF_WHOM:
+        yield Problem((*path, "of"), "must be one of: " + ", ".join(OF_WHOM), condition.of)
+    for step, part in parts_of(condition):
+        yield from _check_sets((*path, *step), part)
+
+
+def weighed(form: TermsForm) -> TermsForm:
+    """Return the terms with the body's vote weight written into every rule to which it applies.
+
+    It does not apply to a rule that names a weight itself, whose other comparisons count one each. Nor does it apply to
+    a class whose number of votes needed the body confirms, because that is a number of members.
+    """
+    by = form.ballots.by
+    if by is None:
+        return form
+    targets = {blank.confirms for blank in form.blanks}
+    confirmed = [kind.vote for kind in form.classes if kind.id in targets]
+    by_organisation = form.ballots.unit == "organisation"
+
+    def rule(written: RuleForm) -> RuleForm:
+        return (
+            written
+            if _has_weight(written.rule)
+            else written.model_copy(update={"rule": _add_weight(written.rule, by, by_organisation=by_organisation)})
+        )
+
+    def quorum(written: QuorumForm | None) -> QuorumForm | None:
+        if written is None or written.fallback is None or written.fallback.vote is None:
+            return written
+        fallback = written.fallback.model_copy(update={"vote": rule(written.fallback.vote)})
+        return written.model_copy(update={"fallback": fallback})
+
+    def votes(kind: ClassForm) -> dict[str, object]:
+        if kind.vote in confirmed:
+            return {}
+        elsewhere = {channel: rule(written) for channel, written in kind.vote_by_channel.items()}
+        return {"vote": rule(kind.vote), "vote_by_channel": elsewhere}
+
+    classes = tuple(kind.model_copy(update={**votes(kind), "quorum": quorum(kind.quorum)}) for kind in form.classes)
+    channels = {
+        name: settings.model_copy(update={"quorum": quorum(settings.quorum)})
+        for name, settings in form.channels.items()
+    }
+    return form.model_copy(update={"classes": classes, "channels": channels, "quorum": quorum(form.quorum)})
+
+
+def _has_weight(form: ConditionForm) -> bool:
+    return form.by is not None or any(_has_weight(part) for _, part in parts_of(form))
+
+
+def _add_weight(form: ConditionForm, by: str, *, by_organisation: bool) -> ConditionForm:
+    """Return the condition with the weight `by` on every comparison of votes.
+
+    A fixed number of certain members ("two members of this class") stays unweighted. So does a share of heads if
+    organisations hold the votes (`by_organisation`).
+    """
+    if form.count is None:
+        parts = {"all_": form.all_, "any_": form.any_}
+        several = {
+            name: tuple(_add_weight(part, by, by_organisation=by_organisation) for part in children)
+            for name, children in parts.items()
+            if children
+        }
+        inner = {} if form.not_ is None else {"not_": _add_weight(form.not_, by, by_organisation=by_organisation)}
+        return form.model_copy(update={**several, **inner})
+    who = form.who
+    certain_members = who is not None and bool(who.office or who.classes or who.organisations or who.seats)
+    heads = is_of_heads(form.count) or (by_organisation and form.of is not None and is_of_heads(form.of))
+    if heads or form.each or form.each_organisation_at_most or (certain_members and form.of is None):
+        return form
+    return form.model_copy(update={"by": by})

@@ -9,16 +9,17 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from pydantic import BaseModel
 
-from bot.rules.facts.comparing import Op
+from bot.rules.facts.conditions import Op
 from bot.rules.facts.problems import MAX_PROBLEMS, Path, Problem, near
 from bot.rules.facts.record import Channel
-from bot.rules.parsing.currencies import STERLING, list_currencies
-from bot.rules.parsing.usual_days import read_usual
-from bot.rules.schema.after_slots import RatificationForm
+from bot.rules.parsing.days import read_usual
+from bot.rules.parsing.money import STERLING, list_currencies
 from bot.rules.schema.basics import BlankRef, Said
+from bot.rules.schema.counting import ConditionForm, QuorumForm, RatificationForm, RuleForm, WhoForm
 from bot.rules.schema.form import TermsForm
-from bot.rules.schema.rule_slots import ConditionForm, QuorumForm, RuleForm, WhoForm
-from bot.rules.schema.slots import SeatForm
+from bot.rules.schema.membership import SeatForm
+from bot.rules.terms.blanks import answer_problems, place_in
+from bot.rules.terms.building import support_problems, support_rules
 from bot.rules.terms.checking_rules import (
     duty_problems,
     parts_of,
@@ -27,10 +28,7 @@ from bot.rules.terms.checking_rules import (
     weight_problems,
     who_problems,
 )
-from bot.rules.terms.choosing import answer_problems, place_in
-from bot.rules.terms.growing import growth_problems
-from bot.rules.terms.supporting import support_problems, support_rules
-from bot.rules.terms.titles import title_problems
+from bot.rules.terms.titles import growth_problems, title_problems
 
 
 def problems_in(form: TermsForm, data: Mapping[str, Any]) -> tuple[Problem, ...]:

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from bot.rules.facts.comparing import Op
+from bot.rules.facts.conditions import HEADS, SUM, VOTES, Op, is_of_heads
 from bot.rules.facts.problems import Path, Problem, near
-from bot.rules.facts.sets import HEADS, SUM, VOTES, is_of_heads
 from bot.rules.schema.basics import SHARE, TABLE
-from bot.rules.schema.duty_slots import NAMED_DUTIES, OWN
+from bot.rules.schema.calendar import NAMED_DUTIES, OWN
+from bot.rules.schema.counting import ConditionForm, RuleForm, WhoForm
 from bot.rules.schema.form import TermsForm
-from bot.rules.schema.rule_slots import ConditionForm, RuleForm, WhoForm
 
 PARTS = ("for", "against", "abstain", "silent", "absent", "recused", "vacant")
 """The sets of which a share above 1 may be taken, as in "twice as many for as against"."""

@@ -1,7 +1,4 @@
-"""Compares two versions of a body's terms and lists what would change, clause by clause.
-
-Every field of `Terms` is compared unless it is excluded here, at every depth.
-"""
+"""Compare two versions of a body's terms, and find the model's wording that no longer describes its rules."""
 
 from __future__ import annotations
 
@@ -12,11 +9,13 @@ from typing import NamedTuple
 
 from pydantic import BaseModel
 
-from bot.rules.schema.basics import OWN_RULE, Said
-from bot.rules.schema.duty_slots import DutyForm
-from bot.rules.terms.filling import filled_with
-from bot.rules.terms.parts import Terms
-from bot.rules.terms.seats import Attendee, Seat
+from bot.rules.schema.basics import OWN_RULE, Reading, Said
+from bot.rules.schema.calendar import DutyForm
+from bot.rules.schema.counting import RuleForm
+from bot.rules.schema.form import TermsForm
+from bot.rules.terms.blanks import filled_with
+from bot.rules.terms.checking import said_in
+from bot.rules.terms.parts import Attendee, Rule, Seat, Terms
 
 _COMPARED_BY_ENTRY = frozenset({"readings", "seats", "attendees", "blanks", "duties"})
 _NOT_RULES = frozenset({"id", "title", "source", "titles", "agreed", "membership", "attendance", "clauses", "varied"})
@@ -39,6 +38,21 @@ _REPORTED_AS = {
 
 
 _QUOTATION_KEYS = frozenset({"clause", "words", "reading"})
+
+_SECTIONS = {
+    "quorum": ("quorum.to_meet", "quorum.to_decide", "quorum.without"),
+    "spending": ("signature",),
+    "interests": ("conflicts",),
+    "deputies": ("alternates", "proxies", "stand_in", "chairs_deputy", "duties.apologies-cover"),
+    "remote": ("channels.remote", "ratification", "duties.ratification"),
+    "urgent": ("channels.urgent",),
+    "notice": ("meetings.kinds",),
+}
+"""Where each topic of "Your rules" is written, apart from the types of decision."""
+
+
+# Compares two versions of a body's terms and lists what would change, clause by clause.
+# Every field of `Terms` is compared unless it is excluded here, at every depth.
 
 
 class Change(NamedTuple):
@@ -178,3 +192,60 @@ def _strip_quotations(part: object) -> object:
     else:
         return part
     return {name: _strip_quotations(getattr(part, name)) for name in names if name not in _QUOTATION_KEYS}
+
+
+# Find the model's wording that no longer describes a committee's rules, because the committee changed them.
+# A form rewrites only the sections whose values change. Their neighbours can still describe the old rule, so nothing in
+# a changed topic is quoted. This is worked out when the terms are read, because stored terms are never rewritten.
+
+
+def collect_clauses(form: TermsForm) -> dict[str, str]:
+    """Return the quotations that still apply, by clause number.
+
+    A number that the committee gave to its own rule is from its own document, so the model's text is not its text.
+    """
+    changed, sections = _list_changed(form), list(said_in(form))
+    own = {part.clause for _, part in sections if changed and isinstance(part, RuleForm) and not part.words}
+    quoted: dict[str, dict[str, None]] = {}
+    for path, part in sections:
+        if part.clause and part.words and part.clause not in own and not _name_path(form, path).startswith(changed):
+            quoted.setdefault(part.clause, {})[part.words] = None
+    return {clause: " … ".join(words) for clause, words in quoted.items()}
+
+
+def select_readings(form: TermsForm, readings: Mapping[str, Reading]) -> dict[str, Reading]:
+    """Leave out the interpretations of rules that the committee has changed."""
+    if not (changed := _list_changed(form)):
+        return dict(readings)
+    cited = [(part.reading, _name_path(form, path).startswith(changed)) for path, part in said_in(form)]
+    stale = {name for name, is_changed in cited if is_changed and (name, False) not in cited} - {OWN_RULE}
+    stale |= {name for name, reading in readings.items() if f"{reading.setting}.".startswith(changed)}
+    return {name: reading for name, reading in readings.items() if name not in stale}
+
+
+def is_superseded(terms: Terms, topic: str, rule: Rule) -> bool:
+    """Return whether a rule still has the model's clause, although the committee has changed its topic."""
+    return topic in terms.varied and bool(rule.words)
+
+
+def _list_changed(form: TermsForm) -> tuple[str, ...]:
+    """Return the start of the path of each section in a changed topic."""
+    paths = [path for topic in form.varied for path in _SECTIONS.get(topic, ())]
+    return tuple(f"{path}." for path in (*paths, *_list_changed_classes(form)))
+
+
+def _list_changed_classes(form: TermsForm) -> Iterator[str]:
+    for kind in form.classes:
+        has_own_vote = "majority" in form.varied and not kind.vote.words
+        if has_own_vote or (kind.financial and "spending" in form.varied):
+            yield f"classes.{kind.id}"
+
+
+def _name_path(form: TermsForm, path: tuple[str | int, ...]) -> str:
+    """Write a path as a reading's `setting` does, with the names of classes and duties for their positions."""
+    steps = list(path)
+    if path[:1] == ("classes",):
+        steps[1] = form.classes[int(path[1])].id
+    elif path[:1] == ("duties",):
+        steps[1] = form.duties[int(path[1])].name
+    return "".join(f"{step}." for step in steps)

@@ -1,14 +1,16 @@
-"""The kinds of interest that members declare, and checks for whether a decision names a declared organisation."""
+"""The kinds of interest that members declare, and whether a text names a declared organisation or a contractor."""
 
 from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from enum import StrEnum
+from functools import lru_cache
 
-from bot.rules.parsing.mutations import named_in
+from bot.rules.parsing.text import changed_names, named_in
+from bot.rules.schema.membership import ContractorForm
 
 KINDS = ("financial", "professional", "personal", "indirect")
 UNSTATED = "unstated"
@@ -39,6 +41,9 @@ _NO_ORGANISATION = frozenset(
 )
 """The answers that people give when they have no organisation to name."""
 _BRACKETED = re.compile(r"\(([^()]*)\)")
+
+_MIN_MUTATED_LENGTH = 5
+"""A shorter word would mutate into an unrelated one, as "GPs" does into "PS"."""
 
 
 class Confirms(StrEnum):
@@ -126,3 +131,41 @@ def _normalise_text(text: str) -> str:
     decomposed = unicodedata.normalize("NFKD", text.replace("&", " and "))
     unaccented = "".join(c for c in decomposed if not unicodedata.combining(c) and c not in "'\u2019")
     return " ".join("".join(c if c.isalnum() else " " for c in unaccented).split())
+
+
+def find_mentioned(contractors: tuple[ContractorForm, ...], texts: Iterable[str]) -> frozenset[str]:
+    """Return the roles of the contractors that the texts mention."""
+    return _search(contractors, texts, with_names=False)
+
+
+def find_registered(contractors: tuple[ContractorForm, ...], organisation: str, nature: str) -> frozenset[str]:
+    """Return the roles of the contractors whose business an entry in the register of interests names."""
+    return _search(contractors, [organisation], with_names=True) | find_mentioned(contractors, [nature])
+
+
+def _search(contractors: tuple[ContractorForm, ...], texts: Iterable[str], *, with_names: bool) -> frozenset[str]:
+    if not contractors:
+        return frozenset()
+    pattern, roles = _compile(contractors, with_names=with_names)
+    phrases = (phrase for text in list_search_texts(texts) for phrase in pattern.findall(text.casefold()))
+    return frozenset(role for phrase in phrases for role in roles[phrase])
+
+
+@lru_cache(maxsize=32)
+def _compile(
+    contractors: tuple[ContractorForm, ...], *, with_names: bool
+) -> tuple[re.Pattern[str], dict[str, set[str]]]:
+    """Try the longest phrase first, so that "dental practices" is not also read as "practices"."""
+    roles: dict[str, set[str]] = {}
+    for contractor in contractors:
+        for phrase in _list_forms(contractor.phrases + contractor.names if with_names else contractor.phrases):
+            roles.setdefault(phrase, set()).add(contractor.role)
+    alternatives = "|".join(map(re.escape, sorted(roles, key=len, reverse=True))) or "(?!)"
+    return re.compile(rf"\b(?:{alternatives})\b"), roles
+
+
+def _list_forms(phrases: Iterable[str]) -> Iterator[str]:
+    for phrase in filter(None, map(str.casefold, list_search_texts(phrases))):
+        yield phrase
+        if len(phrase.split()[0]) >= _MIN_MUTATED_LENGTH:
+            yield from changed_names(phrase)

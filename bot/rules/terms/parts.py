@@ -1,38 +1,177 @@
-"""The `Terms` object that the rules apply, and its decision classes."""
+"""The `Terms` object that the rules apply, with its seats, blanks, rules, quorums and decision classes."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from datetime import date
+from functools import lru_cache
 
-from bot.rules.days.ladder import Ladder
+from bot.rules.days.reminders import Ladder
+from bot.rules.facts.conditions import Condition
 from bot.rules.facts.problems import near
 from bot.rules.facts.record import Channel
-from bot.rules.parsing.currencies import STERLING
-from bot.rules.schema.after_slots import AbsenceForm, FailureForm, RatificationForm, SignatureForm, TieForm
-from bot.rules.schema.basics import Actor, Office, Said
-from bot.rules.schema.blank_slots import Reading
-from bot.rules.schema.duty_slots import DutyForm
-from bot.rules.schema.guidance_slots import GuidanceForm
-from bot.rules.schema.meeting_slots import MeetingsForm
-from bot.rules.schema.people_slots import (
+from bot.rules.parsing.money import STERLING
+from bot.rules.schema.basics import Actor, GuidanceForm, Office, Reading, Said, is_gap
+from bot.rules.schema.calendar import DiscussionForm, DutyForm, MeetingsForm, NotAgainForm, NoticeForm, OpenFor
+from bot.rules.schema.counting import (
+    AbsenceForm,
+    FailureForm,
+    MissedQuorumForm,
+    RatificationForm,
+    SignatureForm,
+    TieForm,
+    UncheckedForm,
+)
+from bot.rules.schema.membership import (
     AlternatesForm,
     BallotsForm,
     ChairsDeputyForm,
+    ChannelForm,
     ConflictsForm,
+    ConsensusForm,
+    ConsultForm,
     ContractorForm,
+    CostForm,
     ProxiesForm,
+    SilenceForm,
     VacanciesForm,
 )
-from bot.rules.schema.period_slots import DiscussionForm, NotAgainForm, NoticeForm, OpenFor
-from bot.rules.schema.slots import ChannelForm, ConsensusForm, ConsultForm, CostForm, SilenceForm
-from bot.rules.schema.unchecked_slots import UncheckedForm
-from bot.rules.terms.blanks import Blank
-from bot.rules.terms.requirements import Quorums, Rule
-from bot.rules.terms.seats import Attendee, Seat
+
+FillValue = str | int | date
 
 APRIL = 4
 """The month in which a financial year starts, unless the terms give another."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Blank:
+    """A blank in the terms. `proposed` is the number derived from the terms, for the body to confirm."""
+
+    name: str
+    clause: str
+    question: str
+    kind: str
+    proposed: int | None = None
+    value: FillValue | None = None
+    optional: bool = False
+    """Whether it may stay empty. An empty choice uses its first answer."""
+    answers: Mapping[str, str] = field(default_factory=dict)
+    """The titles of a choice's answers, by name."""
+    no_preset: bool = False
+    """A new committee must choose for itself. Until then, the first answer applies."""
+
+    @property
+    def open(self) -> bool:
+        """Whether the blank still needs a value. A placeholder such as "xx" does not count as one."""
+        if self.optional and self.value is None:
+            return False
+        return self.value is None or (self.kind == "text" and is_gap(str(self.value)))
+
+    @property
+    def is_answered(self) -> bool:
+        """Whether there is an answer to show. A choice always has one."""
+        return not self.open and (self.value is not None or self.kind == "choice")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Rule:
+    """A condition, with the clause, wording and named reading that it comes from."""
+
+    condition: Condition
+    clause: str = ""
+    words: str = ""
+    reading: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Fallback:
+    """A lower requirement for when the quorum is missed. `vote` replaces the voting rule unless it is None."""
+
+    rule: Rule
+    from_attempt: int
+    vote: Rule | None
+    needs_ratification: bool
+    at_next_meeting: bool = False
+
+    def holds_at(self, attempt: int, channel: Channel) -> bool:
+        """Return whether the fallback applies to this attempt in this channel."""
+        if self.at_next_meeting and (channel is not Channel.MEETING or attempt == 1):
+            return False
+        return attempt >= self.from_attempt
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Quorums:
+    """The quorum `rules`, all of which must be met. If there are none, the terms require no quorum.
+
+    `without` cites the effect of having no quorum. `to_go_on` is the quorum to continue, once a meeting has been
+    quorate.
+    """
+
+    rules: tuple[Rule, ...]
+    without: Said
+    fallback: Fallback | None = None
+    to_go_on: Rule | None = None
+    missed: MissedQuorumForm | None = None
+
+    def once_begun(self) -> Quorums:
+        """Return the rules for a meeting that has already been quorate: the quorum to continue, if there is one."""
+        return self if self.to_go_on is None else replace(self, rules=(self.to_go_on,))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Seat:
+    """A seat in the core membership. `votes` says whether it has a vote, and `leads` whose vote it casts."""
+
+    id: str
+    title: str
+    organisations: tuple[str, ...] = ()
+    votes: bool = True
+    office: Office | None = None
+    classes: tuple[str, ...] = ()
+    leads: str | None = None
+    chair_of: str | None = None
+    """The seat belongs to the chair of a body that has the terms with this ID."""
+    named: bool = False
+    """Whether this is one of several seats that the body named under one title."""
+    kind: str = ""
+    """The shared title of numbered seats, such as "Member". Empty for any other seat."""
+    is_unnumbered: bool = False
+    """Whether this is the first of some numbered seats, and has kept the ID that it had as the only one."""
+
+    @property
+    def shown_title(self) -> str:
+        """The title that people see, which has no number: "Member", where `title` is "Member 2"."""
+        return self.kind or self.title
+
+    @property
+    def role(self) -> str:
+        """The ID under which the seat is written in the terms, which numbered seats share."""
+        return self.id.rpartition("-")[0] if self.kind and not self.is_unnumbered else self.id
+
+    @property
+    def number(self) -> int:
+        """Which copy of its role this is."""
+        return 1 if self.id == self.role else int(self.id.rpartition("-")[2])
+
+    def is_one_of(self, seat: str) -> bool:
+        """Return whether this is one of the named seats into which `seat` was expanded."""
+        return self.named and self.id.startswith(f"{seat}-")
+
+    @property
+    def organisation(self) -> str | None:
+        """The single organisation that the seat represents, or None if it has several or none."""
+        return self.organisations[0] if len(self.organisations) == 1 else None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Attendee:
+    """A place in attendance, which has no vote and is not counted in any quorum."""
+
+    id: str
+    title: str
+    organisation: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -278,3 +417,44 @@ class Terms:
                 f"{name!r} is no decision class of {self.id}" + (f"; did you mean {guess!r}?" if guess else "")
             )
         return kind
+
+
+def as_for(terms: Terms, *names: str) -> Terms:
+    """Return the terms as they apply to a decision of the named class or classes.
+
+    A decision has two classes if it was reclassified as committing money, and anyone who votes in either may then vote.
+    Votes are shown as the last class says, because it was opened under that one and people voted on that promise.
+    """
+    if not terms.told_apart or terms.told_apart.isdisjoint(names):
+        return terms
+    return _apply_classes(terms, tuple(name for name in dict.fromkeys(names) if name))
+
+
+def has_secret_ballots(terms: Terms) -> bool:
+    """Return whether the votes on any class of decision are never shown."""
+    return any((kind.shown or terms.ballots.shown) == "never" for kind in terms.classes.values())
+
+
+@lru_cache(maxsize=256)
+def _apply_classes(terms: Terms, names: tuple[str, ...]) -> Terms:
+    kinds = [terms.decision_class(name) for name in names]
+    consensus = next((kind.consensus for kind in kinds if kind.consensus is not None), terms.consensus)
+    if any(kind.special for kind in kinds):
+        consensus = None  # A bare quorum could otherwise agree what needs a larger majority.
+    if kinds[-1].shown is not None:
+        terms = replace(terms, ballots=terms.ballots.model_copy(update={"shown": kinds[-1].shown}))
+    if any(kind.voters is None for kind in kinds):
+        return replace(terms, consensus=consensus)
+    voters = terms.voters & frozenset[str]().union(*(kind.voters or () for kind in kinds))
+    seats = tuple(seat if seat.id in voters else replace(seat, votes=False) for seat in terms.seats)
+    by_organisation = terms.ballots.unit == "organisation"
+    units = {seat.organisation if by_organisation else seat.id for seat in seats if seat.votes}
+    return replace(
+        terms,
+        consensus=consensus,
+        seats=seats,
+        seat_by_id={seat.id: seat for seat in seats},
+        voters=voters,
+        units=tuple(unit for unit in terms.units if unit in units),
+        leads={name: seat for name, seat in terms.leads.items() if seat in voters},
+    )

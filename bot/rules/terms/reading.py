@@ -10,25 +10,21 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from bot.rules.days.ladder import Ladder
+from bot.rules.days.reminders import Ladder
 from bot.rules.facts.conditions import weigh
 from bot.rules.facts.problems import Problem, problems_of
 from bot.rules.facts.record import EDITION, FIRST_EDITION
-from bot.rules.schema.basics import BlankRef, Office
-from bot.rules.schema.blank_slots import BlankForm
+from bot.rules.schema.basics import BlankForm, BlankRef, Office
 from bot.rules.schema.form import TermsForm
-from bot.rules.schema.slots import SeatForm
-from bot.rules.terms import building, filling
-from bot.rules.terms.blanks import Blank
+from bot.rules.schema.membership import SeatForm
+from bot.rules.terms import blanks as terms_blanks
+from bot.rules.terms import building
+from bot.rules.terms.blanks import as_chosen, place_in, readings_of
+from bot.rules.terms.building import build_supports, weighed
 from bot.rules.terms.checking import problems_in
-from bot.rules.terms.choosing import as_chosen, readings_of
-from bot.rules.terms.growing import grown, kind_of, meant, name_problems, names_in
-from bot.rules.terms.parts import DecisionClass, Terms
-from bot.rules.terms.seats import Attendee, Seat
-from bot.rules.terms.superseded import collect_clauses, select_readings
-from bot.rules.terms.supporting import build_supports
-from bot.rules.terms.titles import in_all_languages, with_names
-from bot.rules.terms.weighing import weighed
+from bot.rules.terms.differences import collect_clauses, select_readings
+from bot.rules.terms.parts import Attendee, Blank, DecisionClass, Seat, Terms
+from bot.rules.terms.titles import grown, in_all_languages, kind_of, meant, name_problems, names_in, with_names
 
 
 class TermsError(ValueError):
@@ -49,7 +45,7 @@ def read_terms(data: Mapping[str, Any], fill: Mapping[str, object] | None = None
     written = form_of(data, provided)
     form = grown(written, provided)
     values = meant(written, form, provided)
-    if problems := (*name_problems(form, values), *filling.fill_problems(form, values)):
+    if problems := (*name_problems(form, values), *terms_blanks.fill_problems(form, values)):
         raise TermsError(problems)
     return _assemble(form if edition == FIRST_EDITION else weighed(form), _serialise(data, provided), values, edition)
 
@@ -162,8 +158,8 @@ def _build_seats(form: TermsForm, fill: Mapping[str, object]) -> dict[str, Seat]
 
 
 def _seat(form: SeatForm, office: Office | None, fill: Mapping[str, object]) -> Seat:
-    organisations = tuple(name for ref in form.organisations for name in filling.organisation_named(ref, fill))
-    votes = bool(filling.organisation_named(form.votes, fill)) if isinstance(form.votes, BlankRef) else form.votes
+    organisations = tuple(name for ref in form.organisations for name in terms_blanks.organisation_named(ref, fill))
+    votes = bool(terms_blanks.organisation_named(form.votes, fill)) if isinstance(form.votes, BlankRef) else form.votes
     return Seat(
         id=form.id,
         title=form.title,
@@ -210,22 +206,22 @@ def _blanks(form: TermsForm, ground: building.Ground, fill: Mapping[str, object]
             question=written.question,
             kind=written.kind,
             proposed=_propose_number(form, written, ground),
-            value=filling.filled(written, fill),
+            value=terms_blanks.filled(written, fill),
             optional=written.optional or written.kind == "choice",
             answers={answer.name: in_all_languages(answer.title, form.titles) for answer in written.answers},
             no_preset=written.no_preset,
         )
         blanks.append(blank)
-        plain = any(kind.id == written.confirms and filling.counts_votes(kind.vote.rule) for kind in form.classes)
+        plain = any(kind.id == written.confirms and terms_blanks.counts_votes(kind.vote.rule) for kind in form.classes)
         votes = sum(ground.unit_weights(ground.by).values()) if ground.by else len(ground.units)
-        problems += filling.confirmed(blank, written, votes if plain else len(form.seats), plain=plain)
+        problems += terms_blanks.confirmed(blank, written, votes if plain else len(form.seats), plain=plain)
     if problems:
         raise TermsError(tuple(problems))
     return tuple(blanks)
 
 
 def _build_classes(form: TermsForm, ground: building.Ground, blanks: tuple[Blank, ...]) -> dict[str, DecisionClass]:
-    own = filling.own_numbers(form, blanks)
+    own = terms_blanks.own_numbers(form, blanks)
     everywhere = {blank.name for blank in form.blanks if blank.every_channel}
     classes = {kind.id: building.build_class(kind, ground, own.get(kind.id)) for kind in form.classes}
     return classes | {name: replace(classes[name], vote_by_channel={}) for name in own if own[name] in everywhere}
@@ -251,3 +247,68 @@ def _build_ladders(form: TermsForm) -> dict[str, Ladder]:
     return {name: ladder.over(usual.as_default_for(name)) for name, ladder in form.ladder.of.items()} | {
         duty.name: duty.ladder.over(usual.as_default_for(duty.name)) for duty in form.duties
     }
+
+
+def in_edition(terms: Terms, edition: int) -> Terms:
+    """Return the terms as read under this edition of the counting rules. Only weighted votes are affected."""
+    return terms if terms.ballots.by is None or terms.edition == edition else _reread(terms, edition)
+
+
+@lru_cache(maxsize=64)
+def _reread(terms: Terms, edition: int) -> Terms:
+    return from_canonical(terms.source_bytes, edition)
+
+
+def proposed(data: Mapping[str, Any], fill: Mapping[str, object]) -> dict[str, int]:
+    """Return the numbers that the terms propose for their blanks, given the other values in `fill`.
+
+    Return an empty mapping if the terms cannot be read.
+    """
+    try:
+        confirming = {blank.name for blank in read_terms(data).blanks if blank.proposed is not None}
+        terms = read_terms(data, {name: value for name, value in fill.items() if name not in confirming})
+    except TermsError:
+        return {}
+    return {blank.name: blank.proposed for blank in terms.blanks if blank.proposed is not None}
+
+
+def following(then: Mapping[str, int], now: Mapping[str, int], fill: Mapping[str, object]) -> dict[str, object]:
+    """Return `fill`, with each number that only confirmed the old proposal replaced by the new proposal.
+
+    `then` and `now` are the results of `proposed` for the old and the new terms.
+    """
+    return {name: now[name] if name in now and value == then.get(name) else value for name, value in fill.items()}
+
+
+def fitting(data: Mapping[str, Any], fill: Mapping[str, object]) -> dict[str, object]:
+    """Return the values in `fill`, given for other terms, that are also valid for the terms in `data`."""
+    blanks: set[str] = set()
+    try:
+        blanks = {blank.name for blank in read_terms(data).blanks}
+        known = {name: value for name, value in fill.items() if name in blanks}
+        read_terms(data, known)
+    except TermsError as error:
+        wrong = {str(problem.path[1]) for problem in error.problems if problem.path[:1] == ("fill",)}
+        return {name: value for name, value in fill.items() if name in blanks and name not in wrong}
+    return known
+
+
+def answer_faults(data: Mapping[str, Any]) -> tuple[Problem, ...]:
+    """Return the problems with `choice` answers that would make otherwise valid terms unreadable if chosen."""
+    problems = []
+    for at, blank in enumerate(data.get("blanks") or ()):
+        for number, answer in enumerate(blank.get("answers") or ()):
+            path = ("blanks", at, "answers", number, "instead")
+            settings = answer.get("instead") or {}
+            nowhere = [
+                setting for setting in settings if not isinstance(place_in(data, setting.split(".")[:-1]), Mapping)
+            ]
+            problems += [Problem(path, "does not match anything in this file", setting) for setting in nowhere]
+            try:
+                read_terms(data, {blank["name"]: answer["name"]})
+            except TermsError as error:
+                problems += [
+                    Problem(path, problem.message, problem.where or problem.value, problem.near)
+                    for problem in error.problems
+                ]
+    return tuple(problems)

@@ -3,33 +3,27 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.parsing.notes import clean_notes
+from bot.rules.facts.record import MeetingVote
+from bot.rules.parsing.text import clean_notes
+from bot.rules.terms.parts import Terms
 from bot.services.agenda.items import note_outcome
 from bot.services.agenda.notes import NOTE_LIMIT, merge_notes
-from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words
-from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse_unknown
-from bot.services.people.at_meeting import load_meeting, unfit_at
-from bot.services.people.attendance import load_attendance_list
-from bot.services.people.in_body import acting_in
-from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_messages import limit_to_own_messages
-from bot.services.people.meeting_refusals import refuse_at
-from bot.services.people.moves import find_seat
-from bot.services.people.recusals import list_declared_at
-from bot.services.people.stays import load_attendance
-from storage.facts import Act, ItemKind, ItemState, SittingState
+from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words
+from bot.services.checks.permissions import not_met
+from bot.services.participants.attendance import load_attendance, load_attendance_list
+from bot.services.participants.body_roles import acting_in
+from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.meeting_roles import load_meeting, unfit_at
+from bot.services.participants.recusals import list_declared_at
+from bot.services.participants.seats import find_seat
+from bot.services.shared_writes.meeting_messages import limit_to_own_messages
+from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
+from storage.facts import Act, AgendaItem, ItemKind, ItemState, Meeting, SittingState
 from storage.facts.around_meetings import NothingDeclared
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from bot.rules.facts.record import MeetingVote
-    from bot.rules.terms.parts import Terms
-    from storage.facts import AgendaItem, Meeting
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,14 +1,21 @@
-"""Suggest which line of a pasted agenda each existing or standing item is. The person who pasted it can change that."""
+"""Suggest which existing item each line of a pasted agenda is, and which heading it is under.
+
+The person who pasted it can change any suggestion. Those for reworded business are looser, so they are used only in a
+check that is shown.
+"""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
-from bot.rules.days.local_times import day_of
+from bot.rules.days.dates import day_of
 from bot.rules.parsing.agendas import (
+    NUMBER,
+    ROMAN,
     SUB_ITEM,
     AgendaLine,
     Standing,
@@ -17,24 +24,122 @@ from bot.rules.parsing.agendas import (
     get_subject,
     is_whole_agenda,
 )
-from bot.services.agenda.coming import takes_other_business
-from bot.services.agenda.items import is_automatic, lies_ahead
-from bot.services.agenda.outline import list_headings
-from bot.services.agenda.standing import is_place_for_minutes
-from bot.services.matters.labels import is_relative, label_in_order, label_items
-from bot.services.people.confidence import can_read_item
-from storage.facts import ItemKind, StandingItem
+from bot.services.agenda.automatic_items import takes_other_business
+from bot.services.agenda.items import is_automatic, is_place_for_minutes, lies_ahead
+from bot.services.matters.headings import (
+    get_sort_key,
+    is_part_of,
+    is_relative,
+    label_in_order,
+    label_items,
+    strip_marks,
+)
+from bot.services.participants.confidentiality import can_read_item
+from bot.services.participants.meeting_facts import MeetingFacts
+from storage.facts import AgendaItem, ItemKind, StandingItem
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-
-    from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import AgendaItem
-    from storage.transaction import Transaction
+_BARE_FIGURE = "9"
 
 _INTRODUCES_DECISION = re.compile(r"ratif|cadarnh|:", re.IGNORECASE)
 _MIN_CAPITALS = 3
 """Capitals mark the items only if this many lines have them, and one line in this many. Fewer may be abbreviations."""
+
+_CLOCK = re.compile(r"\b\d\d?(?:(?:[.:]\d\d)? ?[ap]\.?m|:\d\d)\b")
+
+
+# Find which line of a pasted agenda each part is under.
+# A number such as 3 or 3.1 says where it belongs. Any other line ends an open part only if it continues that part's
+# series, so a doubtful line stays under the safeguards of the line above.
+
+
+class Marker(NamedTuple):
+    shape: str
+    """What the markers of one series share, such as "(9)" or "a", or a bullet and its indent."""
+    value: int = 0
+
+
+def list_line_headings(lines: Sequence[AgendaLine]) -> list[int | None]:
+    """Return the index of each line's heading, or None if that is not among the lines."""
+    numbers = [label.cited for label in label_in_order(tuple(line.label for line in lines))]
+    headings: list[int | None] = []
+    above: list[tuple[int, Marker | None]] = []
+    for at, line in enumerate(lines):
+        if line.heading is not None:
+            headings.append(line.heading)
+            continue
+        if not line.label or numbers[at] == strip_marks(line.label):
+            heading = next((other for other in reversed(range(at)) if is_part_of(numbers[at], numbers[other])), None)
+            headings.append(heading)
+            if line.label or heading is None:
+                above = [(at, Marker(""))]
+            continue
+        # An indented line with no marker holds only the lines that are indented further.
+        ended = (depth for depth, (other, old) in enumerate(above) if not old and line.indent <= lines[other].indent)
+        del above[next(ended, len(above)) :]
+        depth, marker = _find_series([old for _, old in above], list_markers(line))
+        del above[depth:]
+        headings.append(above[-1][0] if above else None)
+        if marker or not above or line.indent > lines[above[-1][0]].indent:
+            above.append((at, marker))
+    return headings
+
+
+def list_markers(line: AgendaLine) -> list[Marker]:
+    """Return each way to read a line's marker, lowest value first. The marker "i" may be a numeral or a letter."""
+    if line.bullet and not line.has_number:
+        return [Marker(f"{line.bullet} {line.indent}")]
+    match = NUMBER.fullmatch(line.text)
+    if match is None:
+        return []
+    last = re.findall(r"\d+|[a-zA-Z]+", match["label"])[-1]
+    if last.isdigit():
+        return [Marker("9." if line.has_number else re.sub(r"\d+", "9", match["label"]), int(last))]
+    style = re.sub(r"\d+", "9", strip_marks(match["label"]).removesuffix(last))
+    numeral, letter = ("I", "A") if last.isupper() else ("i", "a")
+    markers = [Marker(style + numeral, ROMAN.index(last.upper()) + 1)] if last.upper() in ROMAN else []
+    return [*markers, Marker(style + letter, ord(last) - ord(letter) + 1)] if len(last) == 1 else markers
+
+
+def _find_series(above: Sequence[Marker | None], markers: Sequence[Marker]) -> tuple[int, Marker | None]:
+    """Return a line's depth among the open markers, and how its own is read. A series may skip a number."""
+    same = [(depth, old, new) for depth, old in enumerate(above) for new in markers if old and old.shape == new.shape]
+    continued = [(depth, new) for depth, old, new in same if new.value == old.value + 1]
+    if not continued and markers and markers[0].value != 1:
+        continued = [(depth, new) for depth, _, new in same if new.shape != _BARE_FIGURE]
+    return continued[-1] if continued else (len(above), next(iter(markers), None))
+
+
+def move_parts(lines: Sequence[AgendaLine], direct: Collection[int], nested: Collection[int]) -> list[AgendaLine]:
+    """Put the parts `direct` under their main item, and each run of the parts `nested` under the line above it.
+
+    The lines under them go too. A part that changes its heading keeps its number only as text.
+    """
+    before = list_line_headings(lines)
+    after = list(before)
+    in_runs = add_parts(set(nested), before)
+    depths: list[int] = []
+    run_depth = 0
+    for at, old in enumerate(before):
+        if at in nested and not run_depth:
+            run_depth = depths[-1] + 1
+        elif at not in in_runs or at in direct:
+            run_depth = 0
+        depths.append(1 if at in direct else run_depth if at in nested else 0 if old is None else depths[old] + 1)
+        if depths[at] and any((old or 0) <= other <= at for other in (*direct, *nested)):
+            after[at] = next(other for other in reversed(range(at)) if depths[other] < depths[at])
+    moved = add_parts({at for at, old in enumerate(before) if old != after[at] and lines[at].label}, after)
+    lines = [replace(line, label=SUB_ITEM, title=line.text) if at in moved else line for at, line in enumerate(lines)]
+    return [replace(line, heading=heading) for line, heading in zip(lines, after, strict=True)]
+
+
+def add_parts(chosen: set[int], headings: Sequence[int | None]) -> set[int]:
+    """Return the indexes of these lines and of every line under them."""
+    covered = set(chosen)
+    for at, heading in enumerate(headings):
+        if heading in covered:
+            covered.add(at)
+    return covered
 
 
 @dataclass(slots=True, kw_only=True)
@@ -177,7 +282,7 @@ def _list_line_positions(lines: Sequence[AgendaLine]) -> list[_Position]:
     positions = []
     numbered = ""
     nearby: tuple[str, ...] = ()
-    for line, label, at in zip(lines, labels, list_headings(lines), strict=True):
+    for line, label, at in zip(lines, labels, list_line_headings(lines), strict=True):
         numbered = _normalise_subject(line.title) if line.has_number else numbered
         heading = "" if at is None else _normalise_subject(lines[at].title)
         is_loose = at is not None and not (line.has_number or lines[at].has_number)
@@ -320,3 +425,84 @@ def _names_decision(line: str, title: str, ref: str) -> bool:
 
 def _mentions(line: str, title: str) -> bool:
     return re.search(rf"(?<!\w){re.escape(normalise_title(title))}(?!\w)", _normalise_subject(line)) is not None
+
+
+class Revision:
+    """A paste and its matches so far. Items that the person may not read have no effect on it."""
+
+    def __init__(self, matches: Sequence[Match], lines: Sequence[AgendaLine]) -> None:
+        self._matches = matches
+        self._business = [
+            (match, match.item)
+            for match in matches
+            if match.item and match.item.kind is ItemKind.MATTER and not match.is_hidden
+        ]
+        self._by_id = {item.id: match for match, item in self._business}
+        self._item_words = {item.id: _list_words(item.title) for _, item in self._business}
+        self._words = [_list_words(line.title) for line in lines]
+        self._headings = list_line_headings(lines)
+        self._is_whole = is_whole_agenda(lines)
+        numbers = {strip_marks(line.label) for line in lines if get_sort_key(line.label)}
+        # Lines that repeat no title or number only add to the agenda.
+        self._is_revised = len(lines) > 1 and any(
+            match.line is not None or strip_marks(item.label or "") in numbers
+            for match in matches
+            if (item := match.item) and item.title and not match.is_hidden
+        )
+
+    def match_reworded(self) -> None:
+        """Give a line to each unmatched item that only one line can be."""
+        for can_be in (self._is_in_same_place, self._has_same_parts, self._is_in_same_place, self._has_lost_heading):
+            while self._match_unique(can_be):
+                pass
+
+    def may_repeat(self, item: AgendaItem) -> bool:
+        """Return whether a line that is about to become a new item could be this unmatched one."""
+        if item.id not in self._by_id:
+            return False
+        is_expected = self._is_revised or (self._is_whole and not item.label)
+        return any(is_expected or self._has_title(item, at) for at in self._list_free())
+
+    def may_have_line(self, item: AgendaItem) -> bool:
+        """Return whether a line that is about to become a new item could be a standing item that was pasted before."""
+        return self._is_revised and bool(item.title and self._list_free())
+
+    def _list_free(self) -> list[int]:
+        taken = {match.line for match in self._matches}
+        return [at for at in range(len(self._words)) if at not in taken]
+
+    def _match_unique(self, can_be: Callable[[AgendaItem, int], bool]) -> bool:
+        free = self._list_free()
+        unmatched = (item for match, item in self._business if match.line is None)
+        options = {item.id: [at for at in free if can_be(item, at)] for item in unmatched}
+        wanted = [at for found in options.values() for at in found]
+        for ident, found in options.items():
+            if len(found) == 1 and wanted.count(found[0]) == 1:
+                self._by_id[ident].line = found[0]
+        return free != self._list_free()
+
+    def _has_title(self, item: AgendaItem, at: int) -> bool:
+        return bool(self._words[at]) and self._item_words[item.id] == self._words[at]
+
+    def _is_in_same_place(self, item: AgendaItem, at: int) -> bool:
+        heading = self._by_id.get(item.heading or "")
+        if heading is None:
+            return self._headings[at] is None and self._has_title(item, at)
+        return heading.line is not None and heading.line == self._headings[at] and self._has_title(item, at)
+
+    def _has_same_parts(self, item: AgendaItem, at: int) -> bool:
+        """A confidential heading is left to the person, because a wrong preset would publish its real line."""
+        if not self._is_revised or item.confidential is not None or at not in self._headings:
+            return False
+        parts = {self._item_words[part.id] for _, part in self._business if part.heading == item.id}
+        under = {words for words, heading in zip(self._words, self._headings, strict=True) if heading == at}
+        return bool(parts) and parts <= under
+
+    def _has_lost_heading(self, item: AgendaItem, at: int) -> bool:
+        heading = self._by_id.get(item.heading or "")
+        return self._is_revised and heading is not None and heading.line is None and self._has_title(item, at)
+
+
+def _list_words(title: str) -> tuple[str, ...]:
+    """Return a title's words, without any time of day."""
+    return tuple(re.findall(r"\w+(?:[.,]\d+)*", _CLOCK.sub("", get_subject(title).casefold())))

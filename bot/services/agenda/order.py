@@ -1,20 +1,64 @@
-"""The order of an agenda: Part I, then Part II, then whatever is not on it."""
+"""Order and number an agenda: Part I, then Part II, then whatever is not on it.
+
+An item keeps its number once people may have seen it. A motion that looks like an election or a co-option is recognised
+here, which only ever leads to an offer.
+"""
 
 from __future__ import annotations
 
+import re
+from collections.abc import Collection, Sequence
 from itertools import takewhile
-from typing import TYPE_CHECKING
 
+from bot.imports.tables import folded
 from bot.rules.parsing.agendas import SUB_ITEM, Standing, find_standing
-from bot.services.agenda.appointment_motions import find_office_named
-from bot.services.matters.labels import get_sort_key, is_part_of, label_items, list_headings, strip_marks
-from storage.facts import ItemKind, ItemState, SittingState, StandingItem
+from bot.rules.schema.basics import Office
+from bot.rules.terms.offices import is_named_after_office
+from bot.rules.terms.parts import Terms
+from bot.services.matters.headings import (
+    get_sort_key,
+    has_own_numbering,
+    is_part_of,
+    label_items,
+    list_headings,
+    strip_marks,
+)
+from storage.facts import AgendaItem, ItemKind, ItemState, SittingState, StandingItem
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
+_CHAIR = r"chair(?: ?(?:man|woman|person))?|mayor|[cg]h?adeirydd|[mf]aer"
+_OF_ANOTHER_BODY = r" of (?!(?:\w+ ){0,4}(?:council|board|govern\w+|trustees|directors)\b|the committee\b)"
+_OFFICE = re.compile(rf"\b(?P<vice>(?:vice|deputy|is|d?dirprwy) ?)?(?:{_CHAIR})\b(?! s\b|{_OF_ANOTHER_BODY})")
+_ELECTS = re.compile(r"\b(?:(?:re)?(?:elect|appoint)(?:s|ed|ing|ions?|ment)?|(?:ail)?h?ethol\w*|[pb]h?enod\w*)\b")
+_CO_OPTS = re.compile(r"\b(?:co ?opt\w*|[cg]h?yfethol\w*)\b")
 
-    from storage.facts import AgendaItem
-    from storage.transaction import Transaction
+
+def find_elected_office(terms: Terms, motion: str, title: str) -> str:
+    """Return the seat of the office that a motion, or else its item's title, seems to fill, or ""."""
+    office = find_office_named(_use_plain_title(terms, motion)) or find_office_named(_use_plain_title(terms, title))
+    return next(iter(terms.offices.get(office, ())), "") if office else ""
+
+
+def _use_plain_title(terms: Terms, text: str) -> str:
+    """Replace the committee's own title for its Chair, such as "Cluster Lead", with "chair"."""
+    if terms.chair is None or not is_named_after_office(terms, terms.seat(terms.chair)):
+        return text
+    title = terms.seat(terms.chair).shown_title
+    titles = (title, *(translations.get(title, title) for translations in terms.titles.values()))
+    pattern = "|".join(re.escape(folded(name)) for name in titles)
+    return re.sub(rf"\b(?:{pattern})\b", "chair", folded(text))
+
+
+def find_office_named(text: str) -> Office | None:
+    """Return the office to which these words elect someone. "That the Chair be appointed to…" fills none."""
+    words = folded(text)
+    verb = _ELECTS.search(words)
+    match = _OFFICE.search(words, verb.end()) if verb else None
+    return None if match is None else Office.VICE_CHAIR if match["vice"] else Office.CHAIR
+
+
+def looks_like_appointment(terms: Terms, motion: str, title: str) -> bool:
+    return bool(find_elected_office(terms, motion, title) or _CO_OPTS.search(folded(f"{motion} {title}")))
 
 
 def is_listed(item: AgendaItem) -> bool:
@@ -290,3 +334,31 @@ def _get_group(item: AgendaItem) -> int:
 def _is_opening_item(item: AgendaItem) -> bool:
     is_formal = item.kind in (ItemKind.DECLARATIONS, ItemKind.MINUTES)
     return is_listed(item) and (is_formal or item.standing in (StandingItem.WELCOME, StandingItem.MATTERS_ARISING))
+
+
+def store_letters(tx: Transaction, meeting: str) -> None:
+    """Call this after adding, numbering or hiding an item, so that no later change gives its letter to another."""
+    items = tx.items(meeting)
+    confidential = {item.id: item for item in items if item.confidential is not None}
+    for ident, label in label_items(items).items() if confidential else ():
+        item = confidential.get(ident)
+        if item is None or label.is_numbered:
+            continue
+        # A paste hides a part before its heading, which then names it.
+        is_spare = label.heading in confidential and item.notified_at is None
+        letter = None if is_spare else label.letter or None
+        if letter != item.letter:
+            tx.update_item(ident, letter=letter)
+
+
+def keep_sent_numbers(tx: Transaction, meeting: str, before: Sequence[AgendaItem]) -> None:
+    """Call this when one item is given a number, so that an agenda that is in use keeps those that Quorate gave it.
+
+    `before` is the agenda without that number.
+    """
+    sitting = tx.sitting(meeting)
+    is_draft = sitting is None or (sitting.agenda_agreed_at is None and sitting.state is SittingState.CALLED)
+    if is_draft or has_own_numbering(before):
+        return
+    for item in (item for item in before if item.can_be_unnumbered is not False):
+        tx.update_item(item.id, can_be_unnumbered=False)

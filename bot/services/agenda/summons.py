@@ -7,36 +7,27 @@ heading's notice covered a sub-item that was added later.
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum
-from typing import TYPE_CHECKING
 
 from bot.rules.calendar.notice import check_notice, short_notice
-from bot.rules.facts.findings import Finding
+from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.agendas import Standing, find_standing
-from bot.rules.parsing.lists import lines_typed
+from bot.rules.parsing.text import lines_typed
+from bot.rules.schema.calendar import NoticeForm
 from bot.services.agenda.items import is_in_notice, is_other_business, matters_of, names_matters, not_in_notice
 from bot.services.agenda.order import is_listed
-from bot.services.common.agenda_posts import list_agenda_posts
-from bot.services.common.refusals import refuse_unknown
-from bot.services.matters.headings import find_scope
-from bot.services.matters.labels import label_items, list_headings
-from bot.services.people.at_meeting import days_off, load_meeting, unfit_at
-from bot.services.people.confidence import is_item_hidden
-from bot.services.people.meeting_refusals import refuse_at
-from bot.services.record.outcomes import list_motions
-from storage.facts import Act, DecisionState, ItemKind, StandingItem
+from bot.services.matters.headings import find_scope, label_items, list_headings
+from bot.services.participants.confidentiality import is_item_hidden
+from bot.services.participants.meeting_facts import MeetingFacts, list_agenda_posts
+from bot.services.participants.meeting_roles import days_off, load_meeting, unfit_at
+from bot.services.results.outcomes import list_motions
+from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
+from storage.facts import Act, AgendaItem, DecisionState, ItemKind, StandingItem
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from bot.rules.facts.findings import Refusal
-    from bot.rules.schema.period_slots import NoticeForm
-    from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import AgendaItem
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 
 class Summoned(StrEnum):

@@ -5,30 +5,23 @@ Once a meeting has deferred such an item, or not reached it, `plan_matter` follo
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from datetime import date, timedelta
 from zoneinfo import ZoneInfo
 
-from bot.rules.days.local_times import day_of
+from bot.rules.calendar.duties import Due
+from bot.rules.days.dates import day_of
 from bot.rules.facts.findings import Result
-from bot.services.agenda.coming_meetings import ComingMeeting, list_coming_meetings
 from bot.services.agenda.items import is_automatic, is_withdrawn
-from bot.services.agenda.unfinished import Move, is_pending, is_unfinished
-from bot.services.people.terms_days import list_deadlines
-from bot.services.record.decided_parts import find_deciding_motion
-from bot.services.record.outcomes import ended, opened_again, outcome_now
-from bot.services.record.rules_input import load_facts
-from storage.facts import ItemKind, ItemState, SittingState
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
-    from datetime import date
-
-    from bot.rules.calendar.duties import Due
-    from bot.services.agenda.schedule import Schedule
-    from storage.facts import AgendaItem, Body, Decision
-    from storage.transaction import Transaction
+from bot.services.agenda.schedule import ComingMeeting, Schedule, list_coming_meetings
+from bot.services.agenda.unfinished_business import Move, is_pending, is_unfinished
+from bot.services.participants.duty_dates import list_deadlines
+from bot.services.results.outcomes import ended, opened_again, outcome_now
+from bot.services.results.referrals import find_deciding_motion
+from bot.services.results.rules_input import load_facts
+from storage.facts import AgendaItem, Body, Decision, ItemKind, ItemState, SittingState
+from storage.transaction import Transaction
 
 PLANNED_AHEAD = timedelta(days=366 + 124)
 """A year of meetings, and the business that falls due between the last of them and the next."""

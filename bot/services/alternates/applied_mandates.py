@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+from datetime import datetime
 
-from bot.rules.conduct.acting import are_deputies_voteless
+from bot.rules.conduct.actors import are_deputies_voteless
 from bot.rules.conduct.votes import find_barring_seat, may_give_proxy
 from bot.rules.facts.record import Capacity, Channel
-from bot.services.alternates.offers import end_nomination, end_proxies, map_endings, nominations_for
-from bot.services.common.cover import (
+from bot.services.alternates.vote_cover import end_nomination, end_proxies, map_endings, nominations_for
+from bot.services.interests.suggestions import suggest_to_alternate
+from bot.services.matters.headings import find_motion_scope
+from bot.services.participants.body_roles import may_sit
+from bot.services.participants.cover import (
     MEETING_LENGTH,
     NOT_NEEDED,
     is_in_force,
@@ -19,29 +23,27 @@ from bot.services.common.cover import (
     list_meeting_cover,
     list_register,
 )
-from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify
-from bot.services.interests.suggestions import suggest_to_alternate
-from bot.services.matters.headings import find_motion_scope
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.in_body import may_sit
-from bot.services.people.meeting_cover import list_ended_since
-from bot.services.people.meeting_dates import date_decision
-from bot.services.people.moves import reseat_cover
-from bot.services.people.on_decision import get_seat_holders
-from bot.services.people.proxy_instructions import add_unheld, apply_instructions, load_instructions
-from bot.services.people.recusals import Recusals, list_asked_about, recusals_on
-from bot.services.people.seats import judged_as_of
-from bot.services.people.second_seats import carry_proxy, map_carried_seats
-from bot.services.record.displaced_votes import apply_deputy_limit
-from storage.facts import Act, DecisionState, LodgedProxy, Mandate, MandateKind, Nomination, OfferState
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-    from datetime import datetime
-
-    from storage.facts import Decision, Tabled
-    from storage.transaction import Transaction
+from bot.services.participants.decision_roles import get_seat_holders
+from bot.services.participants.meeting_facts import carry_proxy, date_decision, map_carried_seats
+from bot.services.participants.meeting_roles import list_ended_since, load_meeting
+from bot.services.participants.proxy_instructions import add_unheld, apply_instructions, load_instructions
+from bot.services.participants.recusals import Recusals, list_asked_about, recusals_on
+from bot.services.participants.seats import judged_as_of, reseat_cover
+from bot.services.participants.viewers import LIVE_OFFER_STATES
+from bot.services.shared_writes.messages import notify
+from bot.services.shared_writes.set_aside_votes import apply_deputy_limit
+from storage.facts import (
+    Act,
+    Decision,
+    DecisionState,
+    LodgedProxy,
+    Mandate,
+    MandateKind,
+    Nomination,
+    OfferState,
+    Tabled,
+)
+from storage.transaction import Transaction
 
 LIMIT = 200
 """The maximum number of a body's open decisions that are searched."""

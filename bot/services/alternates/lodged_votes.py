@@ -3,27 +3,26 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 
-from bot.services.alternates.offers import end_proxy
-from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.meeting_hours import was_observed
-from bot.services.people.on_decision import is_meeting_over
-from bot.services.people.proxy_instructions import REST, find_instructions, list_general_proxies
-from bot.services.people.proxy_items import map_titles
-from storage.facts import Act, DecisionState, OfferState, SittingState
+from bot.rules.facts.findings import Refusal
+from bot.services.alternates.vote_cover import end_proxy
+from bot.services.checks.permissions import not_met
+from bot.services.participants.decision_roles import is_meeting_over
+from bot.services.participants.meeting_facts import MeetingFacts, was_observed
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.participants.proxy_instructions import (
+    REST,
+    Instructions,
+    find_instructions,
+    list_general_proxies,
+    map_titles,
+)
+from bot.services.participants.viewers import LIVE_OFFER_STATES
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from storage.facts import Act, DecisionState, Mandate, OfferState, SittingState
 from storage.facts.acting import NO_VOTE, ProxyInstruction
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from bot.rules.facts.findings import Refusal
-    from bot.services.people.meeting_facts import MeetingFacts
-    from bot.services.people.proxy_instructions import Instructions
-    from storage.facts import Mandate
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

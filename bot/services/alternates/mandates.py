@@ -1,48 +1,91 @@
-"""Ask someone to deputise or to hold a proxy for more than one decision."""
+"""Start and end mandates, which let a deputy or proxy act for a member on more than one decision."""
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 
-from bot.rules.conduct.acting import asks_for_authority, may_be_free, may_send, named_until
-from bot.rules.conduct.actors import outsider
-from bot.rules.conduct.votes import find_barring_seat, may_give_proxy, may_nominate_alternate
+from bot.rules.conduct.actors import asks_for_authority, may_be_free, may_send, named_until, outsider
+from bot.rules.conduct.votes import find_barring_seat, may_deputise_from, may_give_proxy, may_nominate_alternate
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.facts.record import Choice
-from bot.rules.terms.counting_seats import list_own_seats
-from bot.services.alternates.applied_mandates import join_open_votes
-from bot.services.alternates.cover_choices import record_choice
-from bot.services.alternates.mandate_messages import (
+from bot.rules.facts.record import Channel, Choice
+from bot.rules.terms.offices import list_own_seats
+from bot.rules.terms.parts import Terms
+from bot.services.alternates.address_checks import request_address_checks
+from bot.services.alternates.applied_mandates import LIMIT, join_open_votes
+from bot.services.alternates.mandate_periods import Span, meet, read_span, span_of
+from bot.services.alternates.messages import (
+    find_givers_at_risk,
     list_cut_short,
     on_record,
     refresh_mandate_messages,
     retire_replaced_requests,
     tell_mandate,
 )
-from bot.services.alternates.mandate_spans import Span, meet, read_span, span_of
-from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
-from bot.services.common.cover import has_expired, lasts, list_current_cover, list_meeting_cover, list_register
-from bot.services.common.fields import FieldErrors
-from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.people.address_checks import request_address_checks
-from bot.services.people.at_meeting import days_off
-from bot.services.people.came import sent_enough
-from bot.services.people.in_body import may_sit
-from bot.services.people.meeting_notices import send_missed_notices
-from bot.services.people.on_decision import actor_without_seat
-from bot.services.people.ruling_requests import forward_body_requests
-from storage.facts import Act, Mandate, MandateKind, OfferState
-from storage.facts.absences import CoverAnswer
+from bot.services.alternates.stand_ins import NameStandIn, StandInNamed, name_stand_in
+from bot.services.alternates.vote_cover import end_nomination, end_proxy, seat_settled
+from bot.services.checks.fields import FieldErrors
+from bot.services.checks.permissions import check_timing, not_met
+from bot.services.participants.attendance_history import sent_enough
+from bot.services.participants.body_roles import in_charge, may_sit, offices_of
+from bot.services.participants.contacts import plain_name
+from bot.services.participants.cover import (
+    ENDED_ON_REQUEST,
+    MEMBER_LEFT,
+    NOT_NEEDED,
+    RENEWED,
+    WITHDRAWN,
+    has_expired,
+    is_in_force,
+    lasts,
+    list_absences,
+    list_asked_deputies,
+    list_current_cover,
+    list_meeting_cover,
+    list_register,
+)
+from bot.services.participants.decision_roles import actor_without_seat, is_meeting_over, seat_held
+from bot.services.participants.meeting_roles import days_off
+from bot.services.participants.recusals import list_asked_about, recusals_on
+from bot.services.participants.viewers import LIVE_OFFER_STATES
+from bot.services.shared_writes.meeting_messages import send_missed_notices
+from bot.services.shared_writes.messages import notify_about_body
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from bot.services.shared_writes.ruling_requests import forward_body_requests
+from storage.facts import Act, Body, Decision, DecisionState, Mandate, MandateKind, Nomination, OfferState
+from storage.facts.absences import Absence, CoverAnswer, CoverChoice
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
+People = tuple[tuple[str, str], ...]
+"""The ID and name of each person."""
 
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Body
-    from storage.transaction import Transaction
+
+def record_choice(
+    tx: Transaction,
+    body: str,
+    member: str,
+    subject: str,
+    answer: CoverAnswer,
+    *,
+    deputy: str | None = None,
+    authority: bool | None = None,
+) -> None:
+    """Store an entry. Only a member can choose a deputy, even if the choice waited for that deputy to accept."""
+    choice = CoverChoice(
+        team=tx.team,
+        id=tx.new_id(),
+        body=body,
+        member=member,
+        subject=subject,
+        answer=answer,
+        deputy=deputy,
+        authority=authority,
+        said_by=member if answer is CoverAnswer.DEPUTY else tx.act.person,
+        at=tx.now(),
+    )
+    tx.add(choice)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -351,3 +394,250 @@ def _allocate_rank(tx: Transaction, body: Body, seat: str, place: int) -> int:
         if mandate.rank >= place:
             tx.update_mandate(mandate.id, rank=mandate.rank + 1)
     return place
+
+
+def end_absences(tx: Transaction, body: Body, absences: Sequence[Absence]) -> None:
+    """End one member's absences at their word. Tell the officers who recorded them, and those whose proxy they hold."""
+    if not absences:
+        return
+    member, recipients = absences[0].person, set[str]()
+    chairs, secretaries = in_charge(tx, body.id, tx.terms(body.terms))
+    for absence in absences:
+        _end(tx, body, absence, ENDED_ON_REQUEST)
+        recipients |= {absence.recorded_by} & (chairs | secretaries)
+        recipients |= find_givers_at_risk(tx, body, member, Span(begins_at=absence.begins_at, ends_at=absence.ends_at))
+    data = {"given_by": member, "member": user.name if (user := tx.person(member)) else "", "body": body.name}
+    for person in sorted(recipients - {member}):
+        notify_about_body(tx, "absence-ended", body, person, absences[0].id, data=data)
+    forward_body_requests(tx, body.id)
+
+
+def end_leavers_absences(tx: Transaction, body_id: str, person: str) -> None:
+    """End the absences of someone who has just left a seat, unless they hold another."""
+    if person not in tx.holders(body_id).values() and (body := tx.body(body_id)) is not None:
+        for absence in list_absences(tx, body_id, person):
+            _end(tx, body, absence, MEMBER_LEFT)
+
+
+def retire_past_absences(tx: Transaction, body: str) -> None:
+    """Take I'm back off the messages about absences whose last day has passed. Nothing new is sent."""
+    for absence in tx.absences(body):
+        for report in filter(None, (absence.cover, absence.id)) if absence.is_over(tx.now()) else ():
+            message = tx.parcel(make_key("absence-recorded", report, absence.person))
+            if message is not None and message.data and not message.data.get("has_ended"):
+                tx.amend_message(message.key, {"has_ended": True, "has_passed": True})
+
+
+def mark_report_ended(tx: Transaction, body: Body, member: str, report: str, *, has_left: bool = False) -> None:
+    """Make the member's message about an absence say that it has ended, without I'm back."""
+    if (message := tx.parcel(make_key("absence-recorded", report, member))) is not None and message.data:
+        facts = {**message.data, "has_ended": True, "has_left": has_left}
+        notify_about_body(tx, "absence-recorded", body, member, report, data=facts, anew=True)
+
+
+def mark_cover_ended(tx: Transaction, body: Body, cover: Mandate) -> None:
+    """Update the member's message about an absence that an officer recorded. It keeps I'm back while they are away."""
+    member, message = cover.given_by, tx.parcel(make_key("absence-recorded", cover.id, cover.given_by))
+    absence = next((away for away in list_absences(tx, body.id, member) if away.cover == cover.id), None)
+    if absence is None or message is None or not message.data:
+        mark_report_ended(tx, body, member, cover.id)
+        return
+    facts = {**message.data, "mandate": "", "report": absence.id}
+    notify_about_body(tx, "absence-recorded", body, member, cover.id, data=facts, anew=True)
+
+
+def _end(tx: Transaction, body: Body, absence: Absence, why: str) -> None:
+    tx.update(Absence, absence.id, ended_at=tx.now())
+    tx.log(body.id, "slack:absence:ended", {"absence": absence.id, "given_by": absence.person, "why": why})
+    for report in filter(None, (absence.cover, absence.id)):
+        mark_report_ended(tx, body, absence.person, report, has_left=why == MEMBER_LEFT)
+
+
+def list_ending_with(tx: Transaction, mandate: Mandate) -> list[Mandate]:
+    """Return a mandate and, if it names a deputy, the cover that they hold only because they were named."""
+    cover = list_current_cover(tx, mandate.body) if mandate.only_when_away else []
+    return [mandate, *(m for m in cover if m.presumed and (m.seat, m.person) == (mandate.seat, mandate.person))]
+
+
+def end(
+    tx: Transaction,
+    body: Body,
+    mandate: Mandate,
+    why: str,
+    *,
+    leaves_gap: bool = False,
+    keeps_votes: bool = False,
+    is_still_away: bool = False,
+) -> None:
+    """End a mandate and the nominations and proxies that it gave on open decisions, and notify both people."""
+    end_for_later(tx, body, mandate, why, leaves_gap=leaves_gap, keeps_votes=keeps_votes, is_still_away=is_still_away)
+    end_on_open_votes(tx, mandate, why, keeps_votes=keeps_votes)
+
+
+def end_on_open_votes(tx: Transaction, mandate: Mandate, why: str, *, keeps_votes: bool = False) -> None:
+    """End what a mandate gave on open decisions. With `keeps_votes`, a free proxy that was cast still counts."""
+    listed = tx.decisions(body=mandate.body, state=DecisionState.OPEN, limit=LIMIT)
+    for decision_id in sorted(decision.id for decision in listed):
+        decision = tx.lock_decision(decision_id, exclusive=True)
+        if decision is not None and decision.state is DecisionState.OPEN and not is_meeting_over(tx, decision):
+            _end_on_decision(tx, decision, mandate, why, keeps_votes=keeps_votes)
+    if why in (ENDED_ON_REQUEST, WITHDRAWN, NOT_NEEDED) and mandate.is_for_absence:
+        forward_body_requests(tx, mandate.body)
+        if list_register(tx, mandate.body, mandate.seat):  # A ruling may still let the named deputy vote.
+            join_open_votes(tx, mandate.body)
+
+
+def end_for_later(
+    tx: Transaction,
+    body: Body,
+    mandate: Mandate,
+    why: str,
+    *,
+    leaves_gap: bool = False,
+    keeps_votes: bool = False,
+    is_still_away: bool = False,
+) -> None:
+    """End a mandate for future decisions only, and notify both people.
+
+    `leaves_gap` means that its replacement covers only part of its period. `is_still_away` tells a member who ended
+    it that their absence continues.
+    """
+    now = tx.now()
+    tx.update_mandate(mandate.id, state=OfferState.ENDED, ended_at=now, why=why)
+    ended = replace(mandate, state=OfferState.ENDED, ended_at=now, why=why)
+    data = {"mandate": mandate.id, "of_seat": mandate.seat, "why": why}
+    tx.log(body.id, f"slack:{mandate.kind.value}:ended", data)
+    recipients = {mandate.person, mandate.given_by, tx.act.person} - {""}
+    if why == "replaced":  # The new holder ended it by accepting, and needs no news of that.
+        recipients = {mandate.person, mandate.given_by} - {""}
+    if why == NOT_NEEDED:  # The member's own messages are updated, or say who covers instead.
+        recipients = {mandate.person}
+    if why == RENEWED and not leaves_gap:  # The same person still holds it.
+        recipients = set()
+    if mandate.state is OfferState.OFFERED:  # The request itself, and the member's copy, will say that it has ended.
+        has_copy = tx.posted_at(make_key("cover-requested", mandate.id, tx.act.person)) is not None
+        recipients -= {mandate.person, tx.act.person if has_copy else ""}
+    for person in sorted(recipients):
+        tell_mandate(
+            tx,
+            "mandate-ended",
+            body,
+            ended,
+            person,
+            why=why,
+            was=mandate.state.value,
+            leaves_gap=leaves_gap,
+            by=tx.act.person,
+            keeps_votes=keeps_votes,
+            is_still_away=is_still_away,
+        )
+    refresh_mandate_messages(tx, body, ended)
+    tell_mandate(tx, "mandate-offer", body, ended, mandate.person, anew=True)
+    was_told = not mandate.presumed or tx.has_message(make_key("mandate-answered", mandate.id, mandate.given_by))
+    if mandate.state is OfferState.ACCEPTED and was_told:
+        tell_mandate(tx, "mandate-answered", body, ended, mandate.given_by, anew=True)
+    if mandate.recorded_by and mandate.kind is MandateKind.ALTERNATE:
+        mark_cover_ended(tx, body, mandate)
+    if mandate.change_offered:
+        tell_mandate(tx, "standing-question", body, ended, mandate.given_by, anew=True)
+
+
+def is_ended_with(tx: Transaction, decision: Decision, nomination: Nomination, mandate: Mandate) -> bool:
+    """Return whether ending a mandate also ends cover that its deputy was given for one vote between meetings.
+
+    It does if the deputy is removed. It does if a present absence ends too, unless a ruling gave them the vote.
+    """
+    is_same = (nomination.seat, nomination.person, nomination.state) == (mandate.seat, mandate.person, mandate.state)
+    if not is_same or nomination.mandate is not None or decision.channel is Channel.MEETING:
+        return False
+    if mandate.only_when_away:
+        return True
+    is_away = mandate.state is OfferState.ACCEPTED and mandate.is_for_absence and is_in_force(mandate, tx.now())
+    return is_away and nomination.seat not in recusals_on(tx, decision.id).for_alternates
+
+
+def _end_on_decision(tx: Transaction, decision: Decision, mandate: Mandate, why: str, *, keeps_votes: bool) -> None:
+    """End a mandate's effect on one open decision.
+
+    An alternate's vote stands, though they can no longer change it. So does an instructed vote.
+    """
+    for nomination in tx.nominations(decision=decision.id):
+        is_single = why == ENDED_ON_REQUEST and is_ended_with(tx, decision, nomination, mandate)
+        if not (is_single or nomination.mandate == mandate.id) or nomination.state not in LIVE_OFFER_STATES:
+            continue
+        live = tx.live_ballot(decision.id, nomination.seat)
+        if live is None or live.cast_by != nomination.person:
+            end_nomination(tx, decision, nomination, why)
+        elif is_single:
+            tx.attach_nomination(nomination.id, mandate.id)
+    chosen = {vote.proxy for vote in tx.proxy_votes(decision.id)}
+    for proxy in tx.proxies(decision.id):
+        is_kept = proxy.instruction is not None or (keeps_votes and proxy.id in chosen)
+        if proxy.mandate == mandate.id and proxy.state in LIVE_OFFER_STATES and not is_kept:
+            end_proxy(tx, decision, proxy, why)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CandidatesQuery:
+    """`decision` is the decision's ID."""
+
+    act: Act
+    decision: str
+
+
+def who_can_be_sent(tx: Transaction, query: CandidatesQuery) -> People | Finding:
+    """Return the people who could deputise for the user on a decision, or the reason why no one can now."""
+    decision = tx.decision(query.decision)
+    if decision is None:
+        return ()
+    terms, person = tx.terms_on(decision), query.act.person
+    seat = seat_held(tx, decision, terms, person)
+    if isinstance(seat, Finding):
+        return seat
+    barred = check_timing("nomination", decision, tx.now()) or seat_settled(tx, decision, terms, seat)
+    if barred is not None or not (barred := may_nominate_alternate(terms, by=seat, person="anybody")).met:
+        return barred
+    ruled = recusals_on(tx, decision.id)
+    if seat in ruled.barred({}, acting=True) or (person in ruled.people and seat not in ruled.for_alternates):
+        return not_met(terms, "recused", "conflicts", by=seat)
+    return candidates(tx, decision.body, seat, {*ruled.people, *_list_unavailable(tx, decision, terms, seat)})
+
+
+def candidates(tx: Transaction, body: str, seat: str, busy: Collection[str | None] = ()) -> People:
+    """List the people who could deputise for a seat, leaving out those who are `busy`.
+
+    The seat's previous deputies come first, then other members' deputies, then everyone else by name. People with
+    another role in the body come last, because a signatory cannot sign what they voted on.
+    """
+    stored_body = tx.body(body)
+    offices = offices_of(tx.terms(stored_body.terms)) if stored_body else ()
+    with_role = {*tx.attendees(body).values(), *(who for office in offices for who in tx.officers(body, office))}
+    named = [(nomination.seat, nomination.person) for nomination in tx.nominations(body=body)]
+    named += list_asked_deputies(tx, body)
+    own_deputies = {person for covered, person in named if covered == seat}
+    past_deputies = {person for _, person in named}
+    terms = tx.terms(stored_body.terms) if stored_body else None
+    holders = tx.holders(body).items()
+    members = {who for own_seat, who in holders if terms is None or not may_deputise_from(terms, own_seat, seat)}
+    left_out = {*members, *busy}
+    free = [user for user in tx.everybody() if may_sit(user) and user.id not in left_out]
+    free.sort(
+        key=lambda user: (
+            user.id not in own_deputies,
+            user.id not in past_deputies,
+            user.id in with_role,
+            plain_name(user.name),
+        )
+    )
+    return tuple((user.id, user.name) for user in free)
+
+
+def _list_unavailable(tx: Transaction, decision: Decision, terms: Terms, seat: str) -> set[str | None]:
+    """Return who cannot deputise on this decision: its electors, other members' deputies, and the seat's ruler.
+
+    The ruler is the person asked to rule on an interest declared for the seat.
+    """
+    electors = (elector for elector in tx.electorate(decision.id) if elector.seat in terms.seat_by_id)
+    sat = {elector.person for elector in electors if not may_deputise_from(terms, elector.seat, seat)}
+    acting = {n.person for n in tx.nominations(decision=decision.id) if n.seat != seat and n.state in LIVE_OFFER_STATES}
+    return sat | acting | list_asked_about(tx, decision.id, seat)

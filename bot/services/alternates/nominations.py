@@ -3,32 +3,32 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
-from bot.rules.conduct.acting import asks_for_authority
+from bot.rules.conduct.actors import asks_for_authority
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
 from bot.services.alternates.applied_mandates import call_named_deputies
-from bot.services.alternates.cover_choices import record_choice
-from bot.services.alternates.offers import end_nomination
-from bot.services.alternates.vote_deputies import check_nominee, record_answer, seat_settled, store_nomination
-from bot.services.alternates.vote_stand_ins import list_candidates
-from bot.services.common.cover import list_register
-from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.permissions import check_permission, check_timing, not_met
-from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.common.roles import Role
-from bot.services.people.on_decision import seat_held
-from bot.services.people.recusals import recusals_on
-from bot.services.people.seats import signs_for
-from bot.services.record.rules_input import load_facts
-from storage.facts import Act, Nomination, OfferState
+from bot.services.alternates.mandates import record_choice
+from bot.services.alternates.stand_ins import list_candidates
+from bot.services.alternates.vote_cover import (
+    check_nominee,
+    end_nomination,
+    record_answer,
+    seat_settled,
+    store_nomination,
+)
+from bot.services.checks.permissions import Role, check_permission, check_timing, not_met
+from bot.services.participants.cover import list_register
+from bot.services.participants.decision_roles import seat_held
+from bot.services.participants.recusals import recusals_on
+from bot.services.participants.seats import signs_for
+from bot.services.participants.viewers import LIVE_OFFER_STATES
+from bot.services.results.rules_input import load_facts
+from bot.services.shared_writes.refusals import refuse, refuse_unknown
+from storage.facts import Act, Decision, Nomination, OfferState
 from storage.facts.absences import CoverAnswer
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from storage.facts import Decision
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

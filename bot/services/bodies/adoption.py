@@ -1,37 +1,51 @@
-"""Create bodies from their terms of reference, members and meetings. Several are adopted together or not at all."""
+"""Create committees from their terms, members and meetings. Several are adopted together or not at all."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime
-from typing import TYPE_CHECKING, Any
+from itertools import count
+from typing import Any
 
 from bot.imports.earlier import Lines, Workbook
-from bot.rules.facts.findings import Finding
+from bot.rules.facts.findings import Fact, Finding
 from bot.rules.parsing.addresses import straighten
+from bot.rules.terms.parts import Terms
 from bot.rules.terms.reading import TermsError, read_terms
 from bot.services.bodies.holders import Place, Term, enrol
-from bot.services.bodies.left_rules import notify_left_rules
-from bot.services.bodies.outside_addresses import store_invitee
-from bot.services.bodies.parent_naming import PlaceBelow, place_below
-from bot.services.bodies.short_names import KEY, free_key
-from bot.services.bodies.terms_versions import add_contact, first_version
-from bot.services.common.fields import CLOCKS_CHANGE, FieldErrors, check_words, clean_text, read_deadline
-from bot.services.imports.preview import Preview, build_preview
-from bot.services.imports.taking_in import EarlierTaken, TakeEarlier, take_earlier
-from bot.services.people.by_email import check_invitees, list_invitees
-from bot.services.people.places import offices_of
+from bot.services.bodies.parents import PlaceBelow, place_below
+from bot.services.bodies.profiles import store_invitee
+from bot.services.bodies.terms import add_contact, first_version, notify_left_rules
+from bot.services.checks.fields import CLOCKS_CHANGE, FieldErrors, check_words, clean_text, read_deadline
+from bot.services.imports.record_imports import EarlierTaken, Preview, TakeEarlier, build_preview, take_earlier
+from bot.services.participants.body_roles import offices_of
+from bot.services.participants.contacts import check_invitees, list_invitees, plain_name
 from storage.facts import Act, Body, Meeting, PersonKind, PlaceKind
 from storage.message_keys import make_key
 from storage.queries.inbox import service_result
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from bot.rules.facts.findings import Fact
-    from bot.rules.terms.parts import Terms
-    from storage.transaction import Transaction
+KEY = re.compile(r"[a-z][a-z0-9-]{1,19}")
+KEY_LIMIT = 20
+LONG = 2
+"""A name with more words than this is shortened to its initials."""
 
 EARLIER = "earlier."
+
+
+def key_for(tx: Transaction, name: str) -> str:
+    """Return an unused key for a body: the first word of its name, or the initials of a long name."""
+    words = [word for word in plain_name(name).split() if word.isascii()]
+    short = "".join(word[0] for word in words) if len(words) > LONG else next(iter(words), "")
+    short = short[:KEY_LIMIT] if KEY.fullmatch(short[:KEY_LIMIT]) else "body"
+    return short if tx.body_by_key(short) is None else free_key(tx, short)
+
+
+def free_key(tx: Transaction, key: str) -> str:
+    """Return an unused key made by adding a number to `key`."""
+    return next(free for number in count(2) if tx.body_by_key(free := f"{key[:16]}-{number}") is None)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,25 +1,31 @@
-"""Appoint people to seats, places in attendance and offices, end appointments, and announce both.
-
-A seat that belongs to the chair of another body passes to that body's next chair.
-"""
+"""Appoint people to seats, places in attendance and offices, end appointments, and announce both."""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import Any, TypeVar
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.terms.counting_seats import list_own_seats, map_rival_seats
-from bot.rules.terms.labels import label_seats
-from bot.rules.terms.numbered import find_role_group
-from bot.rules.terms.offices import CHAIR, map_attached_offices, map_offices
-from bot.services.bodies.appointing_rights import check_may_appoint, is_still_recorder
-from bot.services.bodies.election_results import has_fallen, is_awaited
-from bot.services.bodies.elections import apply_elections, cancel_fallen
+from bot.rules.terms.offices import (
+    CHAIR,
+    list_own_seats,
+    map_attached_offices,
+    map_offices,
+    map_rival_seats,
+    map_second_seats,
+)
+from bot.rules.terms.parts import Terms
+from bot.rules.terms.titles import find_role_group, label_seats
+from bot.services.alternates.address_checks import request_address_checks
+from bot.services.bodies.departures import apply_departures
+from bot.services.bodies.elections import apply_elections, apply_office_moves, cancel_fallen, follow_appointment
+from bot.services.bodies.handover_requests import check_may_appoint, is_still_recorder
 from bot.services.bodies.holders import (
     Place,
+    Reseated,
     SettlePlaces,
     Term,
     current,
@@ -27,54 +33,86 @@ from bot.services.bodies.holders import (
     first_day,
     leave,
     leave_from,
+    map_current_posts,
     settle_places,
     today,
 )
-from bot.services.bodies.late_departures import apply_departures
-from bot.services.bodies.moving import Reseated, map_current_posts
-from bot.services.bodies.new_officers import follow_appointment
-from bot.services.bodies.newcomers import what_waits
-from bot.services.bodies.office_moves import OFFICE_PLACES, choose_office, forecast_move
-from bot.services.bodies.office_versions import apply_office_moves
 from bot.services.bodies.seating import (
     ANY_OF,
     LEAVES,
+    OFFICE_PLACES,
     STAYS,
     UNANSWERED,
     Election,
     Succession,
+    choose_office,
     find_next_place,
     forecast_holders,
+    forecast_move,
     forecast_succession,
     get_title,
+    has_fallen,
+    is_awaited,
     is_election,
+    map_secretary_seats,
 )
-from bot.services.bodies.secretary_role import map_secretary_seats
-from bot.services.common.fields import FieldErrors, check_words, clean_text
-from bot.services.common.messages import describe_body, notify_about_body, notify_channel
-from bot.services.common.refusals import refuse_in, refuse_unknown
+from bot.services.checks.fields import FieldErrors, check_words, clean_text
+from bot.services.checks.visibility import WITHHELD
 from bot.services.decisions.signature import ask_anew
 from bot.services.meetings.calling import tell_newcomer
-from bot.services.people.address_checks import request_address_checks
-from bot.services.people.in_body import may_sit
-from bot.services.people.parents import parent_here
-from bot.services.people.places import in_charge, list_numbered_seats, list_ordinary_seats, places_of
-from bot.services.people.seats import is_signatory
-from storage.facts import Act, AppointmentState, PersonKind, PlaceKind
+from bot.services.participants.body_roles import in_charge, list_numbered_seats, list_ordinary_seats, may_sit, places_of
+from bot.services.participants.contacts import is_crowd, select_outside
+from bot.services.participants.parents import parent_here
+from bot.services.participants.seats import is_signatory
+from bot.services.results.rules_input import load_facts
+from bot.services.results.voters import owing
+from bot.services.shared_writes.messages import describe_body, notify_about_body, notify_channel
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from storage.facts import Act, Appointment, AppointmentState, Body, DecisionState, PersonKind, PlaceKind
 from storage.message_keys import make_key, name_appointment
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
-
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Appointment, Body
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 AGREED_LIMIT = 300
 Entry = TypeVar("Entry", "Appoint", "EndAppointment")
 _KINDS = frozenset(kind.value for kind in PlaceKind)
 _DAY = re.compile(r"\d{4}-\d{2}-\d{2}")
+
+
+def what_waits(tx: Transaction, body: Body, person: str) -> dict[str, object]:
+    """Return message data for a new member: the title and deadline of each vote they owe, and the next meeting."""
+    now = tx.now()
+    votes = []
+    for decision in tx.unsettled(body.id):
+        closes = decision.closes_at
+        if decision.state is DecisionState.OPEN and closes is not None and closes > now:
+            voters = {voter for _, voter in owing(tx.terms_on(decision), load_facts(tx, decision))}
+            title = decision.title if decision.confidential is None else WITHHELD  # It goes into a notification.
+            votes += [[title, closes.isoformat()]] if person in voters else []
+    ahead = next(iter(tx.meetings(body.id, after=now)), None)
+    return {"votes": votes, "meeting": ahead.held_at.isoformat() if ahead else "", "body_id": body.id}
+
+
+def welcome_members(tx: Transaction, body: Body, terms: Terms) -> None:
+    """Send each member of a new body one introduction, naming the body, its Chair and the seat in which they count.
+
+    In a very large body only those outside Slack get one, because the others read the announcement in the channel.
+    """
+    holders = tx.holders(body.id)
+    members = {person for person in holders.values() if person}
+    told = set(select_outside(tx, members)) if is_crowd(members) else members
+    chair = next((holders[seat] for seat in terms.may_preside if holders.get(seat)), "")
+    seconds = map_second_seats(terms, holders)
+    for seat in terms.seats:
+        person = holders.get(seat.id)
+        if person is not None and person in told and seat.id not in seconds:
+            data = {**describe_body(body, terms), "body_id": body.id, "title": seat.shown_title, "votes": seat.votes}
+            data["chair"] = chair if chair != person else ""
+            notify_about_body(tx, "body-joined", body, person, body.id, data=data)
+
+
+# Appoint people to seats, places in attendance and offices, end appointments, and announce both.
+# A seat that belongs to the chair of another body passes to that body's next chair.
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -6,28 +6,28 @@ While the channel is unavailable, decisions continue, members get direct message
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.bodies.holders import today
-from bot.services.common.files import RECALL
-from bot.services.common.looking import get_viewer_roles
-from bot.services.common.messages import describe_body, notify, notify_channel, refresh_card
-from bot.services.common.permissions import check_role
-from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.people.in_body import bodies_of
-from bot.services.people.officer_messages import tell_those_in_charge
-from bot.services.people.places import roles_in
-from bot.services.record.owing_votes import owing
-from bot.services.record.rules_input import load_facts
-from storage.facts import Act, Body, DecisionState, PersonKind
+from bot.services.checks.permissions import check_role
+from bot.services.participants.body_roles import bodies_of, get_officer_roles
+from bot.services.participants.viewers import get_viewer_roles
+from bot.services.results.rules_input import load_facts
+from bot.services.results.voters import owing
+from bot.services.shared_writes.files import RECALL
+from bot.services.shared_writes.messages import (
+    describe_body,
+    notify,
+    notify_channel,
+    refresh_card,
+    tell_those_in_charge,
+)
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from storage.facts import Act, Body, Decision, DecisionState, Person, PersonKind
 from storage.message_kinds import has_trait
 from storage.message_traits import Sending
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from storage.facts import Decision, Person
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 LOST = frozenset({"archived", "removed", "gone", "restored"})
 SENT_AWAY = frozenset({"archived", "restored"})
@@ -198,7 +198,7 @@ def move_body(tx: Transaction, command: MoveBody) -> BodyMoved | Refusal:
     if body is None:
         return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    finding = check_role("channel-move", roles_in(tx, body.id, terms, command.act.person), terms)
+    finding = check_role("channel-move", get_officer_roles(tx, body.id, terms, command.act.person), terms)
     occupant = tx.body_in_channel(command.channel)
     if finding is None and occupant is not None:
         code = "channel-same" if occupant.id == body.id else "channel-taken"

@@ -1,31 +1,83 @@
-"""Erases words, or a person who has left, from the record. The log says who did it and why, and still verifies."""
+"""Preview and erase words, an uploaded paper or a person who has left.
+
+The audit log says who did it and why, and still verifies. A preview shows no one text that they may not read.
+"""
 
 from __future__ import annotations
 
+import hashlib
 import re
+from collections import Counter
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING
+from datetime import datetime
 
-from bot.papers import Paper
-from bot.papers.kept import said_in, unpacked
+from bot.documents.model import Paper
+from bot.documents.model.kept import said_in, unpacked
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.bodies.erasure_preview import ErasurePreview, Remains, list_places, list_remains, make_token
-from bot.services.bodies.outside_addresses import unlink_account
-from bot.services.common.fields import REASON_LIMIT, TEXT_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.common.permissions import check_role
-from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.common.sent_files import recall_erased_files
-from bot.services.minutes.erasing import Erasure, erase_from_minutes, erase_from_paper, find_in_minutes
-from bot.services.people.in_body import bodies_for, has_active_part
-from bot.services.people.places import roles_in
-from storage.facts import Act
-from storage.proof.matching import ELLIPSIS, Phrase
+from bot.services.agenda.papers import (
+    GONE,
+    can_read_upload,
+    detach_from_votes,
+    detach_upload,
+    list_items_with,
+    note_paper_change,
+)
+from bot.services.bodies.profiles import unlink_account
+from bot.services.checks.fields import REASON_LIMIT, TEXT_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.checks.permissions import check_role
+from bot.services.decisions.editing import record_changed_papers, tell_of_change
+from bot.services.minutes.stored import Erasure, erase_from_minutes, erase_from_paper, find_in_minutes
+from bot.services.participants.body_roles import bodies_for, get_officer_roles, has_active_part
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.results.earlier_matters import can_read
+from bot.services.shared_writes.files import recall_erased_files, recall_erased_paper
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from storage.facts import Act, Body, Decision, DecisionState
+from storage.facts.uploads import Upload
+from storage.proof.matching import ELLIPSIS, Phrase, list_json_text
+from storage.proof.searching import Cell, Plan, Target
+from storage.proof.text_columns import COPIES
 from storage.queries.inbox import service_result
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from storage.facts import Body
-    from storage.proof.searching import Plan, Target
-    from storage.transaction import Transaction
+CONTEXT = 30
+"""The number of characters shown on each side of a match."""
+KINDS = {
+    "decision": ("decisions", "earlierdecisions", "fundings", "ratifications", "signatures", "tableddecisions"),
+    "comment": (
+        "ballots",
+        "comments",
+        "denials",
+        "money_words",
+        "recorded_votes",
+        "statements",
+        "steps",
+        "viewsshared",
+    ),
+    "interest": ("conflicts", "interests", "item_conflicts", "matterrulings"),
+    "agenda": ("agendaitems", "uploads"),
+    "meeting": ("corrections", "minutescopies", "movings", "presences", "recordcorrections", "sittings"),
+    "action": ("actionpoints", "dutiesdone"),
+    "proposal": ("matterquestions", "petitions", "proposals"),
+    "membership": (
+        "absences",
+        "addresschanges",
+        "appointments",
+        "contacts",
+        "drafts",
+        "handovers",
+        "parents",
+        "subgroups",
+        "versions",
+    ),
+    "budget": ("budgetmoves", "budgets"),
+    "translation": ("translations",),
+}
+"""The tables behind each type of place. Any other table is shown as `other`."""
+_KIND_OF = {table: kind for kind, tables in KINDS.items() for table in tables}
+_QUOTED = frozenset({("decisions", "title"), ("decisions", "text"), ("agendaitems", "title"), ("agendaitems", "words")})
+"""The only text that a preview quotes. Other text has its own rules about who may read it."""
 
 FEWEST = 4
 """The minimum length of any text but a name. Shorter words, such as "the", appear almost everywhere."""
@@ -36,6 +88,116 @@ _COMMON_WORD = re.compile(
 )
 ERASED = "record:erased"
 """The type of the audit event, after its source."""
+
+PAPER_ERASED = "record:paper-erased"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Place:
+    """Some text of one type. `ref` is its decision's reference, and `held_at` the time of its meeting."""
+
+    kind: str
+    count: int = 1
+    ref: str = ""
+    held_at: datetime | None = None
+    excerpt: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Remains:
+    """What an erasure leaves. The fields are those of `Plan`, and `fixed` says where else the words appear."""
+
+    log_entries: tuple[datetime, ...] = ()
+    similar: int = 0
+    other_interests: int = 0
+    fixed: tuple[str, ...] = ()
+    """`terms` for the committee's name or terms of reference, and `name` for someone's name in Slack.
+
+    `papers` means that there are uploaded papers, which are not searched.
+    """
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ErasurePreview:
+    """`token` identifies the request and the places, so that exactly what was shown can be confirmed."""
+
+    body: str
+    body_name: str
+    zone: str
+    places: tuple[Place, ...]
+    remains: Remains
+    token: str
+
+
+def list_places(tx: Transaction, plan: Plan, minutes: Mapping[str, set[str]], papers: int) -> tuple[Place, ...]:
+    """Group the changes by type, decision and meeting. Those in other bodies are only counted."""
+    target = plan.target
+    counts: Counter[tuple[str, str, str]] = Counter({("name", "", ""): 1} if target.all_names else {})
+    excerpts: dict[tuple[str, str, str], str] = {}
+    for cell in (cell for cell in plan.cells if cell.table not in COPIES):
+        if cell.body not in ("", target.body):
+            counts["elsewhere", "", ""] += 1
+            continue
+        is_hidden = not _can_read(tx, cell)
+        kind = "confidential" if is_hidden else _KIND_OF.get(cell.table, "other")
+        # Even the place of an interest or a comment would say something about the person who wrote it.
+        is_located = kind in ("decision", "agenda", "meeting")
+        group = (kind, cell.decision if kind == "decision" else "", cell.meeting if is_located else "")
+        counts[group] += 1
+        if not is_hidden and (cell.table, cell.column) in _QUOTED and not excerpts.get(group):
+            excerpts[group] = _excerpt(cell.old, Phrase(*target.words.texts, *target.names.texts))
+    for body, meetings in minutes.items():
+        counts.update(
+            ("minutes", "", meeting) if body == target.body else ("elsewhere", "", "") for meeting in sorted(meetings)
+        )
+    counts["document", "", ""] = papers
+    if not +counts and (plan.cells or plan.marks):
+        counts["copy", "", ""] = len(plan.cells) + sum(map(len, plan.marks.values()))
+    places = (_make_place(tx, group, count, excerpts.get(group, "")) for group, count in counts.items() if count)
+    return tuple(sorted(places, key=lambda place: (place.kind != "name", not place.excerpt)))
+
+
+def _make_place(tx: Transaction, group: tuple[str, str, str], count: int, excerpt: str) -> Place:
+    decision, meeting = tx.decision(group[1]) if group[1] else None, tx.meeting(group[2]) if group[2] else None
+    ref, held_at = decision.ref if decision else "", meeting.held_at if meeting else None
+    return Place(kind=group[0], count=count, ref=ref, held_at=held_at, excerpt=excerpt)
+
+
+def _can_read(tx: Transaction, cell: Cell) -> bool:
+    """Return whether the acting person may read a cell. On a terminal, nothing confidential is readable."""
+    subjects = (tx.decision(cell.decision) if cell.decision else None, tx.item(cell.item) if cell.item else None)
+    return all(can_read(tx, subject, tx.act.person) for subject in subjects if subject is not None)
+
+
+def _excerpt(text: str, phrase: Phrase) -> str:
+    match = phrase.pattern.search(text)
+    if match is None:
+        return ""
+    start, end = max(0, match.start() - CONTEXT), min(match.end(), match.start() + 4 * CONTEXT) + CONTEXT
+    return (ELLIPSIS if start else "") + " ".join(text[start:end].split()) + (ELLIPSIS if end < len(text) else "")
+
+
+def list_remains(tx: Transaction, body: Body, plan: Plan) -> Remains:
+    target = plan.target
+    wanted = Phrase(*target.words.texts, *target.names.texts)
+    terms = "\0".join((body.name, *list_json_text(tx.terms_as_written(body.terms))))
+    names = "\0".join(person.name for person in tx.everybody() if person.id != target.person)
+    has_uploads = any(tx.uploads(other.id) for other in (tx.bodies() if target.person else (body,)))
+    return Remains(
+        log_entries=tuple(sorted(plan.log_entries)),
+        similar=plan.similar,
+        other_interests=plan.other_interests,
+        fixed=("terms",) * wanted.is_in(terms) + ("name",) * target.words.is_in(names) + ("papers",) * has_uploads,
+    )
+
+
+def make_token(request: tuple[str, ...], plan: Plan) -> str:
+    """Return a hash of an erasure request and the places that it affects, for confirming a preview.
+
+    Copies are left out, because messages and stored responses come and go while someone reads the preview.
+    """
+    cells = [(cell.table, cell.column, cell.decision, cell.meeting) for cell in plan.cells if cell.table not in COPIES]
+    return hashlib.sha256(repr((request, cells)).encode()).hexdigest()[:24]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -126,7 +288,7 @@ def erase(tx: Transaction, command: Erase) -> WordsErased | FieldErrors | Refusa
 
 def check_authority(tx: Transaction, body: Body) -> Finding | None:
     terms, person = tx.terms(body.terms), tx.act.person
-    return check_role("erasure", roles_in(tx, body.id, terms, person), terms) if person else None
+    return check_role("erasure", get_officer_roles(tx, body.id, terms, person), terms) if person else None
 
 
 def _prepare(tx: Transaction, body: Body, command: Erase) -> _Prepared | FieldErrors:
@@ -211,3 +373,66 @@ def _may_be_name(text: str) -> bool:
 
 def _error(*, code: str) -> Finding:
     return Finding(code=code, met=False, reading="entry")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ErasePaper:
+    """The act has no person when a restore repeats the erasure. `first_by` is then who made it."""
+
+    act: Act
+    body: str
+    paper: str = ""
+    reason: str = ""
+    first_by: str = ""
+
+
+def list_erasable(tx: Transaction, query: ErasePaper) -> tuple[Upload, ...] | Refusal:
+    """Return the body's papers that the user may read and erase, newest first."""
+    if (body := tx.body(query.body)) is None:
+        return refuse_unknown("no-such-body")
+    if (bar := check_authority(tx, body)) is not None:
+        return Refusal(finding=bar)
+    return tuple(upload for upload in reversed(tx.uploads(body.id)) if can_read_upload(tx, upload, tx.act.person))
+
+
+def erase_paper(tx: Transaction, command: ErasePaper) -> WordsErased | FieldErrors | Refusal:
+    """Delete a paper, its title, and the stored text of each agenda and pack that listed it."""
+    body, person = tx.lock_body(command.body), tx.act.person
+    if body is None:
+        return refuse_unknown("no-such-body")
+    if (bar := check_authority(tx, body)) is not None:
+        return refuse_in(tx, "erasure", bar, body=body.id)
+    upload, reason = tx.upload(command.paper), clean_text(command.reason)
+    if upload is None or upload.body != body.id or (person and not can_read_upload(tx, upload, person)):
+        return GONE
+    title = Phrase(upload.title)
+    error = check_words(reason, name="reason", limit=REASON_LIMIT)
+    if person and (error or title.is_in(reason)):
+        return FieldErrors(errors={"reason": error or Finding(code="erase-repeated", met=False, reading="entry")})
+
+    for item in list_items_with(tx, upload):
+        if (meeting := load_meeting(tx, item.meeting)) is not None:
+            note_paper_change(tx, meeting, tx.item(item.id) or item, withdrawn=1)
+        detach_upload(tx, tx.item(item.id) or item, upload)
+    vote = tx.lock_decision(upload.decision, exclusive=True) if upload.decision else None
+    if vote is not None:
+        _note_removal(tx, vote, upload, person or command.first_by)
+    detach_from_votes(tx, upload)
+    for tree in tx.agendas_issued_since(upload):
+        if (stored := tx.text_of(tree)) is not None and title.is_in(said_in(unpacked(stored))):
+            tx.forget_text(tree)
+    recall_erased_paper(tx, upload)
+    tx.forget_text(upload.mark)
+    tx.delete_upload(upload.id)
+    data = {"upload": upload.id, "reason": tx.text(reason)}
+    named_in = vote.id if vote is not None and vote.has_changed_papers else None  # Its request to sign is updated.
+    tx.log(body.id, f"{'slack' if person else 'terminal'}:{PAPER_ERASED}", data, decision=named_in)
+    return WordsErased(body=body.id, places=1)
+
+
+def _note_removal(tx: Transaction, vote: Decision, upload: Upload, by: str) -> None:
+    if not by or vote.state is not DecisionState.OPEN or upload.id not in (vote.uploads or "").split():
+        return
+    record_changed_papers(tx, vote, [upload.id], is_removal=True, by=by)
+    if tx.act.person:  # After a restore, members have already been told.
+        tell_of_change(tx, vote, is_removal=True)

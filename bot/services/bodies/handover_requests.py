@@ -1,33 +1,62 @@
-"""Who can approve a handover, and the requests to them, which follow later changes of role."""
+"""Work out who may change an appointment and who can approve a handover, and keep the requests up to date.
+
+A handover can be agreed only while the person who asked for it may still make it.
+"""
 
 from __future__ import annotations
 
 from dataclasses import asdict, replace
 from itertools import takewhile
-from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.rules.days.local_times import day_of
-from bot.rules.terms.labels import label_seats
+from bot.rules.days.dates import day_of
+from bot.rules.facts.findings import Finding
 from bot.rules.terms.offices import map_offices
-from bot.services.bodies.appointing_rights import has_lapsed
-from bot.services.bodies.election_results import is_awaited, list_requests_beside
-from bot.services.bodies.office_moves import OFFICE_PLACES, forecast_move
-from bot.services.bodies.seating import LEAVES, Election, forecast_holders, forecast_succession, get_title, seat_elected
-from bot.services.bodies.secretary_role import map_secretary_seats
-from bot.services.common.messages import describe_body, notify_about_body, retire_request
-from bot.services.people.addresses import are_independent
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.places import in_charge, list_ordinary_seats
-from bot.services.people.seats import signing_office
-from bot.services.record.signatories import naming_body
-from storage.facts import AppointmentState, PlaceKind
+from bot.rules.terms.parts import Terms
+from bot.rules.terms.titles import label_seats
+from bot.services.bodies.seating import (
+    LEAVES,
+    OFFICE_PLACES,
+    Election,
+    forecast_holders,
+    forecast_move,
+    forecast_succession,
+    get_title,
+    is_awaited,
+    list_requests_beside,
+    map_secretary_seats,
+    seat_elected,
+)
+from bot.services.checks.permissions import check_role
+from bot.services.participants.body_roles import get_officer_roles, in_charge, list_ordinary_seats
+from bot.services.participants.contacts import are_independent
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.seats import is_signatory, signing_office
+from bot.services.results.signatories import bar_to_naming, naming_body
+from bot.services.shared_writes.messages import describe_body, notify_about_body, retire_request
+from storage.facts import Appointment, AppointmentState, Body, PlaceKind
+from storage.facts.bodies import Handover
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Appointment, Body
-    from storage.facts.bodies import Handover
-    from storage.transaction import Transaction
+
+def check_may_appoint(tx: Transaction, body: Body, place: str, *, by: str, person: str) -> Finding | None:
+    """Return why `by` cannot give a place to `person`, who is "" if an appointment is being ended."""
+    terms = tx.terms(body.terms)
+    if is_signatory(terms, place):
+        return bar_to_naming(tx, body, terms, by=by, person=person)
+    return check_role("appointment", get_officer_roles(tx, body.id, terms, by), terms)
+
+
+def is_still_recorder(tx: Transaction, body: Body, person: str, decision: str | None) -> bool:
+    """Return whether a member only recorded a meeting's election. Another election may have ended their own office."""
+    return bool(decision) and person in tx.holders(body.id).values()
+
+
+def has_lapsed(tx: Transaction, body: Body, handover: Handover) -> bool:
+    if is_still_recorder(tx, body, handover.asked_by, handover.decision):
+        return False
+    person = "" if handover.leaves else handover.person
+    return check_may_appoint(tx, body, handover.place, by=handover.asked_by, person=person) is not None
 
 
 def seconders(tx: Transaction, one: Handover) -> tuple[str, ...]:

@@ -1,14 +1,17 @@
-"""Two-person approval for changing a Chair, Vice-Chair, signatory or secretary.
+"""Record an appointment from its form, with a second person's approval for a powerful role.
 
-The approver cannot be the person who is appointed or replaced, and must be independent of the person who asks.
+The Chair, the Vice-Chair, a signatory and a secretary each need that approval.
 """
 
 from __future__ import annotations
 
 from dataclasses import asdict, dataclass, replace
-from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
+from bot.rules.days.dates import day_of
 from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.terms.offices import find_office_seat
+from bot.rules.terms.parts import Terms
 from bot.services.bodies.appointments import (
     Appoint,
     Appointed,
@@ -21,9 +24,10 @@ from bot.services.bodies.appointments import (
     is_change_of_office,
     is_unchanged_office,
     list_replaced_officers,
+    start_appointment,
     wrong_in,
 )
-from bot.services.bodies.election_results import list_requests_beside
+from bot.services.bodies.elections import seat_officer
 from bot.services.bodies.handover_requests import (
     describe_request,
     list_approvers,
@@ -33,24 +37,35 @@ from bot.services.bodies.handover_requests import (
     queue_request,
     seconders,
 )
-from bot.services.bodies.office_moves import OFFICE_PLACES
-from bot.services.bodies.outside_addresses import approve_address
-from bot.services.bodies.seating import UNANSWERED, Succession
-from bot.services.common.fields import FieldErrors
-from bot.services.common.messages import notify_about_body
-from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.seats import signing_office
-from storage.facts import Act, Body
+from bot.services.bodies.profiles import approve_address
+from bot.services.bodies.seating import (
+    OFFICE_PLACES,
+    UNANSWERED,
+    Succession,
+    find_free_seat,
+    forecast_holders,
+    list_requests_beside,
+    seat_elected,
+)
+from bot.services.checks.fields import FieldErrors
+from bot.services.checks.permissions import not_met
+from bot.services.meetings.attendance import NoteOthers, note_others
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.meeting_roles import load_meeting, open_at
+from bot.services.participants.seats import signing_office
+from bot.services.shared_writes.messages import notify_about_body
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from storage.facts import Act, Body, PresenceState, SittingState
 from storage.facts.bodies import Handover, HandoverState
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from bot.rules.terms.parts import Terms
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 Entry = Appoint | EndAppointment
+
+
+# Two-person approval for changing a Chair, Vice-Chair, signatory or secretary.
+# The approver cannot be the person who is appointed or replaced, and must be independent of the person who asks.
 
 
 @service_result
@@ -221,3 +236,53 @@ def _build_command(handover: Handover, act: Act) -> Entry:
         return EndAppointment(act=act, asked_by=handover.asked_by, until=handover.until, takes_part=False, **fields)
     fields |= {"decision": handover.decision or "", "outgoing": handover.outgoing or ""}
     return Appoint(act=act, asked_by=handover.asked_by, until=handover.until, takes_part=False, **fields)
+
+
+def record_change(
+    tx: Transaction, command: Appoint | EndAppointment
+) -> Appointed | AppointmentEnded | HandoverAsked | FieldErrors | Refusal:
+    """Make the change or ask for its approval. The chair passes at once, because the meeting has chosen."""
+    meeting = _load_electing_meeting(tx, command) if isinstance(command, Appoint) else None
+    if meeting is None or not isinstance(command, Appoint):
+        return change_places(tx, command)
+    seat = _find_seat_to_join(tx, meeting, command) if command.takes_part else None
+    result = change_places(tx, command)
+    if not isinstance(result, Appointed | HandoverAsked) or result.succession is None:
+        return result
+    if seat is not None:
+        joining = replace(command, place=f"seat:{seat}", since=_get_day(meeting), until="", decision="")
+        start_appointment(tx, meeting.body, joining)
+        present = {seat: PresenceState.PRESENT.value}
+        note_others(tx, NoteOthers(act=command.act, meeting=meeting.meeting.id, seats=present))
+    office, election = find_office_seat(meeting.terms, command.place), tx.decision(command.decision)
+    if election is None or office not in meeting.terms.may_preside:
+        return result
+    seated = seat_officer(tx, meeting.meeting.id, election, office, command.person)
+    presides = seated.presides if seated.presides or office == meeting.terms.chair else None
+    return replace(result, succession=replace(result.succession, presides=presides, set_aside=seated.set_aside))
+
+
+def _load_electing_meeting(tx: Transaction, command: Appoint) -> MeetingFacts | None:
+    """Return the meeting that made an appointment, if it is still going on and the appointment applies to it."""
+    tabled = tx.tabled(command.decision) if command.decision else None
+    meeting = load_meeting(tx, tabled.meeting) if tabled else None
+    if meeting is None or meeting.body.id != command.body or meeting.sitting.state is not SittingState.SITTING:
+        return None
+    return meeting if command.since <= _get_day(meeting) else None
+
+
+def _get_day(meeting: MeetingFacts) -> str:
+    return day_of(meeting.meeting.held_at, ZoneInfo(meeting.terms.time_zone)).isoformat()
+
+
+def _find_seat_to_join(tx: Transaction, meeting: MeetingFacts, command: Appoint) -> str | None:
+    """Return the ordinary seat in which someone from outside can take part until their office begins."""
+    body = tx.body(command.body) or meeting.body
+    terms = tx.terms(body.terms)
+    holders, elections = forecast_holders(tx, body.id, terms, _get_day(meeting), tx.handovers(body.id))
+    if command.person in holders.values() or open_at(tx, meeting.meeting.id):
+        return None
+    taken = {seat for seat, person in (*holders.items(), *meeting.holders.items(), *meeting.in_post.items()) if person}
+    office = command.place.removeprefix("seat:")
+    seats = seat_elected(terms, holders, elections)[0]
+    return find_free_seat(terms, seats, taken, after=office) if office in terms.seat_ids else None

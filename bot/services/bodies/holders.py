@@ -1,59 +1,147 @@
-"""Record who holds each place in a body from which day, and apply each change when its day comes."""
+"""Record who holds each place in a committee from which day, and apply each change when its day comes.
+
+A member who changes seat takes their membership, their cover and their replies to coming meetings with them.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
-from typing import TYPE_CHECKING
+from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from bot.rules.days.dates import DAY
-from bot.rules.days.local_times import begins
-from bot.rules.terms.numbered import find_role_group
-from bot.services.alternates.ending_absences import end_leavers_absences
-from bot.services.alternates.mandate_messages import retire_past_cover
-from bot.services.alternates.vote_stand_ins import ask_for_stand_in
-from bot.services.bodies.election_results import has_fallen, is_awaited, list_requests_beside
+from bot.rules.days.dates import DAY, begins, day_of
+from bot.rules.terms.parts import Terms
+from bot.rules.terms.titles import find_role_group
+from bot.services.alternates.mandates import end_leavers_absences
+from bot.services.alternates.messages import retire_past_cover
+from bot.services.alternates.stand_ins import ask_for_stand_in
+from bot.services.bodies.departures import end_earlier_cover, end_leavers_cover
 from bot.services.bodies.handover_requests import refresh_handover_requests
-from bot.services.bodies.leavers import end_earlier_cover, end_leavers_cover
-from bot.services.bodies.office_moves import OFFICE_PLACES, is_office_move, list_coming_moves
-from bot.services.bodies.seating import find_free_seat, find_promised, get_title, list_coming_elections, outlasts_office
-from bot.services.bodies.signatory_contacts import end_appointed_contacts
-from bot.services.common.messages import describe_body, notify_about_body
-from bot.services.corrections.waiting import forward_correction_requests
+from bot.services.bodies.seating import (
+    OFFICE_PLACES,
+    Holders,
+    find_free_seat,
+    find_promised,
+    get_title,
+    has_fallen,
+    is_awaited,
+    is_office_move,
+    list_coming_elections,
+    list_coming_moves,
+    list_requests_beside,
+    outlasts_office,
+)
+from bot.services.corrections.confirming import forward_correction_requests
+from bot.services.decisions.interests import reseat_interests
 from bot.services.decisions.proposals import reassign_proposals
-from bot.services.decisions.successors import reseat_interests
-from bot.services.meetings.agreement_requests import forward_agreement_requests
 from bot.services.meetings.attendance import note, noted
-from bot.services.people.at_meeting import load_meeting, open_at
-from bot.services.people.held_meetings import list_held
-from bot.services.people.meeting_hours import TOGETHER, dispersed
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.places import list_numbered_seats, list_ordinary_seats
-from bot.services.people.seats import BY_TERMS, find_start
-from bot.services.petitions.single_requests import reassign_requests
-from bot.services.record.awaited_rulings import forward_all_requests
-from bot.services.record.unchecked_rules import forward_rule_requests
+from bot.services.meetings.rescheduling import forward_agreement_requests
+from bot.services.participants.attendance import load_attendance_list
+from bot.services.participants.attendance_history import get_first_day
+from bot.services.participants.body_roles import (
+    in_charge,
+    list_needed_offices,
+    list_numbered_seats,
+    list_ordinary_seats,
+)
+from bot.services.participants.cover import list_current_cover
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.meeting_facts import TOGETHER, dispersed, list_held
+from bot.services.participants.meeting_roles import load_meeting, open_at
+from bot.services.participants.seats import BY_TERMS, find_start, signing_office
+from bot.services.petitions.meeting_requests import reassign_requests
+from bot.services.results.signatories import naming_of
+from bot.services.shared_writes.confirmations import forward_rule_requests
+from bot.services.shared_writes.messages import describe_body, notify_about_body
+from bot.services.shared_writes.ruling_requests import forward_all_requests
 from storage.facts import (
     Act,
     Appointment,
     AppointmentState,
+    Body,
+    Contact,
     DecisionState,
+    Mandate,
     PlaceKind,
+    Presence,
     PresenceState,
+    SittingState,
 )
 from storage.facts.bodies import NEVER_BEGAN, Handover
+from storage.message_keys import make_key
 from storage.proof.searching import ENDING_CODES
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Body
-    from storage.transaction import Transaction
+ALERT = "person-alert"
 
 LOOKED_THROUGH = 200
 """How many of a body's newest open decisions are updated when a seat changes hands."""
+
+MOVED = "moved"
+"""The reason recorded when an appointment ends because its holder has another seat."""
+
+
+# Signatories who are listed only as contacts, by a committees file or an earlier release, and so can't sign.
+# They are never given the right to sign automatically: that takes an appointment, with its usual safeguards.
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CheckSignatories:
+    act: Act
+    body: str
+
+
+def end_appointed_contacts(tx: Transaction, body: Body) -> None:
+    """Remove the contact entry of anyone who now signs from the same address, so that they are listed once."""
+    for contact in _list_contacts(tx, body):
+        address = tx.address_by_email(contact.email.lower())
+        if address is not None and address.person in tx.officers(body.id, contact.office):
+            tx.update(Contact, contact.id, ended_at=tx.now())
+            tx.log(body.id, "slack:contact:ended", {"contact": contact.id, "office": contact.office})
+
+
+def has_unreported_contacts(tx: Transaction, query: CheckSignatories) -> bool:
+    body = tx.body(query.body)
+    return body is not None and bool(_list_unreported(tx, body))
+
+
+def report_contacts(tx: Transaction, command: CheckSignatories) -> bool:
+    """Tell each secretary, once, about each signatory who can't sign. Return whether anyone was told."""
+    body = tx.lock_body(command.body)
+    if body is None:
+        return False
+    end_appointed_contacts(tx, body)
+    unreported = _list_unreported(tx, body)
+    naming = naming_of(tx, body, tx.terms(body.terms))
+    for contact, reader in unreported:
+        data = {
+            "body": body.id,
+            "body_name": body.name,
+            "signatory": f"{contact.name} ({contact.email})",
+            "named_by": "" if reader in naming.people else naming.body,
+        }
+        notify_about_body(tx, ALERT, body, reader, contact.id, data=data)
+    return bool(unreported)
+
+
+def _list_contacts(tx: Transaction, body: Body) -> tuple[Contact, ...]:
+    terms = tx.terms(body.terms)
+    office = signing_office(terms)
+    return tx.contacts(body.id, office) if office in list_needed_offices(terms) else ()
+
+
+def _list_unreported(tx: Transaction, body: Body) -> list[tuple[Contact, str]]:
+    """Pair each contact with each person who has still to be told about them."""
+    if not (contacts := _list_contacts(tx, body)):
+        return []
+    chairs, secretaries = in_charge(tx, body.id, tx.terms(body.terms))
+    return [
+        (contact, reader)
+        for contact in contacts
+        for reader in sorted(secretaries or chairs)
+        if tx.posted_at(make_key(ALERT, contact.id, reader)) is None
+    ]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -433,3 +521,157 @@ def pass_on_requests(tx: Transaction, appointment: Appointment) -> None:
     refresh_handover_requests(tx, appointment)
     forward_agreement_requests(tx, appointment)
     forward_rule_requests(tx, appointment.body)
+
+
+@dataclass(frozen=True, slots=True)
+class Reseated:
+    """The appointments that ended, and the elections that took effect. A leaver's has no `moved_to`."""
+
+    ended: tuple[Appointment, ...] = ()
+    elected: tuple[Appointment, ...] = ()
+
+
+def map_current_posts(tx: Transaction, body: str) -> dict[str, Appointment]:
+    current = (post for post in tx.appointments(body) if post.state is AppointmentState.CURRENT)
+    return {post.place: post for post in current if post.kind is PlaceKind.SEAT}
+
+
+def reseat(tx: Transaction, body: Body, after: Holders, elected: Sequence[Appointment] = ()) -> Reseated:
+    """Put the members in the seats that `after` gives, all at one moment. Anyone who is not in it leaves.
+
+    `elected` are the coming appointments that begin. Anyone else who moves gets a new appointment.
+    """
+    terms, before = tx.terms(body.terms), map_current_posts(tx, body.id)
+    gained = {seat: who for seat, who in after.items() if who and (seat not in before or before[seat].person != who)}
+    lost = [post for seat, post in before.items() if after.get(seat) != post.person]
+    leavers = [post for post in lost if post.person not in after.values()]
+    tx.lock_mandates(body.id)
+    for post in leavers:
+        election = next((other for other in elected if other.place == post.place and not other.decision), None)
+        if election is not None and election.since and election.since < today(election.entered_at, terms):
+            leave_from(tx, terms, post, election.since, "succeeded")
+        else:
+            leave(tx, post, "succeeded")
+    cover, replies, at = list_current_cover(tx, body.id, with_requests=True), _list_replies(tx, body.id), tx.now()
+    new_seats = {person: seat for seat, person in (*after.items(), *gained.items())}
+    moved = [_vacate(tx, post, new_seats[post.person], at) for post in lost if post not in leavers]
+    begun = []
+    for seat, person in gained.items():
+        election = next((post for post in elected if (post.place, post.person) == (seat, person)), None)
+        post = election or _add_appointment(tx, body, seat, person, elected)
+        own = [earlier for earlier in before.values() if earlier.person == person]
+        begun.append(_begin(tx, terms, post, own, [earlier for earlier in moved if earlier.person == person], at))
+    for post in moved:
+        if post.moved_to not in gained:
+            _keep_service(tx, terms, before[str(post.moved_to)], post)
+    moves = {(post.place, post.person): str(post.moved_to) for post in moved}
+    _move_cover(tx, cover, moves)
+    _move_replies(tx, body.id, replies, moves)
+    for post in (*begun, *moved):
+        pass_on_requests(tx, post)
+    elections = {post.id for post in elected}
+    return Reseated(ended=(*leavers, *moved), elected=tuple(post for post in begun if post.id in elections))
+
+
+def _vacate(tx: Transaction, post: Appointment, seat: str, at: datetime) -> Appointment:
+    tx.end_appointment(post.id, by=tx.act.person, at=at, why=MOVED)
+    tx.update(Appointment, post.id, moved_to=seat)
+    tx.appoint(post.body, post.place, None)
+    tx.log(post.body, "slack:appointment:ended", {**_describe(post), "why": MOVED, "moved_to": seat})
+    return replace(post, moved_to=seat)
+
+
+def _add_appointment(
+    tx: Transaction, body: Body, seat: str, person: str, elected: Sequence[Appointment]
+) -> Appointment:
+    post = Appointment(
+        team=tx.team,
+        id=tx.new_id(),
+        body=body.id,
+        kind=PlaceKind.SEAT,
+        place=seat,
+        person=person,
+        since=today(tx.now(), tx.terms(body.terms)),
+        until="",
+        agreed=elected[0].agreed if elected else "",
+        entered_by=elected[0].entered_by if elected else tx.act.person,
+        entered_at=tx.now(),
+        state=AppointmentState.COMING,
+    )
+    tx.add(post)
+    return post
+
+
+def _begin(  # noqa: PLR0917 - one step of `reseat`
+    tx: Transaction, terms: Terms, post: Appointment, own: list[Appointment], left: list[Appointment], at: datetime
+) -> Appointment:
+    """Begin an appointment. `own` are the person's appointments until now, and `left` those that they gave up."""
+    zone = ZoneInfo(terms.time_zone)
+    first_days = [get_first_day(earlier, zone).isoformat() for earlier in own]
+    member_until = get_membership_end(terms, left[0]) if left else post.until
+    until = min(filter(None, (post.until, member_until)), default="")
+    changes = {
+        "state": AppointmentState.CURRENT,
+        "began_at": at,
+        "since": min(post.since, until or post.since),
+        "until": until,
+        "member_since": min(first_days, default=_find_joining_day(tx, post, zone)),
+        "member_until": member_until if list_ordinary_seats(terms) else None,
+        "ended_why": left[0].ended_why if left and until == member_until else "",
+    }
+    tx.update(Appointment, post.id, **changes)
+    tx.appoint(post.body, post.place, post.person)
+    tx.log(post.body, "sweep:appointment:begun", _describe(post))
+    begun = replace(post, **changes)  # type: ignore[arg-type]  # names and values are those of Appointment
+    end_earlier_cover(tx, begun)
+    return begun
+
+
+def get_membership_end(terms: Terms, post: Appointment) -> str:
+    """Return the last day of someone's membership, or "". The last day of an office is one only if they are leaving."""
+    if post.ended_why:
+        return post.until
+    if post.member_until is not None:
+        return post.member_until
+    return "" if terms.seat(post.place).office else post.until
+
+
+def _find_joining_day(tx: Transaction, post: Appointment, zone: ZoneInfo) -> str:
+    """Return a new member's first day. They were not a member at the meeting that elected them."""
+    tabled = tx.tabled(post.decision) if post.decision else None
+    meeting = tx.meeting(tabled.meeting) if tabled else None
+    return max(post.since, (day_of(meeting.held_at, zone) + timedelta(days=1)).isoformat()) if meeting else post.since
+
+
+def _keep_service(tx: Transaction, terms: Terms, kept: Appointment, left: Appointment) -> None:
+    """Record, on the one appointment that someone keeps, that their membership may have begun with the other."""
+    zone = ZoneInfo(terms.time_zone)
+    first_day = min(get_first_day(kept, zone), get_first_day(left, zone))
+    tx.update(Appointment, kept.id, member_since=first_day.isoformat())
+
+
+def _move_cover(tx: Transaction, cover: list[Mandate], moves: Mapping[tuple[str, str], str]) -> None:
+    for mandate in cover:
+        seat = moves.get((mandate.seat, mandate.given_by), mandate.seat)
+        holder = mandate.holder and moves.get((mandate.holder, mandate.person), mandate.holder)
+        if (seat, holder) != (mandate.seat, mandate.holder):
+            tx.update_mandate(mandate.id, moved_seat=seat, moved_holder=holder)
+
+
+def _list_replies(tx: Transaction, body: str) -> list[Presence]:
+    """Return the members' latest replies to the meetings that are still to come."""
+    called = {sitting.meeting for sitting in tx.sittings_at_hand(body) if sitting.state is SittingState.CALLED}
+    coming = (meeting.id for meeting in tx.meetings(body, after=tx.now()) if meeting.id in called)
+    return [entry for meeting in coming for entry in load_attendance_list(tx, meeting, tx.holders(body)).entries]
+
+
+def _move_replies(tx: Transaction, body: str, replies: list[Presence], moves: Mapping[tuple[str, str], str]) -> None:
+    for reply in replies:
+        if (seat := moves.get((reply.seat, reply.person))) is not None:
+            tx.add(replace(reply, id=tx.new_id(), seat=seat, at=tx.now()))
+            data = {"meeting": reply.meeting, "of_seat": seat, "state": reply.state.value, "person": reply.person}
+            tx.log(body, "slack:meeting:presence", data)
+
+
+def _describe(post: Appointment) -> dict[str, str]:
+    return {"appointment": post.id, "kind": post.kind.value, "place": post.place, "person": post.person}

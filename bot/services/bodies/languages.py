@@ -1,24 +1,23 @@
-"""Language settings for a person and for a body's channel: English, Welsh or, in a channel, both."""
+"""Set the language of a person or a channel, and work out the language and time zones of a message's readers."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from enum import StrEnum
-from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Refusal
-from bot.services.common.permissions import check_role
-from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.people.places import roles_in
-from bot.terms.bank_holidays import split_calendar, why_unknown
-from storage.facts import Act, Body, Person
+from bot.services.checks.permissions import Role, check_role
+from bot.services.participants.body_roles import get_officer_roles
+from bot.services.shared_writes.messages import list_members
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from bot.terms.countries import split_calendar, why_unknown
+from storage.facts import Act, Body, Person, PersonKind
 from storage.facts.addresses import Address
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 ENGLISH = "en"
 
@@ -113,7 +112,7 @@ def set_channel_language(tx: Transaction, command: SetChannelLanguage) -> Channe
     if body is None:
         return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    finding = check_role("channel-language", roles_in(tx, body.id, terms, command.act.person), terms)
+    finding = check_role("channel-language", get_officer_roles(tx, body.id, terms, command.act.person), terms)
     if finding is not None:
         return refuse_in(tx, "channel-language", finding, body=body.id)
     if body.language != command.language.value:
@@ -128,7 +127,7 @@ def languages_of(tx: Transaction, query: LanguagesQuery) -> LanguagesBrief:
     body = tx.body_in_channel(query.channel) if query.channel else None
     if body is not None:
         terms = tx.terms(body.terms)
-        if check_role("channel-language", roles_in(tx, body.id, terms, query.act.person), terms) is not None:
+        if check_role("channel-language", get_officer_roles(tx, body.id, terms, query.act.person), terms) is not None:
             body = None
     return LanguagesBrief(language=profile.language if profile else ENGLISH, body=body)
 
@@ -147,3 +146,42 @@ def gets_both_languages(tx: Transaction, address: Address, bodies: Iterable[Body
 def _is_in_wales(tx: Transaction, body: Body) -> bool:
     calendar = tx.terms(body.terms).holidays
     return not why_unknown(calendar) and split_calendar(calendar)[0] == "Wales"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AudienceQuery:
+    """A query about the acting person, or about the channel of `body`."""
+
+    act: Act
+    body: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Audience:
+    language: str = ""
+    """Empty for a channel, whose language is read with the message."""
+    zones: frozenset[str] = frozenset()
+    is_outside: bool = False
+
+
+def read_private_audience(tx: Transaction, query: AudienceQuery) -> Audience:
+    person = tx.person(query.act.person)
+    if person is None:
+        return Audience(language=ENGLISH)
+    return Audience(language=person.language, zones=_list_zones([person]), is_outside=person.kind is PersonKind.OUTSIDE)
+
+
+def read_channel_audience(tx: Transaction, query: AudienceQuery) -> Audience:
+    """Return the time zones of a committee's members, attendees and secretaries who use Slack."""
+    body = query.body
+    people = tx.people({*list_members(tx, body), *tx.attendees(body).values(), *tx.officers(body, Role.SECRETARIAT)})
+    return Audience(zones=_list_zones(person for person in people.values() if person.kind is not PersonKind.OUTSIDE))
+
+
+def _list_zones(people: Iterable[Person]) -> frozenset[str]:
+    """Return people's time zones, leaving out any that is missing or not recognised."""
+    zones = set()
+    for name in {person.zone for person in people}:
+        with suppress(KeyError, ValueError, OSError):
+            zones.add(ZoneInfo(name).key)
+    return frozenset(zones)

@@ -7,24 +7,20 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 from datetime import timedelta
-from typing import TYPE_CHECKING
 
 from bot.rules.engine.decide import judge_votes
 from bot.rules.facts.findings import Finding, Refusal, Result
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
-from bot.services.common.copying_outside import copy_outside
-from bot.services.common.refusals import refuse_unknown
+from bot.rules.terms.parts import Terms
 from bot.services.decisions.proposals import may_open_some
-from bot.services.people.on_decision import actors, doubled_seats
-from storage.facts import Act, Elector
+from bot.services.participants.decision_roles import actors, doubled_seats
+from bot.services.shared_writes.messages import copy_outside
+from bot.services.shared_writes.refusals import refuse_unknown
+from storage.facts import Act, Body, Elector
 from storage.facts.practices import Practice
 from storage.message_keys import make_key
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Body
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 LASTS = timedelta(hours=1)
 

@@ -3,19 +3,15 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.common.permissions import check_role
-from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.interests.publication_notices import announce_publishing
-from bot.services.people.in_body import bodies_for, body_asked
-from bot.services.people.places import roles_in
+from bot.services.checks.permissions import check_role
+from bot.services.interests.publication import announce_publishing
+from bot.services.participants.body_roles import bodies_for, body_asked, get_officer_roles
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
 from storage.facts import Act, Body
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -67,4 +63,4 @@ def to_publish(tx: Transaction, query: PublicQuery) -> tuple[Body, ...]:
 
 def check_may_publish(tx: Transaction, body: Body, person: str) -> Finding | None:
     terms = tx.terms(body.terms)
-    return check_role("publishing", roles_in(tx, body.id, terms, person), terms)
+    return check_role("publishing", get_officer_roles(tx, body.id, terms, person), terms)

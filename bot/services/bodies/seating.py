@@ -1,20 +1,32 @@
-"""Work out where everyone sits after a change of office, and which place a new member takes. Read-only.
+"""Work out where everyone sits after an appointment or an election, and when it can take effect.
 
-An office is a seat in the terms, so a member who takes one moves there, and the outgoing officer moves to another.
-If that would change whom someone represents, the office moves instead: see `office_moves`.
+Nothing here writes. `elections` and `appointments` apply the result.
 """
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from typing import Any
 
-from bot.rules.terms.labels import label_seats
-from bot.rules.terms.numbered import find_role_group
-from bot.rules.terms.offices import has_distinct_roles, map_attached_offices, may_move_to
+from bot.imports.job_lists import SECRETARY, find_officer
+from bot.rules.terms.offices import (
+    CHAIR,
+    VICE_CHAIR,
+    assign_offices,
+    has_distinct_roles,
+    map_attached_offices,
+    map_meanings,
+    map_offices,
+    may_move_to,
+)
 from bot.rules.terms.parts import Terms
-from bot.services.people.places import list_ordinary_seats
-from storage.facts import Appointment, AppointmentState, PlaceKind
+from bot.rules.terms.reading import TermsError, read_terms
+from bot.rules.terms.titles import find_role_group, label_seats
+from bot.services.participants.body_roles import as_written, list_ordinary_seats
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.results.status import NO_DECISION, REJECTED, SUPERSEDED, State, read_status
+from storage.facts import Appointment, AppointmentState, Body, PlaceKind, SittingState
 from storage.facts.bodies import Handover
 from storage.transaction import Transaction
 
@@ -29,6 +41,15 @@ ANY_OF = "role:"
 """With the ID of a numbered seat, this means any seat of that role."""
 
 Holders = Mapping[str, str | None]
+
+OFFICE_PLACES = {f"office:{office}": office for office in (CHAIR, VICE_CHAIR)}
+
+_FALLEN = REJECTED | NO_DECISION | SUPERSEDED | {State.WITHDRAWN, State.DECLINED, State.CHAIRS_ACTION_NOT_FINAL}
+
+
+# Work out where everyone sits after a change of office, and which place a new member takes. Read-only.
+# An office is a seat in the terms, so a member who takes one moves there, and the outgoing officer moves to another. If
+# that would change whom someone represents, the office moves instead: see `office_moves`.
 
 
 @dataclass(frozen=True, slots=True)
@@ -245,3 +266,131 @@ def find_next_place(terms: Terms, holders: Holders, elections: Sequence[Election
         if is_rest_same and not instead[free] and set(instead.values()) == set(after.values()):
             return free
     return None
+
+
+# Work out an election that moves an office from one seat to another, while everyone keeps their role. Read-only.
+# Such an election is an appointment to `office:chair` or `office:vice-chair`.
+
+
+def is_office_move(post: Appointment) -> bool:
+    return post.kind is PlaceKind.OFFICE and post.outgoing is not None
+
+
+def list_coming_moves(posts: Iterable[Appointment]) -> list[Appointment]:
+    coming = (post for post in posts if post.state is AppointmentState.COMING and is_office_move(post))
+    return sorted(coming, key=lambda post: post.since)
+
+
+def find_own_seat(terms: Terms, holders: Holders, person: str) -> str | None:
+    """Return the seat in which a member would hold an office: one that has an office already, or else has a vote."""
+    own = (seat for seat in terms.seats if person and holders.get(seat.id) == person)
+    seat = min(own, key=lambda seat: (seat.office is None, not seat.votes), default=None)
+    return seat.id if seat else None
+
+
+def choose_office(terms: Terms, holders: Holders, place: str, person: str) -> str:
+    """Return the office in place of a seat called "Chair", if taking that seat would cost a member their own role."""
+    attached, meanings = map_attached_offices(terms), map_meanings(terms)
+    own = [seat.id for seat in terms.seats if holders.get(seat.id) == person]
+    for office, seat in map_offices(terms).items():
+        is_elected = place == f"seat:{seat}" and office not in attached and own and seat not in own
+        if is_elected and (attached or any(meanings[other] != meanings[seat] for other in own)):
+            return f"office:{office}"
+    return place
+
+
+def move_office(offices: Mapping[str, str], office: str, seat: str) -> dict[str, str]:
+    """Return the offices' seats after an election. An officer who takes the other office exchanges theirs for it."""
+    return {name: offices[office] if held == seat else held for name, held in offices.items()} | {office: seat}
+
+
+def build_terms(tx: Transaction, body: Body, terms: Terms, offices: Mapping[str, str]) -> tuple[Any, Any] | None:
+    """Return these terms and their blanks with the offices in other seats, or None if that breaks one of their rules.
+
+    It starts from the terms as they were before any election, so that "the Chair" in a rule goes on meaning that.
+    """
+    now, seats = map_offices(terms), terms.seat_ids
+    if not seats.issuperset(offices.values()):
+        return None
+    versions = (tx.terms(version.terms) for version in tx.versions(body.id))
+    alike = (old for old in versions if old.seat_ids == seats and assign_offices(old, now) == as_written(terms))
+    data, fill = assign_offices(next(alike, terms), offices)
+    try:
+        read_terms(data, fill)
+    except TermsError:
+        return None
+    apart = ((entry["office"], entry["apart_from"]) for entry in data["offices"] if entry.get("apart_from"))
+    homes = {office: set(terms.seat(seat).organisations) for office, seat in offices.items()}
+    is_together = any(homes.get(one, set()) & homes.get(other, set()) for one, other in apart)
+    return None if is_together else (data, fill)
+
+
+def forecast_move(
+    tx: Transaction, body: Body, office: str, person: str, *, outgoing: str, requests: Iterable[Handover] = ()
+) -> Succession | None:
+    """Say what an election does after those that are agreed, and `requests`. Return None if it can't be done."""
+    terms, holders = tx.terms(body.terms), tx.holders(body.id)
+    before, own = map_offices(terms), find_own_seat(terms, holders, person)
+    earlier = [(post.place, post.person) for post in list_coming_moves(tx.appointments(body.id))]
+    earlier += [(OFFICE_PLACES[asked.place], asked.person) for asked in requests if asked.place in OFFICE_PLACES]
+    for name, elected in earlier:
+        if name in before and (seat := find_own_seat(terms, holders, elected)):
+            before = move_office(before, name, seat)
+    if own is None or office not in before:
+        return None
+    officer = holders.get(before[office]) or ""
+    if officer == person:
+        return Succession(is_reelection=before[office] == map_offices(terms)[office])
+    after = move_office(before, office, own)
+    if (written := build_terms(tx, body, terms, after)) is None:
+        return None
+    labels, stays = label_seats(read_terms(*written)), bool(officer) and outgoing != LEAVES
+    exchanged = next((name for name, seat in after.items() if seat == before[office]), "") if stays else ""
+    return Succession(
+        outgoing=officer,
+        stays_as=labels[before[office]] if stays else "",
+        keeps=labels[own],
+        exchanged=exchanged,
+        is_stopgap=bool(exchanged),
+    )
+
+
+def list_secretary_seats(terms: Terms) -> list[str]:
+    """Return the single roles that have the same name as the office of secretary."""
+    return [seat.id for seat in terms.seats if not seat.kind and find_officer(seat.shown_title) == SECRETARY]
+
+
+def map_secretary_seats(tx: Transaction, body: str, terms: Terms) -> dict[str, str]:
+    """Return those roles with their holders, if the holder has been given the secretary's powers."""
+    seats = list_secretary_seats(terms)
+    if not seats:
+        return {}
+    secretaries = tx.officers(body, SECRETARIAT)
+    return {seat: who for seat, who in tx.holders(body).items() if who and seat in seats and who in secretaries}
+
+
+def has_fallen(tx: Transaction, decision: str | None, *, is_in_office: bool = False) -> bool:
+    """Return whether the motion behind an appointment was not carried after all, or has been replaced.
+
+    Someone who is in office stays there when a later motion replaces theirs, until its own appointment is made.
+    """
+    motion = tx.decision(decision) if decision else None
+    status = read_status(tx, motion) if motion else None
+    return status is not None and status.state in _FALLEN and not (is_in_office and status.state is State.REPLACED)
+
+
+def list_requests_beside(tx: Transaction, body: str, decision: str | None) -> list[Handover]:
+    """Return the unanswered requests to agree an election at the meeting that took this decision."""
+    tabled = tx.tabled(decision) if decision else None
+    motions = {other.decision for other in tx.tabled_at(tabled.meeting)} if tabled else set()
+    return [request for request in tx.handovers(body) if request.decision in motions] if motions else []
+
+
+def is_awaited(tx: Transaction, decision: str | None) -> bool:
+    """Return whether the motion behind an appointment is not final, or its meeting has yet to be closed."""
+    motion = tx.decision(decision) if decision else None
+    if motion is None:
+        return False
+    tabled = tx.tabled(motion.id)
+    sitting = tx.sitting(tabled.meeting) if tabled else None
+    return (sitting is not None and sitting.state is SittingState.SITTING) or not read_status(tx, motion).is_final

@@ -4,22 +4,17 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.bodies.holders import today
-from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.common.permissions import check_role, not_met
-from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.people.in_body import bodies_for, body_asked
-from bot.services.people.places import roles_in
-from storage.facts import Act
+from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.checks.permissions import check_role, not_met
+from bot.services.participants.body_roles import bodies_for, body_asked, get_officer_roles
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from storage.facts import Act, Body
 from storage.facts.matters import SubGroup
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from storage.facts import Body
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 NAME_LIMIT = 100
 
@@ -83,7 +78,7 @@ def sub_groups(tx: Transaction, query: SubGroupsQuery) -> SubGroupsBrief | None:
         return None
     body = bodies[0]
     terms = tx.terms(body.terms)
-    can_manage = check_role("sub-group", roles_in(tx, body.id, terms, query.act.person), terms) is None
+    can_manage = check_role("sub-group", get_officer_roles(tx, body.id, terms, query.act.person), terms) is None
     return SubGroupsBrief(body=body, groups=tx.sub_groups(body.id), chosen=chosen, may_keep=can_manage)
 
 
@@ -96,7 +91,7 @@ def keep_sub_group(tx: Transaction, command: KeepSubGroup) -> SubGroupKept | Ref
     if command.group and (before is None or before.body != body.id):
         return refuse_unknown("no-such-sub-group")
     terms = tx.terms(body.terms)
-    if (bar := check_role("sub-group", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
+    if (bar := check_role("sub-group", get_officer_roles(tx, body.id, terms, command.act.person), terms)) is not None:
         return refuse_in(tx, "sub-group", bar, body=body.id)
     name, purpose = clean_text(command.name), clean_text(command.purpose, lines=True)
     errors = {
@@ -129,7 +124,7 @@ def end_sub_group(tx: Transaction, command: EndSubGroup) -> SubGroupKept | Refus
     if group is None or body is None:
         return refuse_unknown("no-such-sub-group")
     terms = tx.terms(body.terms)
-    finding = check_role("sub-group", roles_in(tx, body.id, terms, command.act.person), terms)
+    finding = check_role("sub-group", get_officer_roles(tx, body.id, terms, command.act.person), terms)
     if finding is None and group.ended_at is not None:
         finding = not_met(terms, "sub-group-ended", "membership")
     if finding is not None:

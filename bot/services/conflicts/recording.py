@@ -1,4 +1,4 @@
-"""Record an interest that a member declared aloud at a meeting, with the ruling that was given in the room."""
+"""Record an interest for a member, who declared it aloud at a meeting or sent it by email or phone."""
 
 from __future__ import annotations
 
@@ -6,33 +6,50 @@ import json
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from bot.rules.conduct.acting import can_deputies_vote
+from bot.rules.conduct.actors import can_deputies_vote
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import NOT_DESCRIBED, UNSTATED
 from bot.rules.terms.parts import Terms
-from bot.services.alternates.seat_returns import follow_rulings
-from bot.services.common.fields import FieldErrors, clean_text
-from bot.services.common.interest_receipts import discard_receipts, is_unsent
-from bot.services.common.refusals import refuse_unknown
-from bot.services.common.write_ups import MAX_HOLD, has_card, list_held_batches
-from bot.services.conflicts.declaring import read_entry, store_for_ruling
-from bot.services.conflicts.subjects import ItemSubject, load_item
-from bot.services.decisions.late_interests import hold_warnings, release_warnings
-from bot.services.decisions.matter_interests import record_ruling
+from bot.services.alternates.at_meetings import follow_rulings
+from bot.services.checks.fields import FieldErrors, clean_text
+from bot.services.checks.permissions import check_permission
+from bot.services.conflicts.declaring_and_ruling import (
+    ConflictDeclared,
+    describe_declaration,
+    read_entry,
+    store_for_ruling,
+)
+from bot.services.conflicts.subjects import ItemSubject, VoteSubject, load_item, load_vote
+from bot.services.decisions.interests import hold_warnings, record_ruling, release_warnings
 from bot.services.matters.headings import list_governed_motions
-from bot.services.matters.interests import MatterInterest, find_entry, find_interest, get_interest_id, has_interest
-from bot.services.matters.ruling_sources import find_recorder
-from bot.services.matters.shared_interests import list_ruled_matters
-from bot.services.people.at_meeting import load_meeting, unfit_at
-from bot.services.people.bars import find_bar, is_lifting, list_lifters
-from bot.services.people.confidence import is_item_hidden
-from bot.services.people.item_rulings import find_heading_entry, list_part_entries
-from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.presiding import Presiding, choose_ruler
-from bot.services.people.ruling_requests import describe_item_request
-from bot.services.record.unnamed_counts import map_count_voters
+from bot.services.matters.interests import (
+    MatterInterest,
+    find_entry,
+    find_interest,
+    find_recorder,
+    get_interest_id,
+    has_interest,
+    list_ruled_matters,
+)
+from bot.services.participants.confidentiality import can_read_decision, is_item_hidden
+from bot.services.participants.decision_roles import SECRETARIAT, offices
+from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.meeting_roles import load_meeting, unfit_at
+from bot.services.participants.presiding import (
+    Presiding,
+    choose_ruler,
+    find_bar,
+    find_heading_entry,
+    is_lifting,
+    list_lifters,
+    list_part_entries,
+)
+from bot.services.results.write_ups import MAX_HOLD, has_card, list_held_batches
+from bot.services.shared_writes.messages import discard_receipts, is_unsent, notify
+from bot.services.shared_writes.refusals import refuse_unknown
+from bot.services.shared_writes.ruling_requests import describe_item_request
+from bot.services.votes.show_of_hands import map_count_voters
 from storage.facts import Act, Conflict, DecisionState, InError, ItemConflict
 from storage.message_keys import make_key, name_repeat
 from storage.queries.inbox import service_result
@@ -259,3 +276,45 @@ def _find_release_time(tx: Transaction, subject: ItemSubject) -> datetime | None
         return None
     batches = list_held_batches(tx, item.body, item.meeting)
     return batches[-1].due_at if batches else tx.now() + MAX_HOLD
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordVoteInterest:
+    """`person` declared the interest. `kind` and `nature` are empty if they did not say."""
+
+    act: Act
+    decision: str
+    person: str
+    kind: str = ""
+    nature: str = ""
+
+
+def record_vote_interest(tx: Transaction, command: RecordVoteInterest) -> ConflictDeclared | Refusal | FieldErrors:
+    """Record only the declaration, tell the member, and ask someone else to rule. It bars nothing until they do."""
+    vote = load_vote(tx, command.decision)
+    if vote is None or tx.tabled(command.decision) or not can_read_decision(tx, vote.record):
+        return refuse_unknown("no-such-decision")
+    decision = vote.record
+    roles = offices(tx, decision, vote.terms, tx.act.person)
+    if (finding := check_permission("recording", roles, decision=decision, terms=vote.terms, now=tx.now())) is not None:
+        return vote.refuse("conflict", finding)
+    nature = clean_text(command.nature, lines=True) or NOT_DESCRIBED
+    entry = read_entry(vote, command.person, command.kind or UNSTATED, nature)
+    if not isinstance(entry, Conflict):
+        return entry
+    entry = replace(entry, recorded_by=tx.act.person)
+    if (finding := _check_recordable(vote, entry)) is not None:
+        return FieldErrors(errors={"member": finding})
+    declaration = store_for_ruling(tx, vote, entry)
+    data = {"conflict": entry.id, "is_receipt": True}
+    notify(tx, "conflict-ruled", decision, entry.declared_by, f"{entry.id}:recorded", data=data)
+    return describe_declaration(decision, declaration)
+
+
+def _check_recordable(vote: VoteSubject, entry: Conflict) -> Finding | None:
+    """Return why the member must declare it. A second entry would reopen a ruling, or undo their objection."""
+    if any(other.declared_by == entry.declared_by and other.raised_by is None for other in vote.list_entries()):
+        return Finding(code="interest-in-vote-already", met=False, reading="entry")
+    if vote.terms.conflicts.members_decide or choose_ruler(vote.load_occasion(), entry).person is None:
+        return Finding(code="interest-needs-member", met=False, reading="entry")
+    return None

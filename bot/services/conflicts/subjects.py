@@ -1,13 +1,10 @@
-"""A vote and an agenda item behind one interface, so that interests in both follow the same path.
-
-Only what has to differ is here: where an entry is stored, who holds which seat, and when it is too late.
-"""
+"""List and load the votes and agenda items in which an interest can be declared, behind one interface."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any, Protocol, TypeVar
 
 from bot.rules.facts.findings import Finding, Refusal
@@ -15,37 +12,179 @@ from bot.rules.facts.record import Ruling
 from bot.rules.terms.parts import Terms
 from bot.services.agenda.declarations import seat_at
 from bot.services.agenda.items import too_late
-from bot.services.common.decided_alone import get_body
-from bot.services.common.messages import notify, notify_about_body
-from bot.services.common.permissions import check_timing, not_met
-from bot.services.common.refusals import refuse
-from bot.services.conflicts.abstention_told import called, called_item, tell_abstention
-from bot.services.conflicts.items_ahead import check_open_to_interests
-from bot.services.decisions.late_interests import warn_of_decisive_votes
-from bot.services.decisions.matter_interests import store_declaration
-from bot.services.decisions.ruling_effects import (
+from bot.services.checks.permissions import Phase, check_timing, not_met
+from bot.services.checks.visibility import WITHHELD, Shown, can_see
+from bot.services.decisions.interests import (
     NO_EFFECT,
     RulingEffect,
+    can_bar_seat,
     carry_out_ruling,
     rule_after_close,
+    store_declaration,
     too_late_to_rule,
+    warn_of_decisive_votes,
 )
-from bot.services.decisions.successors import can_bar_seat
-from bot.services.matters.headings import list_governed_motions
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.item_rulings import is_open_to_ruling, list_part_entries
-from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_refusals import refuse_at
-from bot.services.people.occasion import Occasion
-from bot.services.people.on_decision import get_seat_holders, right_to_vote
-from bot.services.people.presiding import Presiding, presides_there
-from bot.services.people.room import room_of
-from bot.services.people.ruling_requests import describe_interest
-from storage.facts import AgendaItem, Conflict, Decision, DecisionState, InError, ItemConflict
+from bot.services.interests.declarations import OpenVote, OpenVotesQuery, check_can_declare, list_open_votes
+from bot.services.matters.headings import has_business_ahead, label_items, list_governed_motions
+from bot.services.participants.body_roles import bodies_for, rank_committees, those_presiding
+from bot.services.participants.confidentiality import item_told
+from bot.services.participants.decision_roles import get_seat_holders, right_to_vote, room_of
+from bot.services.participants.meeting_facts import MeetingFacts, is_past
+from bot.services.participants.meeting_roles import load_meeting, out_of_phase
+from bot.services.participants.presiding import (
+    Occasion,
+    Presiding,
+    is_open_to_ruling,
+    list_part_entries,
+    presides_there,
+    seen_at,
+)
+from bot.services.results.facts import get_body
+from bot.services.shared_writes.messages import notify, notify_about_body
+from bot.services.shared_writes.refusals import refuse, refuse_at
+from bot.services.shared_writes.ruling_requests import describe_interest
+from storage.facts import (
+    Act,
+    AgendaItem,
+    Body,
+    Conflict,
+    Decision,
+    DecisionState,
+    InError,
+    ItemConflict,
+    ItemKind,
+    SittingState,
+)
 from storage.message_keys import make_key, name_repeat
 from storage.transaction import Transaction
 
+DECIDED = frozenset({ItemKind.MATTER, ItemKind.RATIFICATION})
+"""The kinds of agenda item on which a meeting takes a decision."""
+A_DAY = timedelta(days=1)
+A_MONTH = timedelta(days=31)
+"""How far back to look for meetings that are still in progress."""
+
 Entry = TypeVar("Entry", Conflict, ItemConflict)
+
+
+def tell_abstention(
+    tx: Transaction,
+    body: Body,
+    terms: Terms,
+    conflict: Conflict | ItemConflict,
+    title: str,
+    *,
+    over: bool,
+    lodged: str,
+) -> None:
+    """Send a request to abstain to the member and to the person who made it.
+
+    `title` names the decision or item. With `over`, the messages are updated to say that the member may vote after all.
+    Only the member is told what became of a `lodged` vote.
+    """
+    data = {
+        "conflict": conflict.id,
+        "on_item": isinstance(conflict, ItemConflict),
+        "title": title,
+        "by": conflict.raised_by,
+        "person": conflict.declared_by,
+        "reason": conflict.nature,
+        "clause": terms.conflicts.clause,
+        "over": over,
+    }
+    for person in dict.fromkeys((conflict.declared_by, conflict.raised_by)):
+        if person is not None:
+            is_requester = person == conflict.raised_by
+            own = {"mine": is_requester, **({"lodged": lodged} if lodged and not is_requester else {})}
+            notify_about_body(tx, "abstention-asked", body, person, conflict.id, data=data | own, anew=over)
+
+
+def called_item(item: AgendaItem) -> str:
+    """Return an agenda item's title for a message, or a placeholder if it is confidential."""
+    return item.title if item.confidential is None else WITHHELD
+
+
+def called(decision: Decision) -> str:
+    """Return a decision's title and reference for a message, or a placeholder if it is confidential."""
+    return f"{decision.title} ({decision.ref})" if decision.confidential is None else WITHHELD
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ItemToDeclareOn:
+    item: str
+    title: str
+    held_at: datetime
+    zone: str
+    now: bool = False
+    """Whether this is the current item of a meeting in progress."""
+    ratifies: bool = False
+    body: str = ""
+    """The name of the body whose agenda has the item."""
+    own_ruling: bool = False
+    """Whether members with an interest decide for themselves if they vote."""
+    meeting: str = ""
+    body_id: str = ""
+    confidential: bool = False
+
+
+def list_items(tx: Transaction, person: str, bodies: Iterable[Body], channel: str) -> tuple[ItemToDeclareOn, ...]:
+    """List the items in these committees on which the person can declare an interest, the next meeting's first."""
+    return tuple(
+        ItemToDeclareOn(
+            item=item.id,
+            title=f"{_find_number(tx, item)} {item_told(tx, item, person).title}".strip(),
+            held_at=facts.meeting.held_at,
+            zone=facts.meeting.zone,
+            body=facts.body.name,
+            own_ruling=facts.terms.conflicts.members_decide,
+            ratifies=item.kind is ItemKind.RATIFICATION,
+            now=facts.sitting.state is SittingState.SITTING and facts.sitting.item == item.id,
+            meeting=facts.meeting.id,
+            body_id=facts.body.id,
+            confidential=item.confidential is not None,
+        )
+        for facts, item in open_items(tx, bodies)
+        if _can_declare(tx, facts, person, channel)
+    )
+
+
+def _can_declare(tx: Transaction, facts: MeetingFacts, person: str, channel: str) -> bool:
+    return can_see(Shown.AGENDA, seen_at(tx, facts, person, channel)) and seat_at(tx, facts, person) is not None
+
+
+def open_items(tx: Transaction, bodies: Iterable[Body]) -> Iterator[tuple[MeetingFacts, AgendaItem]]:
+    """Yield each item still to be decided or ratified in these bodies, with its meeting. Past meetings come last."""
+    now = tx.now()
+    meetings = [meeting for body in bodies for meeting in tx.meetings(body.id, after=now - A_MONTH)]
+    for meeting in sorted(meetings, key=lambda m: (is_past(m, now), m.held_at, m.id)):
+        facts = load_meeting(tx, meeting.id, lock=False)
+        if facts is None or not _is_current_or_upcoming(facts, now):
+            continue
+        for item in tx.items(meeting.id):
+            if item.kind in DECIDED and check_open_to_interests(tx, facts, item) is None:
+                yield facts, item
+
+
+def check_open_to_interests(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> Finding | None:
+    """Return why it is too late to declare an interest in an item, or None."""
+    return out_of_phase(meeting, Phase.OPEN) if has_business_ahead(tx, item) else too_late(meeting, item)
+
+
+def _is_current_or_upcoming(facts: MeetingFacts, now: datetime) -> bool:
+    """Return whether a meeting is in progress or still to come. One that never started is over after a day."""
+    if out_of_phase(facts, Phase.OPEN) is not None:
+        return False
+    return facts.sitting.state is SittingState.SITTING or facts.meeting.held_at > now - A_DAY
+
+
+def _find_number(tx: Transaction, item: AgendaItem) -> str:
+    """Return the number that was typed for an item, which tells it from another with the same title."""
+    label = label_items(tx.items(item.meeting)).get(item.id) if item.label else None
+    return label.alone if label else ""
+
+
+# A vote and an agenda item behind one interface, so that interests in both follow the same path.
+# Only what has to differ is here: where an entry is stored, who holds which seat, and when it is too late.
 
 
 class Subject(Protocol[Entry]):
@@ -283,3 +422,96 @@ def _describe_answer(
     data = {"ruling": ruling.value if ruling else "", "by": tx.act.person, "withdrawal": withdrawal}
     can_withdraw = entry.raised_by is None and entry.in_error is None
     return f"{entry.id}:{withdrawal or tx.now().isoformat()}", {**data, "can_withdraw": can_withdraw}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DeclarationQuery:
+    """The context from which the form was opened. The first field that is set selects the committee."""
+
+    act: Act
+    vote: str = ""
+    meeting: str = ""
+    body: str = ""
+    channel: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DeclarationOptions:
+    """`committees` are the (ID, name) of all the person's committees. Everything else is about `body`."""
+
+    committees: tuple[tuple[str, str], ...]
+    body: str
+    terms: Terms | None = None
+    votes: tuple[OpenVote, ...] = ()
+    items: tuple[ItemToDeclareOn, ...] = ()
+    within_days: int | None = None
+    """How soon an interest must be registered, if the rules say."""
+    is_chair: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SubjectQuery:
+    """Names a vote, an agenda item or a person."""
+
+    act: Act
+    id: str
+
+
+def read_declaration_options(tx: Transaction, query: DeclarationQuery) -> DeclarationOptions | None:
+    """Return the options, or None for someone on no committee.
+
+    If the query names none of the person's committees, use the one with the next vote to close or the next meeting.
+    """
+    person = query.act.person
+    bodies = {body.id: body for body in bodies_for(tx, person)}
+    votes = list_open_votes(tx, OpenVotesQuery(act=query.act, vote=query.vote))
+    bodies |= {vote.decision.body: body for vote in votes if (body := tx.body(vote.decision.body))}
+    items = list_items(tx, person, bodies.values(), query.channel)
+    meeting = tx.meeting(query.meeting) if query.meeting else None
+    channel_body = tx.body_in_channel(query.channel) if query.channel else None
+    candidates = (
+        *(vote.decision.body for vote in votes if vote.decision.id == query.vote),
+        meeting.body if meeting else "",
+        query.body,
+        channel_body.id if channel_body else "",
+        *(body.id for body in rank_committees(tx, person, bodies.values())),
+    )
+    chosen = next((bodies[candidate] for candidate in candidates if candidate in bodies), None)
+    if chosen is None:
+        return None
+    terms = tx.terms(chosen.terms)
+    return DeclarationOptions(
+        committees=tuple((body.id, body.name) for body in bodies.values()),
+        body=chosen.id,
+        terms=terms,
+        votes=tuple(vote for vote in votes if vote.decision.body == chosen.id),
+        items=tuple(item for item in items if item.body_id == chosen.id),
+        within_days=terms.conflicts.declare_within_days,
+        is_chair=person in those_presiding(tx, chosen),
+    )
+
+
+def check_vote(tx: Transaction, query: SubjectQuery) -> Finding | None:
+    """Return why the person cannot declare an interest in this vote, if there is a reason."""
+    decision = tx.decision(query.id)
+    return None if decision is None else check_can_declare(tx, decision, query.act.person)
+
+
+def is_confidential(tx: Transaction, query: SubjectQuery) -> bool:
+    """Return whether this vote or agenda item is confidential."""
+    subject = tx.decision(query.id) or tx.item(query.id)
+    return subject is not None and subject.confidential is not None
+
+
+def find_title(tx: Transaction, query: SubjectQuery) -> str:
+    """Name a vote or agenda item for a receipt. A later ruling can't take that back, so it has nothing confidential."""
+    if (decision := tx.decision(query.id)) is not None:
+        return decision.title if decision.confidential is None else decision.ref
+    item = tx.item(query.id)
+    return "" if item is None else item_told(tx, item, "").title
+
+
+def find_name(tx: Transaction, query: SubjectQuery) -> str:
+    """Return a person's name, or "" if it is not known."""
+    person = tx.person(query.id)
+    return person.name if person else ""

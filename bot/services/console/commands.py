@@ -1,44 +1,67 @@
-"""Commands of "Run meeting": the guard against an out-of-date screen, and the steps that have no other service."""
+"""The commands of "Run meeting" that have no other service, and the guard against an out-of-date screen."""
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from decimal import Decimal
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.facts.findings import Finding, Refusal, Result
 from bot.rules.facts.record import Choice
-from bot.services.agenda.drafts import forget_motions, save_meeting_drafts
-from bot.services.common.fields import TEXT_LIMIT, FieldErrors, check_words, clean_text, parse_amount
-from bot.services.common.refusals import refuse_unknown
-from bot.services.common.write_ups import is_too_late_for_card
-from bot.services.console.heading_parts import find_current_item, finish_with_heading
-from bot.services.console.steps import STOPS_MOTION, Stage, find_step
-from bot.services.decisions.amounts import is_not_stated
+from bot.rules.parsing.agendas import Standing, find_standing
+from bot.services.agenda.automatic_items import (
+    add_outside_minutes,
+    check_minutes_date,
+    is_typed_minutes,
+    remove_outside_minutes,
+)
+from bot.services.agenda.items import pass_on_deferral
+from bot.services.agenda.notes import can_write_notes, forget_motions, save_meeting_drafts
+from bot.services.checks.fields import TEXT_LIMIT, FieldErrors, check_words, clean_text, parse_amount
+from bot.services.console.steps import STOPS_MOTION, Stage, find_current_item, find_step, finish_with_heading
 from bot.services.decisions.casting_vote import Confirmed, ConfirmResult, confirm_result
-from bot.services.meetings.attendance import Noted, NoteOthers, note_others
-from bot.services.meetings.closing_checks import check_may_close
-from bot.services.meetings.joined_matters import separate_item
-from bot.services.meetings.running import ItemSettled, SettleItem, TakeItem, is_split, settle_item, take_item
-from bot.services.meetings.show_of_hands import record_count, record_show_of_hands
-from bot.services.meetings.tabling import DecisionPut, PutDecision, put_decision
-from bot.services.meetings.untouched import fingerprint, list_untouched_parts
-from bot.services.meetings.vote_requests import open_in_slack
-from bot.services.people.at_meeting import load_meeting, open_at, unfit_at
-from bot.services.people.confidence import is_item_hidden
-from bot.services.people.meeting_messages import tell_at
-from bot.services.people.meeting_refusals import refuse_at
-from bot.services.record.outcomes import ended, list_motions
-from bot.services.votes.counts import RecordCount
-from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, HandsRecorded, RecordHands, find_show_of_hands
-from storage.facts import Act, ItemState, PresenceState
+from bot.services.decisions.costs import is_not_stated
+from bot.services.matters.headings import find_scope, list_parts
+from bot.services.matters.interests import list_interests
+from bot.services.meetings.attendance import Noted, NoteOthers, note_others, open_in_slack
+from bot.services.meetings.closing_votes import check_may_close
+from bot.services.meetings.motions import DecisionPut, PutDecision, put_decision, record_count, record_show_of_hands
+from bot.services.meetings.running import (
+    ItemSettled,
+    ItemTaken,
+    NobodyDeclared,
+    NobodyDeclares,
+    SettleItem,
+    TakeItem,
+    fingerprint,
+    is_split,
+    list_untouched_parts,
+    nobody_declares,
+    settle_item,
+    take_item,
+)
+from bot.services.meetings.same_matter import list_replaceable, separate_item
+from bot.services.participants.confidentiality import is_item_hidden
+from bot.services.participants.meeting_roles import load_meeting, open_at, unfit_at
+from bot.services.results.earlier_matters import DIFFERENT, REPLACES, REPLACES_OTHER, SAME
+from bot.services.results.outcomes import ended, list_motions, outcome_now
+from bot.services.results.rules_input import load_facts
+from bot.services.results.write_ups import is_too_late_for_card
+from bot.services.shared_writes.meeting_messages import tell_at
+from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
+from bot.services.votes.show_of_hands import (
+    HandsEntered,
+    HandsQuery,
+    HandsRecorded,
+    RecordCount,
+    RecordHands,
+    find_show_of_hands,
+)
+from storage.facts import Act, AgendaItem, ItemKind, ItemState, Meeting, PresenceState, StandingItem
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from storage.store import Command
-    from storage.transaction import Transaction
+from storage.store import Command
+from storage.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -238,3 +261,171 @@ def change_progress(tx: Transaction, command: SetProgress) -> ProgressSet | Refu
     if isinstance(result, ProgressSet) and meeting and item and step and step.stage in STOPS_MOTION:
         separate_item(tx, meeting, item)
     return result
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OpenItem:
+    act: Act
+    item: str
+    to_decide: bool = False
+    """Go past the result of its last motion, to where another can be entered or the item deferred."""
+
+
+def open_item(tx: Transaction, command: OpenItem) -> ItemTaken | Refusal:
+    """Make an item the current one, even if it was completed. A question that awaits the actor is never skipped."""
+    if is_item_hidden(tx, command.item, command.act.person):
+        return refuse_unknown("no-such-meeting-here")
+    taken = take_item(tx, TakeItem(act=command.act, item=command.item, reopen=True))
+    item = tx.item(command.item)
+    if isinstance(taken, Refusal) or item is None or (meeting := load_meeting(tx, item.meeting)) is None:
+        return taken
+    if command.to_decide:
+        step = find_step(tx, meeting)
+        if step.stage is Stage.RESULT or (step.stage is Stage.CONFIRMATION and step.actor != command.act.person):
+            tx.update_item(item.id, progress=Stage.DISCUSSION.value)
+    elif item.progress == Stage.DISCUSSION and not item.motion_text:
+        tx.update_item(item.id, progress="")
+    return taken
+
+
+def declare_no_interests(tx: Transaction, command: OpenItem) -> NobodyDeclared | Refusal | FieldErrors:
+    """Take the item for declarations, with nothing more to declare."""
+    taken = take_item(tx, TakeItem(act=command.act, item=command.item))
+    if isinstance(taken, Refusal):
+        return taken
+    return nobody_declares(tx, NobodyDeclares(act=command.act, meeting=taken.meeting))
+
+
+def can_undo_deferral(item: AgendaItem, *, has_result: bool) -> bool:
+    """A deferral that follows a vote may be what the rules require."""
+    return item.state is ItemState.DEFERRED and not has_result
+
+
+def undo_deferral(tx: Transaction, command: OpenItem) -> ItemTaken | Refusal:
+    """Put a deferred item back as it was, still to be taken."""
+    item = tx.item(command.item)
+    meeting = load_meeting(tx, item.meeting) if item else None
+    item = tx.item(command.item)
+    if item is None or meeting is None or is_item_hidden(tx, item.id, command.act.person):
+        return refuse_unknown("no-such-meeting-here")
+    if (finding := unfit_at(tx, "item", meeting, command.act.person)) is not None:
+        return refuse_at(tx, "item", finding, meeting)
+    if not can_undo_deferral(item, has_result=any(motion.outcome for motion in list_motions(tx, item))):
+        return refuse_unknown("step-changed")
+    tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None, deferred_until=None)
+    tx.log(meeting.body.id, "slack:agenda:item-taken", {"item": item.id, "reopened": True})
+    pass_on_deferral(tx, item)
+    return ItemTaken(item=item.id, meeting=item.meeting)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DateMinutes:
+    """`day` (YYYY-MM-DD) is that of the meeting which the minutes record."""
+
+    act: Act
+    item: str
+    day: str
+
+
+def can_date_minutes(item: AgendaItem, earlier: Meeting | None, *, has_business: bool) -> bool:
+    """Return whether an item is for minutes that have no date yet, or a typed one that can still be changed."""
+    if item.kind is ItemKind.MINUTES:
+        return item.state is ItemState.ACCEPTED and is_typed_minutes(earlier)
+    is_plain = item.kind is ItemKind.MATTER or item.standing == StandingItem.MATTERS_ARISING
+    is_free = not (has_business or item.decision) and item.confidential is None
+    is_here = item.state in (ItemState.ACCEPTED, ItemState.DONE)
+    return is_plain and is_free and is_here and find_standing(item.title) is Standing.MINUTES
+
+
+def date_minutes(tx: Transaction, command: DateMinutes) -> ItemTaken | Refusal | FieldErrors:
+    """Make the item the one that approves those minutes, and open it. It keeps its number, title and notes."""
+    item = tx.item(command.item)
+    meeting = load_meeting(tx, item.meeting) if item else None
+    item = tx.item(command.item)
+    if item is None or meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    if (finding := unfit_at(tx, "item", meeting, command.act.person)) is not None:
+        return refuse_at(tx, "item", finding, meeting)
+    has_business = bool(list_motions(tx, item) or list_interests(tx, item.matter))
+    if not can_date_minutes(item, tx.meeting(item.decision), has_business=has_business):
+        return refuse_unknown("step-changed")
+    if (error := check_minutes_date(tx, meeting, command.day)) is not None:
+        return FieldErrors(errors={"day": error})
+    taken = open_item(tx, OpenItem(act=command.act, item=item.id))
+    if isinstance(taken, Refusal):
+        return taken
+    earlier = add_outside_minutes(tx, meeting, command.day)
+    tx.update_item(item.id, kind=ItemKind.MINUTES, standing="", decision=earlier, first_settled_at=None, progress="")
+    if item.kind is ItemKind.MINUTES:
+        remove_outside_minutes(tx, meeting, item)
+    return taken
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PutOrNote:
+    act: Act
+    service: Callable[[Transaction, PutDecision], object]
+    motion: PutDecision
+    write_note: Callable[..., str]
+    """Returns the note's text, given the reference of the later decision and whether the motion `is_lost`."""
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MotionNoted:
+    replaced_by: str
+    """The reference of the later decision."""
+
+
+def put_or_note(tx: Transaction, command: PutOrNote) -> object:
+    """Put a motion with `service`. If it was in order but has since been replaced, note it and complete the item."""
+    motion = command.motion
+    result = command.service(tx, motion)
+    if not isinstance(result, Refusal) or result.finding.code != "decided-since":
+        return result
+    ref = str(result.finding.facts["ref"])
+    item = tx.item(motion.item)
+    if item is None or ref not in _list_chosen(tx, item, motion) or not _can_note(tx, item, motion):
+        return result
+    notes = f"{item.note}\n\n{command.write_note(ref, is_lost=_find_result(tx, command) is Result.LOST)}".strip()
+    settled = settle_item(tx, SettleItem(act=command.act, item=item.id, outcome=ItemState.DONE, note=notes))
+    if not isinstance(settled, ItemSettled):
+        return result
+    tx.update_item(item.id, progress="", motion_text=None, motion_cost=None, motion_covers=item.motion_covers and "")
+    forget_motions(tx, item.meeting, item.id)
+    return MotionNoted(replaced_by=ref)
+
+
+def _find_result(tx: Transaction, command: PutOrNote) -> Result | None:
+    """Return what the rules make of the motion, by putting it beside the later decision and rolling that back."""
+    answers = {name: _keep_both(answer) for name, answer in command.motion.same_matter.items()}
+    with tx.rehearse() as trial:
+        put = command.service(trial, replace(command.motion, replaces="", same_matter=answers, is_separate=True))
+        motion = trial.decision(put.decision) if isinstance(put, DecisionPut) and put.result else None
+        outcome = outcome_now(trial, load_facts(trial, motion).as_confirmed) if motion else None
+    return outcome.result if outcome else None
+
+
+def _keep_both(answer: str) -> str:
+    """Return the answer that says the same about the matter, but replaces nothing."""
+    return SAME if answer in (SAME, REPLACES) or answer.startswith(REPLACES_OTHER) else DIFFERENT
+
+
+def _list_chosen(tx: Transaction, item: AgendaItem, motion: PutDecision) -> list[str]:
+    """Return the references that the answers name. Choosing an older version does not say that a later replaced it."""
+    answers = {answer.removeprefix(REPLACES_OTHER) for answer in motion.same_matter.values()}
+    chosen = [decision for decision in tx.matter_decisions(item.matter) if decision.id in answers]
+    if REPLACES in answers:
+        chosen += list_replaceable(tx, item)[-1:]
+    return [decision.ref for decision in chosen]
+
+
+def _can_note(tx: Transaction, item: AgendaItem, motion: PutDecision) -> bool:
+    """A public heading's notes must not hold a motion that covers a confidential part."""
+    covers = motion.covers
+    if covers is None:
+        covers = tuple(part.id for part in list_parts(tx.items(item.meeting), item.id))
+    if item.confidential is None and find_scope(tx, item, covers).confidential is not None:
+        return False
+    meeting = load_meeting(tx, item.meeting)
+    return meeting is not None and can_write_notes(tx, meeting, item.id, motion.act.person)

@@ -2,37 +2,40 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.order import is_listed
-from bot.services.alternates.seat_returns import follow_rulings
-from bot.services.common.fields import FieldErrors
-from bot.services.common.refusals import refuse_unknown
+from bot.services.alternates.at_meetings import follow_rulings
+from bot.services.checks.fields import FieldErrors
 from bot.services.console.notes import SaveNotes, save_notes
-from bot.services.corrections.opening_list import correct_opening_list
-from bot.services.meetings.attendance import NoteActing, Noted, NoteOthers, guest_key, note_acting, note_others
-from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.services.meetings.deputy_cover import Cover, find_plain_cover, list_covers
-from bot.services.people.at_meeting import list_notified_seats, load_meeting
-from bot.services.people.attendance import load_attendance_list
-from bot.services.people.away import find_away
-from bot.services.people.chair_order import find_alternate_chairs, has_equal_chairs, rank_chairs
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.recusals import find_replaced_at
-from bot.services.people.room import THERE
-from bot.services.people.secretaries import map_secretary_lines
-from bot.services.people.sitting_changes import store_presence
-from bot.services.record.roll import list_mandates
+from bot.services.corrections.late_entries import correct_opening_list
+from bot.services.meetings.attendance import (
+    Cover,
+    NoteActing,
+    Noted,
+    NoteOthers,
+    find_plain_cover,
+    guest_key,
+    list_covers,
+    note_acting,
+    note_others,
+)
+from bot.services.meetings.chairing import Begin, Preside, begin, preside
+from bot.services.participants.attendance import load_attendance_list
+from bot.services.participants.cover import find_away
+from bot.services.participants.decision_roles import SECRETARIAT, THERE
+from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.meeting_roles import list_notified_seats, load_meeting, map_secretary_lines
+from bot.services.participants.presiding import find_alternate_chairs, has_equal_chairs, rank_chairs
+from bot.services.participants.recusals import find_replaced_at
+from bot.services.results.roll import list_mandates
+from bot.services.shared_writes.refusals import refuse_unknown
+from bot.services.shared_writes.sittings import store_presence
 from storage.facts import Act, Mandate, MandateKind, PresenceState
 from storage.facts.record_corrections import AttendanceChange
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Mapping, Sequence
-
-    from bot.services.people.meeting_facts import MeetingFacts
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 CHAIR_FIELD = "in-chair"
 

@@ -3,39 +3,57 @@
 from __future__ import annotations
 
 import hashlib
+from collections.abc import Collection
 from dataclasses import dataclass, replace
 from enum import StrEnum
-from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_take_chair
-from bot.rules.facts.findings import Waiting
+from bot.rules.facts.findings import Outcome, Result, Waiting
+from bot.rules.terms.offices import find_office_seat, map_offices
+from bot.rules.terms.parts import Terms, as_for
 from bot.services.agenda.declarations import undeclared
+from bot.services.agenda.items import is_welcome
+from bot.services.agenda.order import find_elected_office
 from bot.services.agenda.summons import check_business_notified
+from bot.services.alternates.at_meetings import return_seats
+from bot.services.briefs.items import PutBrief
+from bot.services.briefs.meeting import MeetingBrief
 from bot.services.decisions.casting_vote import awaits_chair
-from bot.services.meetings.earlier_lists import EarlierList, offer_lists
-from bot.services.meetings.hand_over import list_earlier_item_chairs
+from bot.services.meetings.chairing import list_earlier_item_chairs
+from bot.services.meetings.motions import AGREED, VOTE
 from bot.services.meetings.quorum import inquorate, inquorate_there
 from bot.services.meetings.ratification import is_awaiting_ratification
-from bot.services.people.at_meeting import open_at
-from bot.services.people.chair_order import rank_chairs
-from bot.services.people.item_rulings import asked_to_rule
-from bot.services.people.presiding import presider, presiding_over
-from bot.services.people.recusals import list_unanswered, list_unanswered_at
-from bot.services.record.dispute_stage import check_item_not_in_dispute
-from bot.services.record.disputes import disputed
-from bot.services.record.outcomes import ended, list_motions, opened_again
-from bot.services.record.owing_votes import list_outstanding_votes
-from bot.services.record.ratification_roll import asked_at
-from bot.services.record.ratification_votes import too_few
-from bot.services.record.roll import take_roll
-from bot.services.record.rules_input import load_facts
-from bot.services.record.ties import find_casting_voter, list_unruled_interests, needs_casting_vote
-from storage.facts import DecisionState, ItemKind, ItemState, SittingState, StandingItem
+from bot.services.meetings.running import find_next_item, finish_untouched
+from bot.services.meetings.write_up_attendance import EarlierList, offer_lists
+from bot.services.participants.meeting_facts import MeetingFacts, map_opening_officers
+from bot.services.participants.meeting_roles import load_meeting, open_at, unsettled
+from bot.services.participants.presiding import asked_to_rule, presider, presiding_over, rank_chairs
+from bot.services.participants.recusals import list_unanswered, list_unanswered_at
+from bot.services.participants.seats import list_elected
+from bot.services.results.disputes import disputed
+from bot.services.results.outcomes import ended, list_motions, opened_again
+from bot.services.results.ratification_votes import too_few
+from bot.services.results.referrals import check_item_not_in_dispute
+from bot.services.results.roll import asked_at, take_roll
+from bot.services.results.rules_input import load_facts
+from bot.services.results.ties import find_casting_voter, list_unruled_interests, needs_casting_vote
+from bot.services.results.voters import list_outstanding_votes
+from bot.services.shared_writes.sittings import change
+from bot.services.votes.show_of_hands import allows_show_of_hands
+from storage.facts import (
+    AgendaItem,
+    Conflict,
+    Decision,
+    DecisionState,
+    ItemConflict,
+    ItemKind,
+    ItemState,
+    SittingState,
+    StandingItem,
+)
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import AgendaItem, Conflict, Decision, ItemConflict
-    from storage.transaction import Transaction
+HANDS = "hands"
 
 
 class Stage(StrEnum):
@@ -245,3 +263,95 @@ def _is_quorate(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> boo
         facts = load_facts(tx, decision)
         return too_few(tx, facts, asked_at(tx, facts, meeting.meeting, with_nominee=True)) is None
     return any(inquorate(tx, meeting, item, name) is None for name in meeting.terms.classes)
+
+
+def find_current_item(tx: Transaction, meeting: MeetingFacts) -> AgendaItem | None:
+    """Return the item that the next step may finish. Starting the meeting finishes a welcome that comes first."""
+    if meeting.sitting.state is SittingState.CALLED:
+        return next(filter(is_welcome, unsettled(tx.items(meeting.meeting.id))[:1]), None)
+    return tx.item(meeting.sitting.item) if meeting.sitting.item else None
+
+
+def finish_with_heading(tx: Transaction, heading_id: str, parts: Collection[str]) -> None:
+    """If the heading is now finished, finish these parts and move on past them."""
+    heading = tx.item(heading_id)
+    meeting = load_meeting(tx, heading.meeting) if heading else None
+    if heading is None or meeting is None or heading.state is not ItemState.DONE:
+        return
+    finish_untouched(tx, meeting, parts)
+    if meeting.sitting.item in parts:
+        following = find_next_item(tx, heading)
+        return_seats(tx, change(tx, meeting, item=following), following)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Incoming:
+    """Someone who is to be Chair or Vice-Chair, but is not yet listed as such."""
+
+    office: str
+    person: str
+    acts: bool
+    """They act in the office at this meeting, because an earlier one elected them and they are a member."""
+    is_agreed: bool
+
+
+def list_incoming(tx: Transaction, meeting: MeetingFacts) -> tuple[Incoming, ...]:
+    """List the changes of office that are outstanding when a meeting is about to start."""
+    terms, elected = meeting.terms, list_elected(tx, meeting.terms, meeting.meeting)
+    opening = map_opening_officers(terms, meeting.holders, elected)
+    changes = {
+        find_office_seat(terms, request.place): (request.person, False)
+        for request in tx.handovers(meeting.body.id)
+        if not (request.leaves or request.decision)
+    }
+    changes |= {election.office: (election.person, election.is_agreed) for election in elected}
+    incoming = []
+    for office, seat in map_offices(terms).items():
+        person, is_agreed = changes.get(seat, ("", False))
+        if person and person != meeting.holders.get(seat):
+            acts = opening.get(seat) == person
+            incoming.append(Incoming(office=office, person=person, acts=acts, is_agreed=is_agreed))
+    return tuple(incoming)
+
+
+def may_carry(outcome: Outcome | None) -> bool:
+    return outcome is not None and (outcome.result is Result.CARRIED or Waiting.CONFIRMATION in outcome.waiting_for)
+
+
+def list_unrecorded_elections(brief: MeetingBrief) -> list[tuple[str, AgendaItem, PutBrief]]:
+    """Return (office, item, motion) for each motion that seems to have elected an officer, and has no appointment."""
+    recorded = {election.office for election in brief.elected if not election.is_earlier}
+    motions = ((entry.item, put) for entry in brief.items if not entry.is_withheld for put in entry.put)
+    found = ((find_elected_office(brief.terms, put.decision.text, item.title), item, put) for item, put in motions)
+    return [
+        (office, item, put)
+        for office, item, put in found
+        if office and office not in recorded and may_carry(put.outcome)
+    ]
+
+
+def find_unrecorded_election(brief: MeetingBrief, tie: Decision, voter: str) -> Decision | None:
+    """Return a motion with no appointment that seems to have elected whoever should have this tie's casting vote."""
+    is_chair = voter == brief.holders.get(next(iter(brief.officers), ""))
+    place = next((entry.item.place for entry in brief.items for put in entry.put if put.decision.id == tie.id), 0)
+    for office, item, put in list_unrecorded_elections(brief):
+        is_earlier = put.decision.opened_at < tie.opened_at
+        if brief.is_recorded_afterwards and item.place != place:
+            is_earlier = item.place < place
+        matters = office == brief.terms.chair or not is_chair
+        if matters and is_earlier:
+            return put.decision
+    return None
+
+
+def list_ways(terms: Terms, *, has_dispersed: bool) -> list[str]:
+    """List the ways that at least one type of decision allows."""
+    by_class = [as_for(terms, name) for name in terms.classes]
+    can_count = [allows_show_of_hands(rules) for rules in by_class]
+    ways = {
+        AGREED: any(can_count) or any(rules.consensus is not None for rules in by_class),
+        HANDS: any(can_count),
+        # Without a show of hands, this is the only way to open a vote so that each member's can be recorded.
+        VOTE: not has_dispersed or not all(can_count),
+    }
+    return [way for way, is_allowed in ways.items() if is_allowed]

@@ -1,28 +1,177 @@
-"""Correct who was at each item of a meeting, by replacing the entries on its attendance list."""
+"""Correct who was at each item of a meeting, and seat or unseat the deputies whom that affects."""
 
 from __future__ import annotations
 
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import pairwise
-from typing import TYPE_CHECKING
+from datetime import datetime
+from itertools import pairwise, takewhile
 
-from bot.services.alternates.seat_returns import follow_rulings, is_replaced
-from bot.services.corrections.displaced import is_cover, map_displaced, map_regained_cover, map_ruled_cover
-from bot.services.corrections.timeline import ONWARDS, find_made_room, list_entries, list_history
-from bot.services.people.at_meeting import JUST_AFTER
-from bot.services.people.stays import ARRIVED, NOT_THERE, find_attenders, load_attendance
+from bot.services.alternates.at_meetings import follow_rulings, is_replaced, may_vote_instead
+from bot.services.corrections.meeting_record import (
+    ONWARDS,
+    Edits,
+    Timeline,
+    find_chair,
+    find_made_room,
+    list_attendance_entries,
+    list_closed_motions,
+    list_history,
+)
+from bot.services.corrections.ratifications import Question
+from bot.services.decisions.late_departures import store_departures
+from bot.services.matters.headings import add_related
+from bot.services.matters.interests import list_item_interests
+from bot.services.participants.attendance import ARRIVED, NOT_THERE, find_attenders, load_attendance, was_real_stay
+from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.meeting_roles import JUST_AFTER
+from bot.services.participants.recusals import find_replaced_at
+from bot.services.results.roll import list_named_deputies
 from storage.facts import ItemKind, Presence, PresenceState
-from storage.facts.record_corrections import AttendanceChange, CorrectionState
+from storage.facts.record_corrections import (
+    AttendanceChange,
+    ChairChange,
+    CorrectionState,
+    DepartureChange,
+    InterestChange,
+    RecordCorrection,
+)
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Mapping, Sequence
-    from datetime import datetime
+Replacements = dict[tuple[str, str], set[str]]
+"""The deputies who may vote instead, for each (member, item) on which a ruling allows that."""
 
-    from bot.services.corrections.ratifications import Question
-    from bot.services.corrections.timeline import Timeline
-    from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts.record_corrections import RecordCorrection
-    from storage.transaction import Transaction
+
+def is_cover(meeting: MeetingFacts, seat: str, person: str) -> bool:
+    """Return whether a person would be in this seat as a deputy."""
+    return meeting.holders.get(seat) not in (None, person)
+
+
+def map_displaced(
+    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: AttendanceChange, attended: Collection[str]
+) -> dict[str, Presence]:
+    """Return, by item, who keeps a seat because the person who displaced them came later or never.
+
+    An absence after someone has arrived puts no one back, because the seat had really changed hands by then.
+    """
+    history = list_history(tx, meeting.meeting.id)
+    current = timeline.map_attended(history, change.person).get(change.seat, ())
+    given_up = [item for item in _list_items_before(timeline, attended) if item in current]
+    if change.seat not in meeting.holders or not given_up:
+        return {}
+    trusted = _list_trusted(tx, meeting, lambda other: other.seat == change.seat and other.person != change.person)
+    entries = [entry for entry in trusted if entry.seat == change.seat]
+    return {
+        item: entry
+        for item, entry in _map_without_takeover(tx, timeline, entries, given_up).items()
+        if item in given_up and entry.person != change.person and _was_free(meeting, timeline, history, entry, item)
+    }
+
+
+def map_regained_cover(
+    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: AttendanceChange, attended: Collection[str]
+) -> dict[str, list[str]]:
+    """Return, by seat, the items on which someone deputised until a correction said that they were not there."""
+    history, person, regained = list_history(tx, meeting.meeting.id), change.person, {}
+    gained = set(attended).difference(timeline.map_attended(history, person).get(change.seat, ()))
+    if not gained or is_cover(meeting, change.seat, person):
+        return {}
+    trusted = _list_trusted(tx, meeting, lambda other: other.person == person and other.seat != change.seat)
+    for seat in dict.fromkeys(row.seat for row in trusted if (row.person, row.state) == (person, PresenceState.ACTING)):
+        held = timeline.map_attended(history, meeting.holders.get(seat) or "").get(seat, ())
+        entries = [entry for entry in trusted if entry.seat == seat]
+        recorded = _map_without_takeover(tx, timeline, entries, _list_items_before(timeline, held))
+        covered = (item for item, entry in recorded.items() if entry.person == person and item in gained)
+        occupants = timeline.map_occupants([entry for entry in history if entry.seat == seat])
+        if items := [item for item in covered if _has_room(tx, item, occupants.get(item))]:
+            regained[seat] = items
+    return regained
+
+
+def map_ruled_cover(
+    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: AttendanceChange, gained: Collection[str]
+) -> dict[tuple[str, str], list[str]]:
+    """Return all the items of each (seat, deputy) who now votes under a ruling, as they would have at the meeting.
+
+    `gained` has the items that a change, which is already stored, adds for the deputy or for their member.
+    """
+    replaced = find_replaced_at(tx, meeting.meeting.id) if gained else set()
+    if not replaced or is_cover(meeting, change.seat, change.person):
+        return {}
+    history, ruled = list_history(tx, meeting.meeting.id), {}
+    filled: set[tuple[str, str]] = set()
+    for seat, deputy in list_named_deputies(tx, meeting):
+        member = meeting.holders.get(seat) or ""
+        if member not in replaced or change.person not in (member, deputy):
+            continue
+        places = timeline.map_attended(history, deputy)
+        own = {item for place, items in places.items() if not is_cover(meeting, place, deputy) for item in items}
+        busy = {item for place, items in places.items() if is_cover(meeting, place, deputy) for item in items}
+        together = (own - busy).intersection(gained, timeline.map_attended(history, member).get(seat, ()))
+        free = (item for item in together if filled.isdisjoint({(seat, item), (deputy, item)}))
+        if items := [item for item in free if can_vote_instead(tx, timeline, item, member, deputy)]:
+            ruled[seat, deputy] = [*places.get(seat, ()), *items]
+            filled |= {(taken, item) for taken in (seat, deputy) for item in items}
+    return ruled
+
+
+def can_vote_instead(tx: Transaction, timeline: Timeline, item_id: str, member: str, deputy: str) -> bool:
+    if (item := tx.item(item_id)) is None:
+        return False
+    interests = list_item_interests(tx, item, (item.motion_covers or "").split())
+    ended_at = max(at for at, other in timeline.moments if other == item_id)
+    return may_vote_instead(interests, member, deputy, find_chair(tx, item.meeting, item_id, ended_at))
+
+
+def _list_items_before(timeline: Timeline, items: Collection[str]) -> list[str]:
+    return list(takewhile(lambda item: item not in items, timeline.items))
+
+
+def _list_trusted(
+    tx: Transaction, meeting: MeetingFacts, is_kept: Callable[[AttendanceChange], bool]
+) -> Sequence[Presence]:
+    """Return the attendance list as it would be with only some of its corrections."""
+    rows = tx.record_corrections(meeting.meeting.id)
+    ignored = {row.id for row in rows if isinstance(row.change, AttendanceChange) and not is_kept(row.change)}
+    return list_history(tx, meeting.meeting.id, without=ignored)
+
+
+def _map_without_takeover(
+    tx: Transaction, timeline: Timeline, entries: Sequence[Presence], items: Collection[str]
+) -> dict[str, Presence]:
+    """Return who had a seat for each item, if its member had not yet taken over from a deputy for these items."""
+    occupants = timeline.map_occupants(entries)
+    if _took_over_from_deputy(tx, entries):
+        others = timeline.map_occupants([entry for entry in entries if entry.state is not PresenceState.PRESENT])
+        occupants |= {item: others[item] for item in items if item in others}
+    return occupants
+
+
+def _took_over_from_deputy(tx: Transaction, entries: Sequence[Presence]) -> bool:
+    """Return whether a member was first ticked in place of a deputy, whom no one had said to have left."""
+    first = next((entry for entry in entries if entry.state is PresenceState.PRESENT), None)
+    return any(
+        before.state is PresenceState.ACTING and was_real_stay(tx, before, entry)
+        for before, entry in pairwise(entries)
+        if entry is first and not entry.correction
+    )
+
+
+def _was_free(
+    meeting: MeetingFacts, timeline: Timeline, history: Sequence[Presence], entry: Presence, item: str
+) -> bool:
+    """Return whether someone was there for an item in any role of their own, and was deputising for no one else."""
+    others = timeline.map_attended(history, entry.person)
+    return all(
+        (item in items) is not is_cover(meeting, seat, entry.person)
+        for seat, items in others.items()
+        if seat not in ("", entry.seat)
+    )
+
+
+def _has_room(tx: Transaction, item: str, occupant: Presence | None) -> bool:
+    """Return whether a seat is empty for an item, or a deputy may vote instead of the member who is in it."""
+    return occupant is None or (occupant.state is PresenceState.PRESENT and is_replaced(tx, item, occupant.person))
 
 
 @dataclass(frozen=True, slots=True)
@@ -172,7 +321,7 @@ def _replace_entries(
 
     `displaced` has whoever takes the seat for an item that this person gives up. No entry is kept for anyone `without`.
     """
-    entries = list_entries(tx, meeting.meeting.id, change.seat or change.person)
+    entries = list_attendance_entries(tx, meeting.meeting.id, change.seat or change.person)
     entries = [entry for entry in entries if entry.person not in without]
     later = [entry for entry in entries if ONWARDS in timeline.items and entry.at > timeline.moments[-1][0]]
     member = meeting.holders.get(change.seat) or change.person
@@ -338,3 +487,132 @@ def _find_reply(entries: Sequence[Presence], change: AttendanceChange, member: s
         return change.state if change.state in NOT_THERE else PresenceState.EXPECTED
     replies = (entry.state for entry in reversed(entries) if entry.person == member and entry.state in NOT_THERE)
     return next(replies, PresenceState.EXPECTED)
+
+
+def map_replacements(
+    tx: Transaction, meeting: MeetingFacts, timeline: Timeline, corrections: Sequence[RecordCorrection]
+) -> Replacements:
+    """Read the record as it stands. The result is empty if none of these corrections could change it."""
+    if not any(isinstance(row.change, InterestChange | ChairChange) for row in corrections):
+        return {}
+    replacements = {}
+    for member in find_replaced_at(tx, meeting.meeting.id):
+        deputies = [who for seat, who in list_named_deputies(tx, meeting) if meeting.holders.get(seat) == member]
+        for item in timeline.items:
+            if is_replaced(tx, item, member):
+                able = (deputy for deputy in deputies if can_vote_instead(tx, timeline, item, member, deputy))
+                replacements[member, item] = set(able)
+    return replacements
+
+
+def follow_corrected_rulings(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    timeline: Timeline,
+    before: Replacements,
+    corrections: Sequence[RecordCorrection],
+) -> list[tuple[str, str]]:
+    """Give each seat to whoever would have had it at the meeting. Return each (seat, person) who gains one."""
+    after = map_replacements(tx, meeting, timeline, corrections)
+    if not (before or after):
+        return []
+    changes = (row.change for row in corrections if isinstance(row.change, InterestChange))
+    items = tx.items(meeting.meeting.id)
+    corrected = {(change.person, item) for change in changes for item in add_related(items, [change.item])}
+    gained = {key for key, able in after.items() if key in corrected or able - before.get(key, able)}
+    lost = corrected & (before.keys() - after.keys())
+    # This keeps whatever happened to the seat after the last item, such as a departure.
+    timeline = timeline.stop_at(max(meeting.sitting.closed_at or tx.now(), timeline.moments[-1][0]))
+    seated = []
+    for seat, member in meeting.holders.items():
+        if member is None:
+            continue
+        line = AttendanceChange(seat=seat, person=member, state=PresenceState.PRESENT)
+        if ended := {item for who, item in lost if who == member}:
+            seated += _unseat(tx, meeting, timeline, line, corrections[-1], items=ended)
+        if begun := {item for who, item in gained if who == member}:
+            seated += _seat(tx, meeting, timeline, line, corrections[-1], items=begun)
+    return seated
+
+
+def _map_beside(tx: Transaction, meeting: MeetingFacts, timeline: Timeline, line: AttendanceChange) -> dict[str, str]:
+    """Return, by item, the deputy who had a member's seat while the member was still at the meeting."""
+    entries = list_attendance_entries(tx, meeting.meeting.id, line.seat)
+    made_room = find_made_room(entries, line.person)
+    return {item: entry.person for item, entry in timeline.map_occupants(entries).items() if entry.id in made_room}
+
+
+def _list_covered(tx: Transaction, meeting: MeetingFacts, timeline: Timeline, line: AttendanceChange) -> list[str]:
+    return timeline.map_attended(list_history(tx, meeting.meeting.id), line.person).get(line.seat, [])
+
+
+def _seat(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    timeline: Timeline,
+    member: AttendanceChange,
+    correction: RecordCorrection,
+    *,
+    items: Collection[str],
+) -> list[tuple[str, str]]:
+    ruled = map_ruled_cover(tx, meeting, timeline, member, items)
+    cover = {(seat, deputy): covered for (seat, deputy), covered in ruled.items() if seat == member.seat}
+    for item, deputy in _map_beside(tx, meeting, timeline, member).items():
+        seated = (tx.present_seats(meeting.meeting.id, until=at) for at, other in timeline.moments if other == item)
+        # The deputy may have taken over only part of the way through the item.
+        if item in items and any(there.get(member.seat) == member.person for there in seated):
+            line = AttendanceChange(seat=member.seat, person=deputy, state=PresenceState.ACTING)
+            cover.setdefault((member.seat, deputy), _list_covered(tx, meeting, timeline, line))
+    for (seat, deputy), covered in cover.items():
+        line = AttendanceChange(seat=seat, person=deputy, state=PresenceState.ACTING)
+        replace_cover(tx, meeting, timeline, line, correction, items=covered)
+    return list(cover)
+
+
+def _unseat(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    timeline: Timeline,
+    member: AttendanceChange,
+    correction: RecordCorrection,
+    *,
+    items: Collection[str],
+) -> list[tuple[str, str]]:
+    if (meeting.sitting.item or timeline.moments[-2][1]) in items:
+        items = {*items, ONWARDS}
+    beside = {item: who for item, who in _map_beside(tx, meeting, timeline, member).items() if item in items}
+    for deputy in dict.fromkeys(beside.values()):
+        line = AttendanceChange(seat=member.seat, person=deputy, state=PresenceState.ACTING)
+        ended = [item for item, who in beside.items() if who == deputy]
+        kept = [item for item in _list_covered(tx, meeting, timeline, line) if item not in ended]
+        add_attending(tx, meeting, timeline, deputy, correction, items=ended)
+        replace_cover(tx, meeting, timeline, line, correction, items=kept)
+    return [(member.seat, member.person)] if beside else []
+
+
+def correct_members(  # noqa: PLR0917 - one case of applying a correction
+    tx: Transaction,
+    meeting: MeetingFacts,
+    timeline: Timeline,
+    change: DepartureChange,
+    correction: RecordCorrection,
+    edits: Mapping[str, Edits],
+) -> None:
+    for seat in dict.fromkeys(line.seat for line in change.removed):
+        remove_from_seat(tx, meeting, timeline, [line for line in change.removed if line.seat == seat], correction)
+    for line in change.added:
+        correct_attendance(tx, meeting, timeline, line, correction)
+    for vote in change.added_votes:
+        edits[vote.decision].votes[vote.seat] = vote.choice
+    for motion in list_closed_motions(tx, meeting.meeting.id):
+        store_departures(tx, motion, change.departures)
+
+
+def with_recorded_members(question: Question, corrections: Sequence[RecordCorrection]) -> Question:
+    """Return a ratification as it was before these corrections. Its roll already allows for a waiting departure."""
+    vote = question.entered.vote if question.entered else None
+    if vote is None or not any(isinstance(correction.change, DepartureChange) for correction in corrections):
+        return question
+    roll = replace(question.asked.vote, vacant=vote.vacant, doubled=vote.doubled)
+    others = tuple(with_recorded_members(other, corrections) for other in question.others)
+    return replace(question, asked=replace(question.asked, vote=roll), others=others)

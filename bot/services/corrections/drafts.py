@@ -1,20 +1,31 @@
-"""Draft corrections to a meeting's record, see what they would do, and save them with a reason."""
+"""Draft corrections to a meeting's record, see what they would do, and save them with a reason.
+
+A correction to a motion's wording, type or cost has the same checks as when the motion was put.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+from itertools import takewhile
 
-from bot.rules.engine.count_check import has_head_count
+from bot.rules.engine.decide import has_head_count
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.common.fields import FieldErrors, check_words, clean_text
-from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse_unknown
-from bot.services.corrections.applying import preview_corrections
-from bot.services.corrections.checks import UNCHANGED, check_change
-from bot.services.corrections.objections import list_objections
-from bot.services.corrections.sub_items import include_parts
-from bot.services.corrections.waiting import (
+from bot.rules.facts.record import Channel, Ruling
+from bot.rules.terms.interests import NOT_DESCRIBED
+from bot.services.alternates.at_meetings import follow_rulings
+from bot.services.checks.fields import (
+    TEXT_LIMIT,
+    TITLE_LIMIT,
+    FieldErrors,
+    check_words,
+    clean_text,
+    parse_amount,
+    with_own_currency,
+)
+from bot.services.checks.permissions import not_met
+from bot.services.corrections.applying import UNCHANGED, check_change, preview_corrections
+from bot.services.corrections.confirming import (
     apply_if_slip,
     enter_corrections,
     fingerprint,
@@ -22,31 +33,50 @@ from bot.services.corrections.waiting import (
     get_subject,
     list_waiting,
 )
+from bot.services.corrections.interests import list_declared
+from bot.services.corrections.options import Business, include_parts, list_attendance, list_business, list_objections
+from bot.services.decisions.budgets import budget_named
+from bot.services.decisions.costs import (
+    MONEY,
+    NONE,
+    SOME,
+    Before,
+    choose_class,
+    class_and_amount,
+    find_cost_doubt,
+    lacks_cost,
+)
+from bot.services.decisions.form import collect_earlier_text
+from bot.services.decisions.form_data import OpenDecision
+from bot.services.meetings.attendance import Noted, NoteOthers, note_others
+from bot.services.meetings.motions import name_after_item, out_of_order
 from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.services.minutes.minutes import approved_already
-from bot.services.people.at_meeting import load_meeting, unfit_at
-from bot.services.people.confidence import can_read_decision
-from bot.services.people.meeting_refusals import refuse_at
-from bot.services.record.ratification_roll import load_as_held
-from bot.services.votes.counts import BY_ORGANISATION
+from bot.services.minutes.stored import StoreCopies
+from bot.services.participants.attendance import NOT_THERE
+from bot.services.participants.confidentiality import can_read_decision, is_item_hidden
+from bot.services.participants.meeting_facts import MeetingFacts, date_decision
+from bot.services.participants.meeting_roles import load_meeting, unfit_at
+from bot.services.results.roll import load_as_held
+from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
+from bot.services.votes.show_of_hands import BY_ORGANISATION
+from storage.facts import Act, Decision, ItemConflict, Meeting, PresenceState, SittingState
 from storage.facts.record_corrections import (
     AttendanceChange,
+    Change,
     CorrectionState,
+    HowDecided,
     InterestChange,
+    MissingVote,
+    Preview,
     RecordCorrection,
     ResultChange,
+    SeatVote,
     VotesChange,
+    WordingChange,
 )
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from bot.services.minutes.stored import StoreCopies
-    from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import Act, Meeting
-    from storage.facts.record_corrections import Change, MissingVote, Preview, SeatVote
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 MAX_CHANGES = 20
 """The most changes that can be drafted and waiting together, so that one message can list them."""
@@ -316,3 +346,216 @@ def save_corrections(
     with_reason = [replace(draft, reason=reason) for draft in drafts]
     is_waiting = enter_corrections(tx, meeting, with_reason, store_copies, preview)
     return CorrectionsSaved(meeting=command.meeting, is_waiting=is_waiting)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DraftWording:
+    """The form as it was submitted. `money` is as in `OpenDecision`."""
+
+    act: Act
+    decision: str
+    title: str
+    text: str
+    decision_class: str
+    amount: str = ""
+    budget: str = ""
+    money: str = ""
+
+
+def draft_wording(tx: Transaction, command: DraftWording) -> Drafted | Refusal | FieldErrors:
+    tabled = tx.tabled(command.decision)
+    meeting = load_for_correction(tx, tabled.meeting if tabled else "")
+    if isinstance(meeting, Refusal):
+        return meeting
+    listed = (row for row in list_business(tx, meeting, tx.act.person) if row.decision.id == command.decision)
+    business = next(listed, None)
+    if business is None or business.has_own_votes:
+        return refuse_unknown("correction-own-votes")
+    errors: dict[str, Finding] = {}
+    change = _read_form(tx, meeting, business, command, errors)
+    motion = business.decision
+    names = ("text", "decision_class", "amount_pence", "lacks_cost")
+    is_same = change.title == motion.stored_title and all(
+        getattr(change, name) == getattr(motion, name) for name in names
+    )
+    if not errors and is_same:
+        errors["text"] = Finding(code=UNCHANGED, met=False, reading="entry")
+    return store_draft(tx, meeting, change, errors)
+
+
+def _read_form(
+    tx: Transaction, meeting: MeetingFacts, business: Business, command: DraftWording, errors: dict[str, Finding]
+) -> WordingChange:
+    motion, text = business.decision, clean_text(command.text, lines=True)
+    title = _choose_title(tx, motion, clean_text(command.title))
+    for name, words, limit in (("title", title, TITLE_LIMIT), ("text", text, TEXT_LIMIT)):
+        if (error := check_words(words, name=name, limit=limit)) is not None:
+            errors[name] = error
+    if motion.rescinds:  # Its type is that of the decision that it rescinds, and it has no cost.
+        kind = motion.decision_class
+        return WordingChange(decision=motion.id, title=title, text=text, decision_class=kind, amount_pence=None)
+    terms = with_own_currency(tx, motion.body, tx.terms(motion.terms))
+    form = OpenDecision(
+        act=command.act,
+        body=motion.body,
+        title=title,
+        text=text,
+        decision_class=command.decision_class,
+        channel=Channel.MEETING,
+        can_ask=False,
+        amount=command.amount,
+        budget=command.budget,
+        plan_line=motion.plan_line,
+        money=command.money or _recall_answer(motion, text, command.amount, terms.currency),
+        agreed=business.how is HowDecided.AGREED,
+    )
+    before = _read_context(tx, meeting, motion, form)
+    pence = class_and_amount(terms, form, before, errors)
+    if "plan_line" in errors:  # The form has no field for it, and it is put right by choosing another type.
+        errors["class"] = errors.pop("plan_line")
+    kind = choose_class(terms, command.decision_class, pence, motion.replaced_pence)
+    if MONEY not in errors and "class" not in errors and kind != motion.decision_class:
+        errors |= _check_new_class(tx, meeting, business, kind)
+    budget = "" if motion.amount_pence else budget_named(tx, meeting.body, form, pence, date_decision(tx, motion))
+    errors |= {"budget": budget} if isinstance(budget, Finding) else {}
+    confirmed_by, named = _find_cost_answer(motion, form, before, pence, terms.currency)
+    return WordingChange(
+        decision=motion.id,
+        title=title,
+        text=text,
+        decision_class=kind,
+        amount_pence=pence if pence or motion.amount_pence or lacks_cost(form) else motion.amount_pence,
+        budget=budget if isinstance(budget, str) else "",
+        cost_confirmed_by=confirmed_by,
+        named_pence=named,
+        lacks_cost=lacks_cost(form) or None,
+    )
+
+
+def _read_context(tx: Transaction, meeting: MeetingFacts, motion: Decision, form: OpenDecision) -> Before:
+    """No one checks a slip, so it is asked about a sum in the item or the previous motion, as a new motion is."""
+    tabled = tx.tabled(motion.id)
+    item = tx.item(tabled.item) if tabled else None
+    if item is None or meeting.sitting.state is not SittingState.SITTING:
+        return Before(words="")
+    earlier = takewhile(lambda other: other.id != motion.id, tx.matter_decisions(motion.matter))
+    previous = [other.id for other in earlier if other.channel is Channel.MEETING or other.id == item.decision]
+    after = motion.again_of or next(reversed(previous), "")
+    return collect_earlier_text(tx, meeting.body, replace(form, under=f"{item.title}\n{item.words}", after=after))
+
+
+def _choose_title(tx: Transaction, motion: Decision, typed: str) -> str:
+    """Return the title to store. Without one of its own, a motion is stored under its item's name."""
+    if not motion.own_title and typed in ("", motion.title):
+        return motion.stored_title
+    tabled = tx.tabled(motion.id)
+    item = tx.item(tabled.item) if tabled else None
+    return typed or (name_after_item(item) if item else "")
+
+
+def _recall_answer(motion: Decision, text: str, amount: str, currency: str) -> str:
+    """Return the answer that was given about the cost, if the text and the cost are still the same."""
+    if text != motion.text or (parse_amount(amount, currency) if amount.strip() else 0) != motion.amount_pence:
+        return ""
+    return NONE if not motion.amount_pence else SOME if motion.cost_confirmed_by else ""
+
+
+def _find_cost_answer(
+    motion: Decision, form: OpenDecision, before: Before, pence: int | None, currency: str
+) -> tuple[str | None, int | None]:
+    """Return who confirms the corrected cost and the amount that the text names, or neither if it names no other."""
+    if lacks_cost(form):
+        return None, None
+    doubt = find_cost_doubt(form, before, pence, currency)
+    is_same = (pence or 0) == (motion.amount_pence or 0) and (doubt is None or doubt.pence == motion.named_pence)
+    if is_same and motion.cost_confirmed_by and (doubt is not None or form.text == motion.text):
+        return motion.cost_confirmed_by, motion.named_pence
+    return (form.act.person, doubt.pence) if doubt else (None, None)
+
+
+def _check_new_class(tx: Transaction, meeting: MeetingFacts, business: Business, name: str) -> dict[str, Finding]:
+    """A type can need a special meeting or notice. One that a member's report of spending has set is kept."""
+    motion, tabled = business.decision, tx.tabled(business.decision.id)
+    item = tx.item(tabled.item) if tabled else None
+    if item is None or motion.money_class is not None or tx.terms(motion.terms).classes[name].needs_plan_line:
+        return {"class": Finding(code="correction-not-listed", met=False, reading="entry")}
+    problems = out_of_order(tx, meeting, item, name, ("",))
+    return {"class": problems.errors["class"]} if problems and "class" in problems.errors else {}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChangeRecordedInterest:
+    """The interest whose ID is `conflict` should have been this one. With no `ruling`, none was declared."""
+
+    act: Act
+    conflict: str
+    item: str
+    person: str
+    kind: str
+    nature: str
+    ruling: Ruling | None
+
+
+def change_recorded_interest(tx: Transaction, command: ChangeRecordedInterest) -> Drafted | Refusal | FieldErrors:
+    """Draft the correction. For another member or item that is two changes, which are counted together."""
+    entry, item = tx.get(ItemConflict, command.conflict), tx.item(command.item)
+    if entry is None or item is None or is_item_hidden(tx, entry.item, tx.act.person):
+        return refuse_unknown("step-changed")
+    meeting = load_for_correction(tx, entry.meeting)
+    if isinstance(meeting, Refusal):
+        return meeting
+    nature = clean_text(command.nature, lines=True) or NOT_DESCRIBED
+    old = InterestChange(item=entry.item, person=entry.declared_by, ruling=None)
+    new = InterestChange(
+        item=item.id, person=command.person, ruling=command.ruling, interest_kind=command.kind, nature=nature
+    )
+    is_moved = (new.item, new.person) != (old.item, old.person)
+    if new.ruling is None or (not is_moved and (command.kind, nature) == (entry.kind, entry.nature)):
+        new = replace(old, ruling=new.ruling)
+    elif is_moved:
+        if errors := check_change(tx, meeting, old) or check_change(tx, meeting, new):
+            return FieldErrors(errors=errors)
+        if any(other.interest != entry.id for other in list_declared(tx, item, new.person)):
+            return FieldErrors(errors={"member": Finding(code="interest-recorded-already", met=False, reading="entry")})
+        return store_drafts(tx, meeting, (old, new))
+    return store_draft(tx, meeting, new, check_change(tx, meeting, new))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CorrectTicks:
+    """`ticks` has a seat, a person and what has been true of them since the start of the meeting."""
+
+    act: Act
+    meeting: str
+    ticks: tuple[tuple[str, str, PresenceState], ...]
+
+
+def correct_ticks(tx: Transaction, command: CorrectTicks) -> Drafted | Refusal | FieldErrors:
+    """Count the changes together, so that swapping two names never leaves a decision short of its quorum."""
+    meeting = load_for_correction(tx, command.meeting)
+    if isinstance(meeting, Refusal):
+        return meeting
+    arrivals = {(row.seat, row.person): row.arrives_as for row in list_attendance(tx, meeting, with_every_deputy=True)}
+    changes = []
+    for seat, person, ticked in command.ticks:
+        state = ticked if ticked in NOT_THERE else arrivals.get((seat, person), ticked)
+        change = AttendanceChange(seat=seat, person=person, state=state)
+        if state not in NOT_THERE and meeting.sitting.closed_at is None:
+            change = replace(change, has_left=False)
+        error = next(iter(check_change(tx, meeting, change).values()), None)
+        if error is None:
+            changes.append(change)
+        elif error.code != UNCHANGED:
+            return FieldErrors(errors={"present": error})
+    if not changes:
+        return FieldErrors(errors={"present": Finding(code=UNCHANGED, met=False, reading="entry")})
+    return store_drafts(tx, meeting, changes)
+
+
+def save_attendance(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
+    """Record arrivals and departures as `note_others` does, and then seat anyone whom a ruling now lets vote."""
+    result = note_others(tx, command)
+    arrivals = {seat for seat, state in command.seats.items() if state == PresenceState.PRESENT} - set(command.departed)
+    if isinstance(result, Noted) and arrivals and (meeting := tx.meeting(command.meeting)) is not None:
+        follow_rulings(tx, meeting.body)
+    return result

@@ -1,43 +1,42 @@
-"""Correct an interest, and the ruling on it, as they were given in the room."""
+"""Correct an interest and the ruling on it, and find who must agree if that would lift a bar."""
 
 from __future__ import annotations
 
 import json
+from collections.abc import Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from datetime import datetime
 
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import UNSTATED
+from bot.services.conflicts.declaring_and_ruling import get_occasion
 from bot.services.conflicts.recording import choose_recorded_ruler
-from bot.services.conflicts.standing_rulings import get_occasion
-from bot.services.conflicts.subjects import ItemSubject
-from bot.services.corrections.timeline import find_chair, list_history
-from bot.services.decisions.late_interests import warn_of_later_bars
-from bot.services.matters.entries import copy_fields
+from bot.services.conflicts.subjects import ItemSubject, load_item
+from bot.services.corrections.meeting_record import Timeline, find_chair, list_history
+from bot.services.decisions.interests import warn_of_later_bars
 from bot.services.matters.headings import (
     find_scope,
     list_governed_motions,
     list_parts,
 )
-from bot.services.matters.interests import find_interest, get_interest_id, list_interests
-from bot.services.matters.shared_interests import (
+from bot.services.matters.interests import (
+    MatterInterest,
+    Ruled,
+    copy_fields,
+    find_interest,
+    get_interest_id,
+    has_interest,
+    list_interests,
     list_ruled_matters,
 )
-from bot.services.record.outcomes import list_motions
-from bot.services.record.ratification_roll import load_as_held
-from storage.facts import Conflict, ItemConflict
+from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.presiding import find_bar, is_lifting, list_lifters
+from bot.services.results.outcomes import list_motions
+from bot.services.results.roll import load_as_held
+from storage.facts import AgendaItem, Conflict, Decision, ItemConflict
 from storage.facts.interests import InError, MatterRuling
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from bot.services.corrections.timeline import Timeline
-    from bot.services.matters.interests import MatterInterest
-    from bot.services.matters.ruling_sources import Ruled
-    from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import AgendaItem, Decision
-    from storage.facts.record_corrections import InterestChange, RecordCorrection
-    from storage.transaction import Transaction
+from storage.facts.record_corrections import InterestChange, Preview, RecordCorrection
+from storage.transaction import Transaction
 
 
 def list_declared(
@@ -241,3 +240,48 @@ def _is_withdrawal(tx: Transaction, item: AgendaItem, change: InterestChange, au
     events = (json.loads(event.bytes) for kind in kinds for event in tx.entries_of(item.body, kind))
     declarers = (event["actor"]["user"] for event in events if event["data"]["conflict"] in entries)
     return change.person == author or change.person in declarers
+
+
+def map_lifting(
+    tx: Transaction, meeting: MeetingFacts, corrections: Sequence[RecordCorrection]
+) -> dict[str, tuple[str, ...]]:
+    """Return who may rule on each correction that would lift a bar, by its ID. None may have been applied yet."""
+    return {row.id: _list_rulers(tx, row) for row in corrections if _needs_ruler(tx, meeting, row)}
+
+
+def map_rulers(
+    tx: Transaction, corrections: Sequence[RecordCorrection], preview: Preview
+) -> dict[str, tuple[str, ...]]:
+    """Return who can now agree to each correction that waits for someone who may rule, by its ID."""
+    return {row.id: _list_rulers(tx, row) for row in corrections if row.id in preview.lifting}
+
+
+def list_lifted_matters(tx: Transaction, corrections: Sequence[RecordCorrection], preview: Preview) -> set[str]:
+    changes = (row.change for row in corrections if row.id in preview.lifting)
+    items = (tx.item(change.item) for change in changes if isinstance(change, InterestChange))
+    return {item.matter for item in items if item is not None}
+
+
+def _needs_ruler(tx: Transaction, meeting: MeetingFacts, correction: RecordCorrection) -> bool:
+    change = correction.change
+    if correction.is_slip or not isinstance(change, InterestChange) or (item := tx.item(change.item)) is None:
+        return False
+    replaced = list_replaced_rulings(tx, meeting, item, change)
+    if any(is_lifting(meeting.terms, find_bar(tx, entry, matter), change.ruling) for matter, entry in replaced):
+        return True
+    if meeting.terms.conflicts.members_decide or (change.ruling is not None and change.ruling.recuses):
+        return False
+    # Otherwise an officer could avoid a bar by clearing or removing the interest before it is ruled on.
+    is_cleared = any(change.ruling is None or entry.ruling is None for _, entry in replaced)
+    return is_cleared and has_interest(tx, item.matter, correction.author)
+
+
+def _list_rulers(tx: Transaction, correction: RecordCorrection) -> tuple[str, ...]:
+    change = correction.change
+    if not isinstance(change, InterestChange) or (subject := load_item(tx, change.item, lock=False)) is None:
+        return ()
+    item, occasion = subject.record, subject.load_occasion()
+    # If the interest has been withdrawn since, the correction still needs someone to end its wait.
+    entries = list_declared(tx, item, change.person) or list_declared(tx, item, change.person, with_withdrawn=True)
+    barring = [entry for entry in entries if find_bar(tx, entry, item.matter)] or entries
+    return list_lifters(tx, occasion, barring[0], item.matter) if barring else ()

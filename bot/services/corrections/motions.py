@@ -1,49 +1,123 @@
-"""Bring one motion's votes into line with the corrected record, and count it again."""
+"""Bring a motion's votes and proxies into line with the corrected record, and count it again.
+
+After a slip, a motion waits for the second person that a right entry would have needed, and for no other.
+"""
 
 from __future__ import annotations
 
 import json
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
+from datetime import datetime
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any, NamedTuple
 
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Choice, Entry, UnnamedCount
 from bot.services.alternates.applied_mandates import list_ended_by_rulings, renew_proxy
 from bot.services.alternates.at_meetings import let_act
-from bot.services.corrections.agreement import counts_as_consensus, is_consensus
-from bot.services.corrections.business import Recount, can_restore, list_hands, list_own_votes, list_voters, map_choices
-from bot.services.corrections.slip_holds import hold_as_if_new
+from bot.services.corrections.meeting_record import (
+    Edits,
+    Recount,
+    can_restore,
+    counts_as_consensus,
+    is_consensus,
+    list_closed_motions,
+    list_hands,
+    list_own_votes,
+    list_voters,
+    map_choices,
+)
+from bot.services.corrections.ratifications import list_questions
+from bot.services.decisions.budgets import store_funding
 from bot.services.decisions.closing import RECOUNTED, STRUCK_OUT, describe_result
-from bot.services.decisions.funding import store_funding
-from bot.services.people.at_meeting import JUST_AFTER
-from bot.services.people.recusals import recusals_on
-from bot.services.record.entries import ENTRY_EVENTS, add_entry_step
-from bot.services.record.facts import is_casting_vote_disowned
-from bot.services.record.frozen import describe_cost, text_digest
-from bot.services.record.named_votes import was_agreed_without_count
-from bot.services.record.objection_endings import CORRECTED
-from bot.services.record.proxy_doubts import list_awaited_on_motion
-from bot.services.record.rules_input import build_record, load_facts, serialize_record
-from bot.services.record.set_aside_votes import SET_ASIDE, list_last_cast, list_stakes, restore_vote, tell_restored
-from bot.services.record.ties import find_casting_voter, is_tied_as_recorded, is_waiting_tie
-from bot.services.record.unnamed_counts import store_count
-from bot.services.votes.show_of_hands import store_hand
-from storage.facts import DecisionState, OfferState, ProxyVote, StepKind
-from storage.facts.record_corrections import HowDecided, MissingVote
+from bot.services.decisions.opening import describe_cost, text_digest
+from bot.services.matters.headings import Scope, find_motion_scope, find_scope
+from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.meeting_roles import JUST_AFTER, load_meeting
+from bot.services.participants.presiding import Presider, presides_there
+from bot.services.participants.proxy_instructions import list_set_aside, load_instructions, read_choice
+from bot.services.participants.recusals import recusals_on
+from bot.services.results.denials import CORRECTED
+from bot.services.results.doubts import list_awaited_on_motion
+from bot.services.results.facts import DecisionFacts, is_casting_vote_disowned
+from bot.services.results.how_reached import was_agreed_without_count
+from bot.services.results.meeting_records import list_entries
+from bot.services.results.roll import list_mandates
+from bot.services.results.rules_input import build_record, load_facts, serialize_record
+from bot.services.results.second_person import find_motion_doubt, list_recorders, needs_witness
+from bot.services.results.ties import find_casting_voter, is_tied_as_recorded, is_waiting_tie
+from bot.services.shared_writes.confirmations import ENTRY_EVENTS, HOLD_LIFTED, add_entry_step, hold_if_unchecked
+from bot.services.shared_writes.set_aside_votes import (
+    SET_ASIDE,
+    list_last_cast,
+    list_stakes,
+    restore_vote,
+    tell_restored,
+)
+from bot.services.votes.show_of_hands import Hand, store_count, store_hand
+from storage.facts import CastBallotFact, Decision, DecisionState, Mandate, MandateKind, OfferState, ProxyVote, StepKind
+from storage.facts.meeting_entries import EntryKind
+from storage.facts.record_corrections import HowDecided, MissingVote, Preview, ProxyChange
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from bot.services.corrections.business import Edits
-    from bot.services.people.presiding import Presider
-    from bot.services.record.facts import DecisionFacts
-    from bot.services.votes.show_of_hands import Hand
-    from storage.facts import CastBallotFact, Decision
-    from storage.transaction import Transaction
+_STEPS_OF_ENTERING = frozenset({StepKind.VOTE, StepKind.AGREED, StepKind.TO_CONFIRM})
 
 _Voter = tuple[str, str]
 """A seat, and the person who votes in it."""
+
+
+def hold_as_if_new(tx: Transaction, before: DecisionFacts, after: DecisionFacts) -> DecisionFacts:
+    """Add, change or lift a motion's hold, and return its facts. `is_slip` decides whether the change is kept."""
+    motion = after.decision
+    meeting = load_meeting(tx, after.room.meeting) if after.room else None
+    if meeting is None or motion.closed_at is None:
+        return after
+    if any(step.kind is StepKind.TO_CONFIRM for step in after.steps):
+        if not (_can_lift(tx, meeting, before) and _has_wrong_hold(tx, meeting, after)):
+            return after
+        tx.delete_hold(motion.id)
+        tx.log(motion.body, HOLD_LIFTED, {"correction": motion.correction}, decision=motion.id)
+    hold_if_unchecked(tx, _with_chair_of(tx, meeting, motion), motion, motion.closed_at)
+    return load_facts(tx, motion)
+
+
+def is_own_motion(tx: Transaction, facts: DecisionFacts) -> bool:
+    return {facts.decision.opened_by, *list_recorders(tx, facts)} == {tx.act.person}
+
+
+def _can_lift(tx: Transaction, meeting: MeetingFacts, facts: DecisionFacts) -> bool:
+    """A hold also puts any backdated appointment up for confirmation, and that can't be taken back."""
+    if any(entry.kind is EntryKind.APPOINTMENT for entry in list_entries(tx, meeting.meeting)):
+        return False
+    return is_own_motion(tx, facts) and all(step.kind in _STEPS_OF_ENTERING for step in facts.steps)
+
+
+def _with_chair_of(tx: Transaction, meeting: MeetingFacts, motion: Decision) -> MeetingFacts:
+    """Return the meeting with the chair that a motion had. Taking the chair later must not avoid their word."""
+    seat, _ = presides_there(tx, motion) or ("", "")
+    there = tx.present_seats(meeting.meeting.id, until=motion.closed_at)
+    return replace(meeting, there=there, item_chairs={meeting.sitting.item: seat})
+
+
+def leaves_wrong_hold(tx: Transaction, meeting: MeetingFacts, preview: Preview) -> bool:
+    """Return whether applied changes leave a motion waiting for a different confirmation from the one it needs."""
+    decisions = filter(None, (tx.decision(effect.decision) for effect in preview.effects))
+    motions = (row for row in decisions if row.state is DecisionState.CLOSED and tx.tabled(row.id))
+    return any(_has_wrong_hold(tx, meeting, load_facts(tx, motion)) for motion in motions)
+
+
+def _has_wrong_hold(tx: Transaction, meeting: MeetingFacts, facts: DecisionFacts) -> bool:
+    """A motion is held either for a witness or for an absent member's word."""
+    kinds = {step.kind for step in facts.steps}
+    if StepKind.ENTRY_REFUSED in kinds:
+        return StepKind.ENTRY_CONFIRMED in kinds
+    if StepKind.TO_CONFIRM not in kinds:
+        return False
+    is_in_doubt = find_motion_doubt(tx, _with_chair_of(tx, meeting, facts.decision), facts.as_confirmed) is not None
+    if needs_witness(facts):
+        return not is_in_doubt
+    return is_in_doubt or not list_awaited_on_motion(tx, facts.as_confirmed)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -337,3 +411,52 @@ def strike_out(tx: Transaction, motion: Decision, correction: str, *, is_slip: b
         tx.update_decision(motion.id, is_removed=True)
     tx.log(motion.body, STRUCK_OUT, {"ref": motion.ref, "correction": correction}, decision=motion.id)
     return Recount(is_changed=True)
+
+
+class _Counted(NamedTuple):
+    scope: Scope
+    decision: str
+    entered_at: datetime
+    choice: Choice | None
+
+
+def add_proxy_edits(tx: Transaction, meeting: MeetingFacts, change: ProxyChange, edits: Mapping[str, Edits]) -> None:
+    """Mark each decision under the change's items as one to which the proxy must be applied again."""
+    mandate = find_counted_proxy(tx, meeting, change.person, change.mandate)
+    if mandate is None:
+        return
+    for counted in _list_counted(tx, meeting, mandate.seat):
+        if counted.scope.item.id in change.items:
+            edits[counted.decision].proxies.append(mandate)
+
+
+def find_counted_proxy(tx: Transaction, meeting: MeetingFacts, member: str, lodged_under: str) -> Mandate | None:
+    """Return the proxy through which a member's votes count at a meeting, or else the one they were lodged under."""
+    proxies = (mandate for mandate in list_mandates(tx, meeting) if mandate.kind is MandateKind.PROXY)
+    return next((mandate for mandate in proxies if mandate.given_by == member), None) or tx.mandate(lodged_under)
+
+
+def list_miscounted(tx: Transaction, meeting: MeetingFacts, mandate: Mandate, items: Collection[str]) -> list[str]:
+    """Return the items that were decided with another vote than the one that has since been lodged on `items`."""
+    instructions = load_instructions(tx, mandate, meeting.meeting.id)
+    lodged_at = {row.item: row.at for row in instructions.rows if row.recorded_by and row.item in items}
+    miscounted = []
+    for scope, _, entered_at, choice in _list_counted(tx, meeting, mandate.seat):
+        times = (lodged_at.get(item.id) for item in (scope.item, *scope.headings, *scope.parts))
+        is_lodged_since = any(at >= entered_at for at in times if at)
+        if is_lodged_since and choice != read_choice(instructions.find_vote(scope).answer):
+            miscounted.append(scope.item.id)
+    return list(dict.fromkeys(miscounted))
+
+
+def _list_counted(tx: Transaction, meeting: MeetingFacts, seat: str) -> Iterator[_Counted]:
+    """Yield each decision with the instruction counted for the seat, unless that was set aside."""
+    for motion in list_closed_motions(tx, meeting.meeting.id):
+        proxies, tabled = tx.proxies(motion.id), tx.tabled(motion.id)
+        live = (proxy for proxy in proxies if proxy.grantor == seat and proxy.state is OfferState.ACCEPTED)
+        if tabled is not None and seat not in list_set_aside(proxies):
+            choice = next((proxy.instruction for proxy in live), None)
+            yield _Counted(find_motion_scope(tx, tabled), motion.id, motion.opened_at, choice)
+    for question in list_questions(tx, meeting):
+        if question.item is not None and question.answer is not None:
+            yield _Counted(find_scope(tx, question.item), question.decision.id, question.at, question.choices.get(seat))

@@ -1,51 +1,50 @@
-"""Bring a meeting's answer on a ratification into line with the corrected record."""
+"""Count a meeting's ratifications again, after a correction or a member's answer about their deputy."""
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any
+from datetime import datetime
+from typing import Any
 
-from bot.rules.facts.record import Choice
-from bot.services.alternates.seat_returns import map_seat_changes
-from bot.services.corrections.business import Recount
-from bot.services.corrections.early_answers import find_counting_time, map_reported
-from bot.services.corrections.timeline import list_history
-from bot.services.decisions.ratification import hold_answer, needs_confirming, release_answer
-from bot.services.meetings.ratification import is_awaiting_ratification
-from bot.services.meetings.ratification_hands import list_hands
-from bot.services.people.at_meeting import JUST_AFTER
-from bot.services.people.recusals import find_replaced_members
-from bot.services.record.confirmation_requests import request_confirmations
-from bot.services.record.deputy_doubts import list_awaited_deputies
-from bot.services.record.disputes import disputed
-from bot.services.record.meeting_entries import is_waiting, list_entries, read_held_answer, was_reached
-from bot.services.record.proxy_doubts import list_awaited_on_answer
-from bot.services.record.ratification_casting import (
-    apply_casting_reply,
-    find_casting_vote,
-    get_casting_vote,
-    is_casting_second_hand,
+from bot.rules.facts.record import CastingVote, Choice, MeetingVote, Proxy
+from bot.rules.forecast.ratification import RULING_NEEDED
+from bot.services.alternates.at_meetings import map_seat_changes
+from bot.services.corrections.meeting_record import Edits, Recount, find_counting_time, list_history, map_reported
+from bot.services.decisions.ratification import hold_answer, needs_confirming, record_answer, release_answer
+from bot.services.meetings.quorum import inquorate_there
+from bot.services.meetings.ratification import is_awaiting_ratification, list_hands
+from bot.services.minutes.minutes import list_deputies_for_quorum, update_draft
+from bot.services.minutes.stored import StoreCopies
+from bot.services.minutes.write_ups import is_from_correction, release_entry, void_entry
+from bot.services.participants.attendance import unsent
+from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.meeting_roles import JUST_AFTER, put_there
+from bot.services.participants.recusals import find_replaced_members
+from bot.services.results.disputes import disputed
+from bot.services.results.doubts import (
+    apply_member_answer,
+    find_counted_seat,
+    is_newly_tied,
+    list_awaited_deputies,
+    list_awaited_on_answer,
 )
-from bot.services.record.ratification_log import build_vote_fields
-from bot.services.record.ratification_roll import asked_at, cast_free_proxies, load_as_held
-from bot.services.record.ratification_votes import find_tie_breaker, judged_there
-from bot.services.record.rules_input import load_facts
-from storage.facts import ItemKind, ItemState, Ratification
+from bot.services.results.facts import DecisionFacts
+from bot.services.results.meeting_records import is_waiting, list_entries, read_held_answer, was_reached
+from bot.services.results.ratification_votes import MeetingAsked, drop_void_casting_vote, find_tie_breaker, judged_there
+from bot.services.results.roll import asked_at, cast_free_proxies, load_as_held
+from bot.services.results.rules_input import load_facts
+from bot.services.results.second_person import can_take_effect
+from bot.services.results.ties import apply_casting_reply, find_casting_vote, get_casting_vote, is_casting_second_hand
+from bot.services.shared_writes.confirmations import build_vote_fields, request_confirmations
+from bot.services.shared_writes.meeting_messages import remove_from_sent_receipts
+from bot.services.shared_writes.messages import refresh_result
+from bot.services.votes.show_of_hands import Hand
+from storage.facts import AgendaItem, Decision, ItemKind, ItemState, Ratification
+from storage.facts.around_meetings import Sending
+from storage.facts.meeting_entries import EntryKind, MeetingEntry
 from storage.facts.record_corrections import HowDecided, MissingVote
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Sequence
-    from datetime import datetime
-
-    from bot.rules.facts.record import CastingVote, MeetingVote, Proxy
-    from bot.services.corrections.business import Edits
-    from bot.services.people.meeting_facts import MeetingFacts
-    from bot.services.record.facts import DecisionFacts
-    from bot.services.record.ratification_votes import MeetingAsked
-    from bot.services.votes.show_of_hands import Hand
-    from storage.facts import AgendaItem, Decision
-    from storage.facts.meeting_entries import MeetingEntry
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 VOIDED = "slack:ratification:voided"
 _ITEM_GAP = 2 * JUST_AFTER
@@ -535,3 +534,101 @@ def _update_item(tx: Transaction, meeting: MeetingFacts, question: Question, *, 
         tx.update_item(item.id, state=state, settled_at=settled_at or question.at)
     else:
         tx.update_item(item.id, state=ItemState.ACCEPTED, settled_at=None, first_settled_at=None)
+
+
+def list_attended(tx: Transaction, meeting: MeetingFacts, request: Sending) -> list[tuple[Question, MeetingFacts]]:
+    """Return the ratifications that an unconfirmed deputy was there for, each with the attendance at the time."""
+    attended = []
+    for question in list_questions(tx, meeting):
+        held = load_as_held(tx, meeting.meeting, question.at)
+        awaited = question.waiting.awaited_deputies if question.waiting else ()
+        # An entry that a correction made is dated after the close, when its deputies may have left.
+        left = {seat: person for seat, person in sorted(unsent(tx, request.meeting)) if seat in awaited}
+        deputies = {seat: person for seat, person in held.there.items() if person != held.holders.get(seat)}
+        held = replace(held, there={**held.there, **left, **deputies})
+        if held.there.get(request.seat) == request.person:
+            attended.append((question, held))
+    return attended
+
+
+def settle_deputy(
+    tx: Transaction,
+    meeting: MeetingFacts,
+    reply: Sending,
+    attended: Iterable[tuple[Question, MeetingFacts]],
+    store_copies: StoreCopies | None,
+) -> None:
+    """Apply a member's answer. `attended` is what `list_attended` gave before that answer was stored."""
+    for question, held in attended:
+        _settle_ratification(tx, held, question, reply, store_copies)
+    for entry in list_entries(tx, meeting.meeting):
+        if entry.is_approval and reply.seat in entry.awaited_deputies and is_waiting(tx, entry):
+            _settle_approval(tx, meeting, entry, reply, store_copies)
+    request_confirmations(tx, meeting.meeting.id)
+    update_draft(tx, meeting.meeting.id, store_copies)
+
+
+def _settle_approval(
+    tx: Transaction, meeting: MeetingFacts, entry: MeetingEntry, reply: Sending, store_copies: StoreCopies | None
+) -> None:
+    held = load_as_held(tx, meeting.meeting, entry.at)
+    answers = (True, None) if entry.nominee else (True,)
+    held = replace(
+        held,
+        sitting=replace(held.sitting, item="", presiding=tx.presided(entry.meeting, entry.at)),
+        put_there=put_there(tx, held.terms, entry.meeting, held.holders, entry.at, item="", answers=answers),
+    )
+    if inquorate_there(held) is None:
+        release_entry(tx, meeting, tx.set_awaited_deputies(entry, list_deputies_for_quorum(tx, held)), store_copies)
+    else:
+        void_entry(tx, meeting, entry, sending=reply.id)
+
+
+def _settle_ratification(
+    tx: Transaction, held: MeetingFacts, question: Question, reply: Sending, store_copies: StoreCopies | None
+) -> None:
+    decision, earlier, entry = question.decision, question.answer, question.waiting
+    if earlier is None or earlier.vote is None:
+        return
+    tx.lock_decision(decision.id, exclusive=True)
+    seat = find_counted_seat(held, reply.seat)
+    vote = apply_member_answer(held, earlier.vote, seat, sent=bool(reply.sent), attends=reply.attends)
+    if vote == earlier.vote:
+        if entry is not None and entry.awaited_deputies:
+            entry = tx.set_awaited_deputies(entry, list_awaited_deputies(tx, decision, held, earlier))
+            release_entry(tx, held, entry, store_copies)
+        return
+    vote = drop_void_casting_vote(tx, decision, vote)
+    answer = None if is_newly_tied(tx, decision, earlier.vote, vote) else _recount(tx, decision, earlier, vote)
+    if entry is not None and answer is not None:
+        _replace_entry(tx, decision, held, entry, answer)
+    elif entry is not None:
+        void_entry(tx, held, entry, sending=reply.id)
+    elif answer is not None and answer.ratified == earlier.ratified:  # It did not wait, so only its figures change.
+        void_answer(tx, decision, earlier, "sending", reply.id)
+        log_answer(tx, decision, answer, "sending", reply.id)
+        refresh_result(tx, decision)
+
+
+def _recount(tx: Transaction, decision: Decision, earlier: Ratification, vote: MeetingVote) -> Ratification | None:
+    """Return the answer that a vote now gives, or None if it gives none. Only counted hands can give the opposite."""
+    for ratified in (earlier.ratified, not earlier.ratified) if vote.voted else (earlier.ratified,):
+        finding = judged_there(tx, decision, vote, ratified=ratified)
+        if finding.met or finding.code == RULING_NEEDED:
+            return replace(earlier, ratified=ratified, vote=vote, waits=not finding.met)
+    return None
+
+
+def _replace_entry(
+    tx: Transaction, decision: Decision, held: MeetingFacts, entry: MeetingEntry, answer: Ratification
+) -> None:
+    kind = EntryKind.RATIFIED if answer.ratified else EntryKind.NOT_RATIFIED
+    is_blocked = is_from_correction(tx, held, entry) or not can_take_effect(tx, replace(entry, kind=kind))
+    tx.answer_meeting_entry(entry.id, tx.act.person, is_correct=False)
+    tx.log(decision.body, "slack:write-up:refused", {"entry": entry.id}, decision=decision.id)
+    if is_blocked or needs_confirming(tx, decision, held, answer):
+        hold_answer(tx, decision, held, answer)
+    else:
+        remove_from_sent_receipts(tx, entry.meeting, decision.id)
+        record_answer(tx, decision, held.meeting, replace(answer, at=tx.now()))
+    release_answer(tx, held.meeting, entry, is_correct=False)

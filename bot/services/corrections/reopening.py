@@ -3,30 +3,24 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Refusal
+from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.sub_items import store_headings
-from bot.services.common.fields import FieldErrors, check_words, clean_text
-from bot.services.common.permissions import not_met
+from bot.services.checks.fields import FieldErrors, check_words, clean_text
+from bot.services.checks.permissions import not_met
+from bot.services.corrections.confirming import list_waiting
 from bot.services.corrections.drafts import load_for_correction
-from bot.services.corrections.waiting import list_waiting
 from bot.services.minutes.corrections import WORDS_LIMIT
-from bot.services.minutes.write_up_answers import reopen_refused_items
-from bot.services.people.at_meeting import unsettled
-from bot.services.people.held_meetings import list_held
-from bot.services.people.meeting_messages import announce_at
-from bot.services.people.meeting_refusals import refuse_at
-from bot.services.people.sitting_changes import change
-from storage.facts import MinutesState, SittingState
+from bot.services.minutes.write_ups import reopen_refused_items
+from bot.services.participants.meeting_facts import MeetingFacts, list_held
+from bot.services.participants.meeting_roles import unsettled
+from bot.services.shared_writes.meeting_messages import announce_at
+from bot.services.shared_writes.refusals import refuse_at
+from bot.services.shared_writes.sittings import change
+from storage.facts import Act, MinutesState, SittingState
 from storage.facts.record_corrections import CorrectionState
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from bot.rules.facts.findings import Finding
-    from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import Act
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -2,29 +2,24 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from bot.rules.conduct.meetings import sets_agenda
 from bot.services.alternates.applied_mandates import LIMIT, BeginMandates, begin_mandates
-from bot.services.alternates.ending_absences import retire_past_absences
-from bot.services.alternates.mandate_messages import retire_past_cover
-from bot.services.alternates.members_choice import close_needless_request
-from bot.services.alternates.offers import end_nomination, end_proxy
-from bot.services.alternates.settling_cover import settle_cover
-from bot.services.common.messages import notify
+from bot.services.alternates.chairs_deputy import close_needless_request
+from bot.services.alternates.cover import settle_cover
+from bot.services.alternates.mandates import retire_past_absences
+from bot.services.alternates.messages import retire_past_cover
+from bot.services.alternates.vote_cover import end_nomination, end_proxy
 from bot.services.decisions.proposals import reassign_proposals, warn_proposers
-from bot.services.meetings.agreement_requests import ask_those_awaited
-from bot.services.people.chairs_deputy import list_periods_ever
-from bot.services.people.on_decision import find_expired_mandate
-from bot.services.petitions.single_requests import reassign_requests
-from bot.services.record.awaited_rulings import forward_all_requests
-from bot.services.record.owing_votes import owing
-from bot.services.record.rules_input import load_facts
-from storage.facts import DecisionState, OfferState
-
-if TYPE_CHECKING:
-    from storage.facts import Decision, Nomination
-    from storage.transaction import Transaction
+from bot.services.meetings.rescheduling import ask_those_awaited
+from bot.services.participants.decision_roles import find_expired_mandate
+from bot.services.participants.meeting_roles import list_periods_ever
+from bot.services.petitions.meeting_requests import reassign_requests
+from bot.services.results.rules_input import load_facts
+from bot.services.results.voters import owing
+from bot.services.shared_writes.messages import notify
+from bot.services.shared_writes.ruling_requests import forward_all_requests
+from storage.facts import Decision, DecisionState, Nomination, OfferState
+from storage.transaction import Transaction
 
 PERIOD_OVER = "period-over"
 

@@ -3,25 +3,21 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+from datetime import datetime
 
 from bot.rules.conduct.meetings import may_give_casting_vote
-from bot.rules.facts.findings import Refusal, Result, Waiting
+from bot.rules.facts.findings import Finding, Outcome, Refusal, Result, Waiting
 from bot.rules.facts.record import CastingEnd, Choice
-from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import refresh_notification, refresh_result
-from bot.services.common.permissions import check_permission, check_timing, not_met
-from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.common.roles import Role
+from bot.rules.terms.parts import Terms
+from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.checks.permissions import Role, check_permission, check_timing, not_met
 from bot.services.decisions.reopening import redraw_earlier
-from bot.services.people.presiding import Presider, presider
-from bot.services.record.confirmation_requests import request_action_confirmation, request_confirmations
-from bot.services.record.facts import CASTING_ENDS, DecisionFacts
-from bot.services.record.first_asked import send_request
-from bot.services.record.outcomes import A_WORD, opened_again, outcome_now, overtaken
-from bot.services.record.rules_input import load_facts
-from bot.services.record.status_facts import is_awaiting_chair, wants_confirmation
-from bot.services.record.ties import (
+from bot.services.participants.presiding import Presider, presider
+from bot.services.results.facts import CASTING_ENDS, DecisionFacts
+from bot.services.results.outcomes import A_WORD, opened_again, outcome_now, overtaken
+from bot.services.results.rules_input import load_facts
+from bot.services.results.status import is_awaiting_chair, wants_confirmation
+from bot.services.results.ties import (
     compute_casting_deadline,
     find_casting_deadline,
     find_casting_end,
@@ -30,17 +26,16 @@ from bot.services.record.ties import (
     is_tie_in_doubt,
     is_tied_as_recorded,
 )
-from bot.services.record.unchecked_rules import request_rule_confirmations
-from storage.facts import Act, Step, StepKind
+from bot.services.shared_writes.confirmations import (
+    request_action_confirmation,
+    request_confirmations,
+    request_rule_confirmations,
+)
+from bot.services.shared_writes.messages import refresh_notification, refresh_result, send_request
+from bot.services.shared_writes.refusals import refuse, refuse_unknown
+from storage.facts import Act, Decision, Step, StepKind
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from bot.rules.facts.findings import Finding, Outcome
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Decision
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 CASTING_EVENTS = {
     StepKind.CASTING: "slack:casting:given",

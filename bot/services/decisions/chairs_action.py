@@ -1,32 +1,35 @@
-"""Refuse a chair's action on a matter in which the Chair has a conflict, or hold it for someone else to review."""
+"""Refuse or hold a chair's action in which the Chair may have a conflict, and withdraw one that was taken."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, replace
+from datetime import datetime
 from functools import partial
-from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Result
+from bot.rules.facts.findings import Finding, Refusal, Result
 from bot.rules.facts.record import Channel
-from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse_in
-from bot.services.decisions.proposal import as_kept
+from bot.services.checks.permissions import not_met
+from bot.services.decisions.form_data import OpenDecision, as_kept
+from bot.services.decisions.reopening import list_everybody, redraw_earlier
+from bot.services.decisions.signature import REQUEST
+from bot.services.interests.suggestions import bearing
 from bot.services.matters.interests import list_interests
-from bot.services.record.matter_questions import list_reviewers, raise_question
-from bot.services.record.outcomes import get_closing_order, outcome_now
-from bot.services.record.rules_input import load_facts
-from bot.services.record.similar_matters import describe_occasion, find_occasion
+from bot.services.participants.decision_roles import find_urgent_seat
+from bot.services.participants.presiding import presiding_over
+from bot.services.participants.seats import signing_under
+from bot.services.results.earlier_matters import Links, describe_occasion, find_occasion
+from bot.services.results.outcomes import get_closing_order, outcome_now
+from bot.services.results.rules_input import load_facts
+from bot.services.results.withdrawals import WITHDRAWN
+from bot.services.shared_writes.matter_questions import list_reviewers, raise_question
+from bot.services.shared_writes.messages import announce, notify, refresh_result
+from bot.services.shared_writes.refusals import refuse_in
+from storage.facts import Body, Conflict, Decision, DecisionState
 from storage.facts.matter_questions import MatterQuestion
+from storage.message_keys import make_key
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from bot.rules.facts.findings import Finding, Refusal
-    from bot.services.decisions.proposal import OpenDecision
-    from bot.services.record.matter_links import Links
-    from storage.facts import Body, Decision
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 
 @service_result
@@ -112,3 +115,63 @@ def find_rejection(tx: Transaction, decision: Decision) -> str:
         if outcome is not None and outcome.result is Result.CARRIED and earlier.channel is not Channel.URGENT:
             break
     return ""
+
+
+def declare_registered_interests(tx: Transaction, decision: Decision, now: datetime) -> None:
+    """Declare each of the decider's registered interests that a chair's action names, for someone else to rule on."""
+    terms = tx.terms_on(decision)
+    seat = find_urgent_seat(terms, decision, tx.electorate(decision.id))
+    person, named = decision.opened_by, bearing(tx.interests(decision.body), tx, decision, now)
+    registered = dict.fromkeys((interest.kind, interest.nature) for interest in named if interest.person == person)
+    declared = {(entry.kind, entry.nature) for entry in tx.conflicts(decision.id) if entry.declared_by == person}
+    for kind, nature in (interest for interest in registered if seat and interest not in declared):
+        conflict = Conflict(
+            team=decision.team,
+            id=tx.new_id(),
+            decision=decision.id,
+            seat=seat or "",
+            declared_by=decision.opened_by,
+            kind=kind,
+            nature=nature,
+            declared_at=now,
+        )
+        asked = presiding_over(tx, decision, terms, conflict).person
+        tx.add(replace(conflict, asked=asked))
+        data = {"conflict": conflict.id, "of_seat": conflict.seat, "asked": asked}
+        tx.log(decision.body, "slack:conflict:brought", data, decision=decision.id)
+
+
+def told_before(tx: Transaction, before: tuple[Decision, ...]) -> dict[str, object]:
+    """Return the latest earlier decision on the matter with its current result, for the message to members."""
+    newest = next((past for past in before if past.current_state is not DecisionState.WITHDRAWN), None)
+    if newest is None:
+        return {}
+    outcome = outcome_now(tx, load_facts(tx, newest))
+    return {"before": newest.ref, "ended": outcome.result.value if outcome else "open"}
+
+
+def withdraw_action(tx: Transaction, decision: Decision, *, by: str, reason: str, corrected_as: str = "") -> None:
+    """Withdraw a chair's action. The caller holds its lock, and has called `check_action_withdrawal`.
+
+    `corrected_as` is the reference of the chair's action that was taken in its place.
+    """
+    replacement = {"corrected_as": corrected_as} if corrected_as else {}
+    facts = {"withdrawn_at": tx.now(), "withdrawn_by": by, "withdrawn_reason": reason, **replacement}
+    tx.update_decision(decision.id, hold=None, **facts)  # No meeting needs to confirm it any longer.
+    data = {"ref": decision.ref, "by": by, "reason": tx.text(reason), **replacement}
+    tx.log(decision.body, WITHDRAWN, data, decision=decision.id)
+    withdrawn = tx.decision(decision.id) or decision
+    _tell_everyone(tx, withdrawn, by)
+    refresh_result(tx, withdrawn)
+    redraw_earlier(tx, withdrawn)
+
+
+def _tell_everyone(tx: Transaction, decision: Decision, by: str) -> None:
+    """Send a new message, because no one is notified when an earlier one changes. Signatories lose their buttons."""
+    signature, named = tx.signature(decision.id), signing_under(tx, decision.body, tx.terms_on(decision))
+    asked = (person for person in named if tx.posted_at(make_key(REQUEST, decision.id, person)) is not None)
+    signatories = {*asked, *([signature.person] if signature else [])}
+    about = f"{decision.id}:withdrawn"
+    announce(tx, "urgent-decided", decision, about=about)
+    for person in sorted({*list_everybody(tx, decision), decision.opened_by, *signatories} - {by}):
+        notify(tx, "urgent-decided", decision, person, about)

@@ -4,39 +4,33 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
-from typing import TYPE_CHECKING
 
 from bot.rules.decision.rights import NOT_THE_LEAD
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import THIRD_EDITION, Capacity, Channel
-from bot.rules.forecast.early import may_close_early
-from bot.services.common.crowds import is_crowd
-from bot.services.common.decided_alone import get_body, is_decided_alone
-from bot.services.common.messages import announce, list_deputies, notify, refresh_card, send_confidential_copies
-from bot.services.common.write_up_messages import hold_motion
-from bot.services.common.write_ups import find_held_batch
+from bot.rules.forecast.certainty import may_close_early
+from bot.rules.terms.parts import Terms
 from bot.services.decisions.casting_vote import ask_for_casting_vote
-from bot.services.decisions.matter_interests import apply_to_decision
+from bot.services.decisions.interests import apply_to_decision, reseat_interests
+from bot.services.decisions.reminders import tell_missed
 from bot.services.decisions.reopening import redraw_earlier
-from bot.services.decisions.successors import reseat_interests
-from bot.services.people.binding_votes import load_proxies
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.record.awaited_rulings import ask_to_rule
-from bot.services.record.early_close import compute_wait_end, find_last_answer, must_stay_open
-from bot.services.record.entries import hold_vote_if_unchecked
-from bot.services.record.facts import DecisionFacts
-from bot.services.record.missed_told import tell_missed
-from bot.services.record.outcomes import ended
-from bot.services.record.rules_input import build_record, load_facts, serialize_record
-from bot.services.record.ties import is_waiting_tie, needs_casting_vote
-from bot.services.votes.calling import apply_current_counting, call_vote_if_opposed, call_vote_if_unseen
+from bot.services.participants.contacts import is_crowd
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.results.facts import DecisionFacts, get_body, is_decided_alone, load_proxies
+from bot.services.results.outcomes import ended
+from bot.services.results.periods import compute_wait_end, find_last_answer, must_stay_open
+from bot.services.results.rules_input import build_record, load_facts, serialize_record
+from bot.services.results.ties import is_waiting_tie, needs_casting_vote
+from bot.services.results.write_ups import find_held_batch
+from bot.services.shared_writes.confirmations import hold_vote_if_unchecked
+from bot.services.shared_writes.meeting_messages import hold_motion
+from bot.services.shared_writes.messages import announce, list_deputies, notify, refresh_card, send_confidential_copies
+from bot.services.shared_writes.ruling_requests import ask_to_rule
+from bot.services.votes.full_votes import apply_current_counting, call_vote_if_opposed, call_vote_if_unseen
 from storage.facts import Act, Decision, DecisionState, Nomination
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from bot.rules.terms.parts import Terms
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 RECOUNTED, STRUCK_OUT = "slack:decision:recounted", "slack:decision:struck-out"
 """The log entries that follow a close if the meeting's record is corrected."""

@@ -1,22 +1,23 @@
-"""Validate the form for a new decision against the terms, and report each problem at its field."""
+"""Validate the form for a new decision against the terms, report each problem at its field, and store its files."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
-from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
-from bot.rules.conduct.actors import named, not_met
-from bot.rules.conduct.consulting import unconsulted
-from bot.rules.conduct.votes import may_open
+from bot.rules.conduct.actors import named, not_met, unconsulted
+from bot.rules.conduct.votes import discussion, may_open, open_for
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
-from bot.rules.parsing.currencies import STERLING, replace_own_marks
-from bot.rules.parsing.links import PAPERS_LIMIT, links_typed
+from bot.rules.parsing.money import STERLING, replace_own_marks
+from bot.rules.parsing.text import PAPERS_LIMIT, links_typed
 from bot.rules.terms.bands import at_cost
+from bot.rules.terms.parts import DecisionClass, Terms
 from bot.rules.terms.titles import Title
-from bot.services.common.cover import list_current_cover
-from bot.services.common.fields import (
+from bot.services.agenda.papers import MAX_UPLOADS, CheckedFile, can_read_upload, store_upload
+from bot.services.checks.fields import (
     DETAIL_FIELDS,
     REASON_LIMIT,
     TEXT_LIMIT,
@@ -30,33 +31,32 @@ from bot.services.common.fields import (
     pick_details,
     restate_deadline,
 )
-from bot.services.decisions.amounts import (
+from bot.services.decisions.budgets import budget_named, sum_written
+from bot.services.decisions.costs import (
     MONEY,
     Before,
     CostDoubt,
+    choose_class,
     class_and_amount,
     find_cost_doubt,
+    find_default_types,
+    find_replaced_cost,
     garbled,
     lacks_cost,
+    list_types,
     pounds_named,
 )
-from bot.services.decisions.cost_rule import choose_class, find_replaced_cost
-from bot.services.decisions.funding import budget_named, sum_written
-from bot.services.decisions.proposal import Draft, OpenDecision
+from bot.services.decisions.form_data import Draft, OpenDecision, OpeningBrief
 from bot.services.decisions.reopening import find_reopened
-from bot.services.decisions.replaced_spending import ask_whole_cost, check_spending_kept
-from bot.services.decisions.rescinding import check_no_cost, with_original_class
-from bot.services.people.away import can_vice_chair_act
-from bot.services.people.chairs_deputy import list_covered_offices, list_opening_actors
-from bot.services.people.clocks import clocks_of
-from bot.services.record.lost_before import not_its_turn
-from bot.terms.bank_holidays import bank_holidays
-from storage.facts import MandateKind
-
-if TYPE_CHECKING:
-    from bot.rules.terms.parts import Terms
-    from storage.facts import AgendaItem, Body, Decision
-    from storage.transaction import Transaction
+from bot.services.decisions.rescinding import ask_whole_cost, check_no_cost, check_spending_kept, with_original_class
+from bot.services.participants.contacts import clocks_of
+from bot.services.participants.cover import can_vice_chair_act, list_current_cover
+from bot.services.participants.meeting_roles import list_covered_offices, list_opening_actors
+from bot.services.results.status import not_its_turn
+from bot.terms.countries import bank_holidays
+from storage.facts import AgendaItem, Body, Decision, MandateKind
+from storage.facts.proposals import Proposal
+from storage.transaction import Transaction
 
 FARTHEST_DAYS = 366
 """A deadline more than this many days away is treated as a typing mistake."""
@@ -90,6 +90,8 @@ _OWN_CHECKS = {
 }
 BESIDES = {name: _OWN_CHECKS.get(name, _NOTE_CHECK) for name in (*_OWN_CHECKS, *DETAIL_FIELDS)}
 """The optional text fields, each with the prefix of its error codes and its maximum length."""
+
+OFFERED_HOURS = (1, 3)
 
 
 def read_draft(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -> Draft | FieldErrors:
@@ -379,3 +381,75 @@ def in_both(
 
 def _with(words: str, language: str, translation: str) -> str:
     return Title(words, {language: translation}) if translation else words
+
+
+def check_room(count: int) -> FieldErrors | None:
+    """Return an error if a vote would have too many papers."""
+    if count <= MAX_UPLOADS:
+        return None
+    finding = Finding(code="vote-papers-too-many", met=False, facts={"most": MAX_UPLOADS}, reading="entry")
+    return FieldErrors(errors={"file": finding})
+
+
+def store_files(tx: Transaction, body: str, files: Sequence[CheckedFile]) -> tuple[str, ...]:
+    """Store the files of a valid form, and return their IDs."""
+    return tuple(store_upload(tx, body, file).id for file in files)
+
+
+def with_files_stored(tx: Transaction, form: OpenDecision) -> OpenDecision:
+    """Store a valid form's files, so that the form can wait for a check or a seconder without their bytes."""
+    return replace(form, files=(), uploads=(*form.uploads, *store_files(tx, form.body, form.files)))
+
+
+def list_papers(tx: Transaction, form: OpenDecision) -> list[str]:
+    """Return the IDs of a form's stored papers: those that it keeps from an earlier vote or proposal, then its own."""
+    earlier = form.papers_from or form.proposal or ("" if form.rescinds else form.after)
+    source = (tx.decision(earlier) or tx.get(Proposal, earlier)) if earlier else None
+    kept = (source.uploads or "").split() if source is not None and source.body == form.body else []
+    return [
+        upload.id
+        for upload in filter(None, map(tx.upload, (*kept, *form.uploads)))
+        if upload.id not in form.dropped and (upload.decision is None or can_read_upload(tx, upload, form.opened_by))
+    ]
+
+
+def attach_papers(tx: Transaction, decision: Decision, uploads: Sequence[str]) -> None:
+    """Add stored papers to a decision, which from now on decides who may read them."""
+    if not uploads:
+        return
+    tx.update_decision(decision.id, uploads=" ".join((*(decision.uploads or "").split(), *uploads)))
+    for upload in uploads:
+        tx.move_upload(upload, decision.id)
+    data = {"ref": decision.ref, "uploads": list(uploads)}
+    tx.log(decision.body, "slack:decision:papers-attached", data, decision=decision.id)
+
+
+def list_allowed_hours(brief: OpeningBrief, decision_class: str = "") -> list[int]:
+    """Return the offered lengths, in hours, for which the terms let this vote stay open."""
+    kinds = _list_possible_types(brief.terms, decision_class) or tuple(list_types(brief.terms, Channel.REMOTE))
+    return [hours for hours in OFFERED_HOURS if any(_can_last(brief, kind, timedelta(hours=hours)) for kind in kinds)]
+
+
+def _can_last(brief: OpeningBrief, kind: DecisionClass, length: timedelta) -> bool:
+    period = open_for(brief.terms, kind, Channel.REMOTE)
+    if discussion(brief.terms, kind, Channel.REMOTE) is not None or length < period.least:
+        return False
+    # The deadline is rounded up to the minute, which would take it past a maximum of the same length.
+    return period.at_most_hours is None or length < timedelta(hours=period.at_most_hours)
+
+
+def _list_possible_types(terms: Terms, decision_class: str) -> tuple[DecisionClass, ...]:
+    if decision_class in terms.classes:
+        return (terms.classes[decision_class],)
+    return find_default_types(terms, Channel.REMOTE) or ()
+
+
+def choose_urgent_deadline(
+    brief: OpeningBrief, decision_class: str = "", delay: timedelta = timedelta(minutes=1)
+) -> dict[str, str]:
+    """Return the local date and time: the first full hour that will still be allowed after `delay`."""
+    kinds = _list_possible_types(brief.terms, decision_class)
+    earliest = max((brief.earliest_of.get(kind.id, brief.earliest) for kind in kinds), default=brief.earliest)
+    close = (earliest + delay + timedelta(minutes=59)).replace(minute=0).astimezone(ZoneInfo(brief.zone))
+    time = f"{close:%H:%M}"
+    return {"date": close.date().isoformat(), "time": "00:30" if time == "00:00" else time}  # Midnight is refused.

@@ -1,69 +1,268 @@
-"""Open a decision, freezing its terms, text and electorate, or withdraw an open one."""
+"""Open a vote or take chair's action, link it to the matters that it continues, or withdraw it.
+
+Opening a decision freezes its terms, text and electorate.
+"""
 
 from __future__ import annotations
 
+import hashlib
+import json
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+from datetime import datetime
+from typing import Any
 from zoneinfo import ZoneInfo
 
-from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.rules.facts.record import Channel
+from bot.rules.parsing.money import STERLING
+from bot.rules.terms.titles import elsewhere_of
+from bot.services.agenda.later_business import choose_confidentiality
+from bot.services.agenda.pasting import resume_matter
 from bot.services.alternates.applied_mandates import carry_over
-from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, copy_details
-from bot.services.common.messages import announce, refresh_card, send_confidential_copies
-from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse, refuse_in, refuse_unknown
-from bot.services.common.roles import Role
-from bot.services.decisions.chairs_action import ActionHeld, attach_confirmations, check_not_ruled_out, hold_action
+from bot.services.checks.fields import (
+    REASON_LIMIT,
+    TEXT_LIMIT,
+    TITLE_LIMIT,
+    FieldErrors,
+    check_words,
+    clean_text,
+    copy_details,
+    get_currency,
+)
+from bot.services.checks.permissions import Role, not_met
+from bot.services.decisions.budgets import keep_funding
+from bot.services.decisions.chairs_action import (
+    ActionHeld,
+    attach_confirmations,
+    check_not_ruled_out,
+    declare_registered_interests,
+    hold_action,
+    told_before,
+    withdraw_action,
+)
 from bot.services.decisions.closing import close_and_announce
-from bot.services.decisions.cost_rule import apply_replaced_cost, explain_limit
-from bot.services.decisions.discussing import ask_members, with_discussion
-from bot.services.decisions.form import FIELD_OF, permitted, read_draft
-from bot.services.decisions.funding import keep_funding
-from bot.services.decisions.linking import ask_if_restarting, join_linked, link_form, list_waiting
-from bot.services.decisions.matter_interests import apply_to_decision, join_matters
-from bot.services.decisions.money import carry_spending
-from bot.services.decisions.open_votes import check_no_open_vote
-from bot.services.decisions.papers import attach_papers, check_room, list_papers, with_files_stored
-from bot.services.decisions.proposal import Draft, OpenDecision, as_kept
+from bot.services.decisions.costs import apply_replaced_cost, check_no_open_vote, explain_limit
+from bot.services.decisions.form import (
+    FIELD_OF,
+    attach_papers,
+    check_room,
+    in_both,
+    list_papers,
+    permitted,
+    read_draft,
+    with_files_stored,
+)
+from bot.services.decisions.form_data import Draft, OpenDecision, as_kept, as_typed
+from bot.services.decisions.interests import apply_to_decision, join_matters
 from bot.services.decisions.proposals import check_unanswered, take_up
+from bot.services.decisions.reminders import ask_members, with_discussion
 from bot.services.decisions.reopening import (
     again_of,
     check_free_to_restart,
     find_reopened,
+    find_waiting_in_words,
     redraw_earlier,
     skip_consensus,
     tell_everybody,
     tell_those_who_acted,
 )
-from bot.services.decisions.rescinding import check_rescinding, with_original_report
-from bot.services.decisions.urgent import declare_registered_interests, told_before
-from bot.services.decisions.withdrawing_actions import withdraw_action
+from bot.services.decisions.rescinding import check_rescinding, follow_last_attempt, with_original_report
+from bot.services.decisions.signature import signatories
+from bot.services.decisions.spending_flags import carry_spending
 from bot.services.interests.suggestions import suggest_on
-from bot.services.matters.shared_interests import list_heading_matters
-from bot.services.people.chairs_deputy import find_covered_officer
-from bot.services.people.on_decision import offices
-from bot.services.record.dispute_stage import still_in_dispute
-from bot.services.record.entries import hold_action_if_unchecked
-from bot.services.record.frozen import build_opening_log_entry, electorate_digest, text_digest
-from bot.services.record.matter_links import FIELD_PREFIX, NO_LINKS, RESCINDS, Links
-from bot.services.record.matter_questions import record_links
-from bot.services.record.replaceable import list_answers
-from bot.services.record.rules_input import load_facts
-from bot.services.record.similar_matters import get_start
-from bot.services.record.ties import check_no_waiting_tie
-from bot.services.record.withdrawals import check_withdrawal
-from bot.services.record.withdrawn_actions import check_action_withdrawal
-from bot.services.votes.calling import start_as_vote_if_contested
-from bot.services.votes.seconding import ToBeSeconded, await_seconders
-from storage.facts import Act, Decision, DecisionState, Elector
+from bot.services.ledger.budgets import Balance, OverspendingQuery, read_overspending
+from bot.services.matters.interests import list_heading_matters
+from bot.services.matters.resemblance import Wording
+from bot.services.participants.decision_roles import offices
+from bot.services.participants.meeting_roles import find_covered_officer
+from bot.services.results.disputes import waits_for
+from bot.services.results.earlier_matters import (
+    DIFFERENT,
+    FIELD_PREFIX,
+    NO_LINKS,
+    RESCINDS,
+    Links,
+    NewBusiness,
+    build_question,
+    find_chosen,
+    find_in_force,
+    find_links,
+    find_occasion,
+    get_start,
+    is_awaiting_answer,
+    list_answers,
+    needs_answer,
+)
+from bot.services.results.outcomes import can_replace, ended
+from bot.services.results.referrals import is_referred, still_in_dispute
+from bot.services.results.rules_input import load_facts
+from bot.services.results.second_person import has_avoided_rule
+from bot.services.results.ties import check_no_waiting_tie
+from bot.services.results.withdrawals import check_action_withdrawal, check_withdrawal
+from bot.services.shared_writes.confirmations import hold_action_if_unchecked
+from bot.services.shared_writes.matter_questions import (
+    list_covered,
+    list_reviewers,
+    record_links,
+    restore_item_questions,
+    send_question,
+)
+from bot.services.shared_writes.messages import announce, refresh_card, send_confidential_copies
+from bot.services.shared_writes.refusals import refuse, refuse_in, refuse_unknown
+from bot.services.votes.full_votes import start_as_vote_if_contested
+from bot.services.votes.petitions import ToBeSeconded, await_seconders
+from storage.facts import Act, Body, Decision, DecisionState, Elector
+from storage.facts.matter_questions import MatterQuestion
 from storage.queries.inbox import service_result
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from datetime import datetime
+_REASON_TO_COME = "-"
 
-    from storage.facts import Body
-    from storage.transaction import Transaction
+
+def link_form(tx: Transaction, form: OpenDecision) -> tuple[OpenDecision, Links]:
+    """Return the form of a vote or chair's action with its matter and the decision that it replaces, and its links."""
+    form = replace(form, after=form.withdraws or form.after)
+    earlier = tx.decision(form.after) if form.after else None
+    matter = form.matter or (earlier.matter if earlier is not None and earlier.body == form.body else "")
+    title, text = in_both(form, clean_text(form.title)[:TITLE_LIMIT], clean_text(form.text)[:TEXT_LIMIT], {})
+    new = NewBusiness(
+        body=form.body,
+        person=form.act.person,
+        wording=Wording(title, text),
+        answers=form.same_matter,
+        can_ask=form.can_ask,
+        matter=matter,
+        can_replace=not form.after,
+        is_chairs_action=form.channel is Channel.URGENT,
+    )
+    links = find_links(tx, new)
+    replaced = tx.decision(links.replaces) if new.is_chairs_action and links.replaces else None
+    if replaced is not None and replaced.state is DecisionState.CLOSED:  # An open vote is only the same spending.
+        form = replace(form, withdraws=replaced.id)
+    form = replace(form, matter=matter or links.matter)
+    after = form.after or links.replaces or _choose_earlier(tx, form, links, text)
+    rescinds = form.rescinds or links.rescinds
+    after = follow_last_attempt(tx, form.after or links.replaces) if rescinds else after
+    reason = choose_confidentiality(tx, form, links, form.copied_from, form.after, after)
+    return replace(form, after=after, rescinds=rescinds, confidential=reason), links
+
+
+def list_waiting(tx: Transaction, form: OpenDecision, links: Links) -> list[Decision]:
+    """Return the decisions on a form's matters that have closed with no result yet, and that it could replace."""
+    return [decision for decision in _list_related(tx, form, links) if is_awaiting_answer(tx, decision)]
+
+
+def _list_undecided(tx: Transaction, form: OpenDecision, links: Links) -> list[Decision]:
+    """Return what is waiting or referred. A referred rescission is continued by proposing to rescind again."""
+    related = _list_related(tx, form, links)
+    return [row for row in related if is_awaiting_answer(tx, row) or (is_referred(tx, row) and not row.rescinds)]
+
+
+def _list_related(tx: Transaction, form: OpenDecision, links: Links) -> list[Decision]:
+    matters = sorted({form.matter, *(earlier.id for earlier in links.same)} - {""})
+    decisions = (decision for matter in matters for decision in tx.matter_decisions(matter))
+    return [decision for decision in decisions if decision.body == form.body and can_replace(form.channel, decision)]
+
+
+def ask_if_restarting(tx: Transaction, form: OpenDecision, links: Links) -> FieldErrors | None:
+    """Return the question of whether a linked form replaces an undecided proposal, if it needs an answer."""
+    if not form.can_ask or form.after:
+        return None
+    undecided = _list_undecided(tx, form, links)
+    return build_question(tx, undecided, undecided) if needs_answer(form.same_matter, undecided) else None
+
+
+def _choose_earlier(tx: Transaction, form: OpenDecision, links: Links, text: str) -> str:
+    """Return the ID of the decision that a form puts again. Only an answer ends a wait, if anyone can be asked."""
+    linked = [decision for earlier in links.same for decision in earlier.decisions]
+    if list_answers(form.same_matter):  # The chosen decision may have got its result since.
+        return find_chosen(form.same_matter, (*tx.matter_decisions(form.matter), *linked))
+    if form.can_ask and _list_undecided(tx, form, links):
+        return ""
+    attempt = _find_last_attempt(tx, links) if links.matter in form.same_matter else ""
+    return attempt or find_waiting_in_words(tx, list_waiting(tx, form, links), text)
+
+
+def _find_last_attempt(tx: Transaction, links: Links) -> str:
+    """Return the ID of the decision that a linked proposal puts again, unless something was carried in the matter."""
+    decisions = links.same[0].decisions if links.same else ()
+    closed = [decision.id for decision in decisions if decision.state is DecisionState.CLOSED]
+    return closed[-1] if closed and find_in_force(tx, decisions) is None else ""
+
+
+def join_linked(tx: Transaction, links: Links, matter: str = "") -> str:
+    """Merge `matter` and the linked matters into one, and return its ID."""
+    for source in dict.fromkeys((*(earlier.id for earlier in links.same), matter)):
+        if links.matter and source not in ("", links.matter):
+            join_matters(tx, source, links.matter)
+    return links.matter or matter
+
+
+def text_digest(decision: Decision) -> str:
+    """Return the hex SHA-256 of the proposal: every word and number on its card, in each language."""
+    content: dict[str, object] = {
+        "title": decision.titles[0],
+        "text": decision.text,
+        "class": decision.decision_class,
+        "channel": decision.channel.value,
+        "amount_pence": decision.amount_pence,
+        "reason": decision.reason,
+        "plan_line": decision.plan_line,
+    }
+    # Only the details that are set count, so a new one leaves earlier digests as they are. `consulted` never counted.
+    content |= {name: text for name, text in copy_details(decision).items() if name != "consulted"}
+    if decision.rescinds:
+        content["rescinds"] = True
+    if decision.lacks_cost:
+        content["lacks_cost"] = True
+    translations = {name: dict(elsewhere_of(getattr(decision, name))) for name in ("title", "text")}
+    if any(translations.values()):
+        content["elsewhere"] = translations
+    return _digest(content)
+
+
+def electorate_digest(electorate: Iterable[Elector]) -> str:
+    """Return the hex SHA-256 of the seats and their holders, sorted by seat."""
+    return _digest(sorted([elector.seat, elector.person or ""] for elector in electorate))
+
+
+def _digest(data: object) -> str:
+    serialized = json.dumps(data, ensure_ascii=False, sort_keys=True, separators=(",", ":"))
+    return hashlib.sha256(serialized.encode()).hexdigest()
+
+
+def build_opening_log_entry(tx: Transaction, decision: Decision) -> dict[str, object]:
+    """Return the audit log entry for an opening: hashes and numbers, with free text only as a commitment."""
+    return {
+        "decision": decision.id,
+        "ref": decision.ref,
+        "class": decision.decision_class,
+        "channel": decision.channel.value,
+        "amount_pence": decision.amount_pence,
+        "closes_at": decision.closes_at.isoformat() if decision.closes_at else None,
+        "zone": decision.zone,
+        "terms": decision.terms,
+        "text_sha": decision.text_sha,
+        "electorate_sha": decision.electorate_sha,
+        **({"votes_from": decision.votes_from.isoformat()} if decision.votes_from else {}),
+        **(_describe_rescission(decision) if decision.rescinds else {}),
+        **describe_cost(decision),
+        "title": tx.text(decision.stored_title),
+        "text": tx.text(decision.text),
+    }
+
+
+def describe_cost(decision: Decision) -> dict[str, object]:
+    """Return what the audit log says of a cost besides its amount. Most decisions have none of these facts."""
+    names = ("replaced_pence", "cost_confirmed_by", "named_pence", "lacks_cost")
+    return {name: value for name in names if (value := getattr(decision, name)) is not None}
+
+
+def _describe_rescission(decision: Decision) -> dict[str, object]:
+    """Include the report of spending on the original, whose rule a rescission has from the start."""
+    report = {"class": decision.money_class, "amount_pence": decision.reported_pence}
+    return {"rescinds": True, **({"report": report} if decision.money_class else {})}
 
 
 @service_result
@@ -375,3 +574,159 @@ def take_back(tx: Transaction, decision: Decision, *, by: str, reason: str, is_r
     announce(tx, "withdrawn", decision, {"by": by, "reason": reason, **cause})
     tell_those_who_acted(tx, "withdrawn", decision, {"by": by, "reason": reason, **cause})
     send_confidential_copies(tx, decision)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AnswerMatterQuestion:
+    act: Act
+    question: str
+    same: bool
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MatterQuestionAnswered:
+    question: str
+
+
+def answer_matter_question(tx: Transaction, command: AnswerMatterQuestion) -> MatterQuestionAnswered | Refusal:
+    """Join the two matters or keep them apart. A chair's action that waited for the answer is refused or taken."""
+    question = tx.get(MatterQuestion, command.question)
+    body = tx.lock_body(question.body) if question else None
+    question = tx.get(MatterQuestion, command.question)
+    earlier = find_occasion(tx, question.earlier) if question else None
+    if question is None or body is None or earlier is None:
+        return refuse_unknown("no-such-offer")
+    terms, person, later = tx.terms(body.terms), command.act.person, find_occasion(tx, question.later)
+    if isinstance(later, Decision) and later.is_removed:
+        return refuse_unknown("no-such-offer")
+    if not _can_review(tx, body, question, person):
+        return refuse_in(tx, "matter-answer", not_met(terms, "not-the-reviewer", "conflicts"), body=body.id)
+    if question.answered_at is not None:
+        return refuse_in(tx, "matter-answer", not_met(terms, "matter-answered", "conflicts"), body=body.id)
+
+    is_linked = later is not None and later.matter == earlier.matter
+    question = replace(question, same=command.same or is_linked, answered_by=person, answered_at=tx.now())
+    covered = [other for other in list_covered(tx, question) if _can_review(tx, body, other, person)]
+    for answered in (question, *covered):
+        tx.update(MatterQuestion, answered.id, same=question.same, answered_by=person, answered_at=question.answered_at)
+        tx.log(body.id, "slack:matter:answered", {"question": answered.id, "same": question.same})
+    restore_item_questions(tx, body, question)
+    outcome = ""
+    if question.form is not None:
+        outcome = "refused" if question.same else _take_action(tx, body, question, earlier.matter)
+        send_question(tx, body, question, question.typed_by, outcome=outcome)
+    elif later is not None and question.same and not is_linked:
+        for item in filter(None, map(tx.item, dict.fromkeys(other.later for other in (question, *covered)))):
+            resume_matter(tx, item, earlier.matter)
+        join_matters(tx, later.matter, earlier.matter)
+    if question.conflicted and later is not None:
+        tx.changed(decision=later.id)
+    send_question(tx, body, question, question.asked, outcome=outcome)
+    return MatterQuestionAnswered(question=question.id)
+
+
+def _can_review(tx: Transaction, body: Body, question: MatterQuestion, person: str) -> bool:
+    earlier, later = find_occasion(tx, question.earlier), find_occasion(tx, question.later)
+    if earlier is None:
+        return False
+    return person in list_reviewers(tx, body, earlier, later, besides=question.interested_person)
+
+
+def _take_action(tx: Transaction, body: Body, question: MatterQuestion, matter: str) -> str:
+    """Take a chair's action in the name of the person who typed it. Return "taken", "held" or "failed"."""
+    form = as_typed(question.form or {}, replace(tx.act, person=question.typed_by))
+    form = replace(form, same_matter={**form.same_matter, matter: DIFFERENT}, confirmed=(*form.confirmed, question.id))
+    ready = ready_to_open(tx, form)
+    if not isinstance(ready, Ready):
+        return "failed"
+    if (held := hold_action(tx, body, form, ready.links)) is not None:
+        return "held" if isinstance(held, ActionHeld) else "failed"
+    open_ready(tx, form, ready)
+    return "taken"
+
+
+Taken = Opened | ToBeSeconded | ActionHeld | Refusal | FieldErrors
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ActionChecked:
+    """A valid form, and what submitting it would do. Nothing is decided or sent yet.
+
+    A form is too long for Slack to carry between screens, so the next step reads it from this stored result.
+    """
+
+    request: str
+    person: str
+    form: dict[str, Any]
+    title: str
+    amount_pence: int | None
+    is_held: bool
+    """Someone else must first confirm that it is a different matter, or second it."""
+    needs_signature: bool
+    signatories: tuple[str, ...]
+    """Their names."""
+    withdraws: str
+    """The reference of the chair's action that it corrects, or ""."""
+    needs_cost_confirmed: bool = False
+    needs_rule_confirmed: bool = False
+    currency: str = STERLING
+    overspending: Balance | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TakeAction:
+    """`checked` is the `request` of an `ActionChecked`. `reason` says what was wrong with the action it corrects."""
+
+    act: Act
+    checked: str
+    reason: str = ""
+
+
+def check_action(tx: Transaction, command: OpenDecision) -> ActionChecked | Taken:
+    """Validate the form for a chair's action, and rehearse it. If the terms make it a short vote, start that vote."""
+    command = replace(command, withdrawal_reason=_REASON_TO_COME)
+    ready = ready_to_open(tx, command)
+    if not isinstance(ready, Ready):
+        return ready
+    if ready.draft.closes_at is not None:
+        return open_decision(tx, command)
+    needs_signature, needs_cost_confirmed, names = False, False, tuple[str, ...]()
+    needs_rule_confirmed, command = False, with_files_stored(tx, command)
+    overspending = None
+    with tx.rehearse() as trial:
+        result = open_decision(trial, command)
+        trial.settle_consequences()  # Asking the signatories starts any veto period.
+        if isinstance(result, Opened) and (decision := trial.decision(result.decision)) is not None:
+            facts, needs_cost_confirmed = load_facts(trial, decision).as_confirmed, has_avoided_rule(trial, decision)
+            needs_signature = Waiting.SIGNATURE in waits_for(trial, facts) and decision.veto_until is None
+            needs_rule_confirmed = bool((outcome := ended(trial, decision)) and outcome.unchecked_rules)
+            people = trial.people(signatories(trial, trial.terms_on(decision), facts))
+            names = tuple(person.name for person in people.values())
+            overspending = read_overspending(trial, OverspendingQuery(act=command.act, decision=decision.id))
+    earlier = ready.withdraws
+    return ActionChecked(
+        request=command.act.request,
+        person=command.act.person,
+        form=as_kept(replace(command, withdraws=earlier.id if earlier else "")),
+        title=ready.draft.title,
+        amount_pence=ready.draft.amount_pence,
+        currency=get_currency(tx, command.body),
+        is_held=not isinstance(result, Opened),
+        needs_signature=needs_signature,
+        signatories=names,
+        withdraws=earlier.ref if earlier else "",
+        needs_cost_confirmed=needs_cost_confirmed,
+        needs_rule_confirmed=needs_rule_confirmed,
+        overspending=overspending,
+    )
+
+
+def take_action(tx: Transaction, command: TakeAction) -> Taken:
+    """Take the chair's action that this person has checked. Every check is made again."""
+    checked = tx.find_result(command.checked)
+    if not isinstance(checked, ActionChecked) or checked.person != command.act.person:
+        return refuse_unknown("no-such-decision")
+    form = as_typed(checked.form, command.act)
+    return open_decision(tx, replace(form, can_ask=checked.form["can_ask"], withdrawal_reason=command.reason))

@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 
 from bot.rules.conduct.votes import may_open
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
-from bot.rules.parsing.currencies import STERLING
-from bot.services.alternates.members_choice import can_members_name_deputy
-from bot.services.common.currency import describe_currency, get_currency
-from bot.services.common.fields import (
+from bot.rules.parsing.money import STERLING
+from bot.rules.terms.parts import Terms
+from bot.services.agenda.papers import CheckedFile
+from bot.services.alternates.chairs_deputy import can_members_name_deputy
+from bot.services.checks.fields import (
     REASON_LIMIT,
     TEXT_LIMIT,
     TITLE_LIMIT,
@@ -19,34 +20,28 @@ from bot.services.common.fields import (
     FieldErrors,
     check_words,
     clean_text,
+    describe_currency,
+    get_currency,
     parse_amount,
     parse_deadline,
     wrong_fields,
 )
-from bot.services.common.messages import notify_about_body, retire_closed_request
-from bot.services.common.permissions import check_role, not_met
-from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.decisions.decision_types import fit_type_to_cost, infer_type
-from bot.services.decisions.form import FIELD_OF, permitted, read_draft
-from bot.services.decisions.papers import check_room, store_files
-from bot.services.decisions.proposal import OpenDecision
-from bot.services.people.away import find_away
-from bot.services.people.chairs_deputy import add_deputies
-from bot.services.people.in_body import roles_in
-from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT
-from bot.services.record.chosen_budget import NO_BUDGET, list_offered_budgets
-from storage.facts import Act
+from bot.services.checks.permissions import check_role, not_met
+from bot.services.decisions.costs import fit_type_to_cost, infer_type
+from bot.services.decisions.form import FIELD_OF, check_room, permitted, read_draft, store_files
+from bot.services.decisions.form_data import OpenDecision
+from bot.services.ledger.spending import NO_BUDGET, list_offered_budgets
+from bot.services.participants.body_roles import roles_in
+from bot.services.participants.cover import find_away
+from bot.services.participants.decision_roles import ROLE_SECRETARIAT, SECRETARIAT
+from bot.services.participants.meeting_roles import add_deputies
+from bot.services.shared_writes.messages import notify_about_body, retire_closed_request
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from storage.facts import Act, Body, Decision
 from storage.facts.proposals import BY_MEETING, BY_URGENT_VOTE, Proposal
 from storage.message_keys import make_key, name_sent_proposal
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from bot.rules.terms.parts import Terms
-    from bot.services.agenda.uploads import CheckedFile
-    from storage.facts import Body, Decision
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 ANSWERS = ("class", "money", "plan_line", "reason", "consulted", "confidential")
 """The further questions about a vote. Most are asked only if it needs them."""

@@ -3,46 +3,34 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result
-from bot.services.common.messages import announce, list_deputies, list_members, notify, refresh_result
-from bot.services.common.write_up_messages import remove_from_sent_receipts
-from bot.services.decisions.meeting_denials import apply_earlier_denials
-from bot.services.decisions.presence_counted import tell_ratified
-from bot.services.people.held_meetings import is_held
-from bot.services.people.items_done import tick
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.seats import seated_under, signing_under
-from bot.services.record.awaited_rulings import answered
-from bot.services.record.confirmers import list_answer_givers
-from bot.services.record.deputy_doubts import list_awaited_deputies
-from bot.services.record.disputes import disputed
-from bot.services.record.entries import hold_entry
-from bot.services.record.meeting_entries import has_waiting_refusal, read_held_answer
-from bot.services.record.outcomes import outcome_now
-from bot.services.record.outdated_notices import list_current_notices, update_notice
-from bot.services.record.ratification_log import build_vote_fields
-from bot.services.record.ratification_meetings import (
-    is_meeting_over,
-    list_prompted,
-)
-from bot.services.record.ratification_roll import find_awaited_nominee
-from bot.services.record.ratification_votes import hangs
-from bot.services.record.rules_input import load_facts
-from bot.services.record.second_person import is_answer_unchecked
-from storage.facts import ItemKind, ItemState, Ratification
+from bot.services.decisions.outdated_notices import list_current_notices, update_notice
+from bot.services.decisions.recorded_attendance import apply_earlier_denials, tell_ratified
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.meeting_facts import MeetingFacts, is_held
+from bot.services.participants.seats import seated_under, signing_under
+from bot.services.results.disputes import disputed
+from bot.services.results.doubts import list_awaited_deputies
+from bot.services.results.facts import DecisionFacts
+from bot.services.results.meeting_records import has_waiting_refusal, read_held_answer
+from bot.services.results.outcomes import outcome_now
+from bot.services.results.ratification_meetings import is_meeting_over, list_prompted
+from bot.services.results.ratification_votes import hangs
+from bot.services.results.roll import find_awaited_nominee
+from bot.services.results.rules_input import load_facts
+from bot.services.results.second_person import is_answer_unchecked, list_answer_givers
+from bot.services.shared_writes.confirmations import build_vote_fields, hold_entry
+from bot.services.shared_writes.meeting_messages import remove_from_sent_receipts
+from bot.services.shared_writes.messages import announce, list_deputies, list_members, notify, refresh_result
+from bot.services.shared_writes.ruling_requests import answered
+from bot.services.shared_writes.sittings import tick
+from storage.facts import Decision, ItemKind, ItemState, Meeting, Ratification
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 from storage.message_keys import make_key, name_decision_at
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from bot.services.people.meeting_facts import MeetingFacts
-    from bot.services.record.facts import DecisionFacts
-    from storage.facts import Decision, Meeting
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 CORRECTED = "result-corrected"
 PROMPT = "ratification-prompt"

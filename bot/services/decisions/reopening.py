@@ -2,32 +2,25 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Mapping, Sequence
 
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import Channel
-from bot.services.common.crowds import is_crowd
-from bot.services.common.messages import list_deputies, notify, refresh_result
-from bot.services.common.permissions import not_met
-from bot.services.decisions.action_during_vote import report_lost_vote
+from bot.services.checks.permissions import not_met
+from bot.services.decisions.spending_notices import report_lost_vote
 from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.matters.resemblance import is_bare_verdict
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.record.consensus_sought import seeks_consensus
-from bot.services.record.lost_before import bare
-from bot.services.record.outcomes import A_WORD, ended, list_versions, opened_again
-from bot.services.record.replaceable import is_waiting
-from bot.services.record.rules_input import load_facts
-from bot.services.record.similar_matters import has_conflict
-from bot.services.record.spending_reports import is_open_spending_vote
-from storage.facts import DecisionState, Step, StepKind
+from bot.services.participants.contacts import is_crowd
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.results.earlier_matters import has_conflict, is_awaiting_answer
+from bot.services.results.facts import seeks_consensus
+from bot.services.results.outcomes import A_WORD, ended, list_versions, opened_again
+from bot.services.results.rules_input import load_facts
+from bot.services.results.status import bare, is_open_spending_vote
+from bot.services.shared_writes.messages import list_deputies, notify, refresh_result
+from storage.facts import Decision, DecisionState, Step, StepKind
 from storage.message_keys import make_key
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping, Sequence
-
-    from storage.facts import Decision
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 
 def again_of(tx: Transaction, decision: Decision, after: str) -> Decision | None:
@@ -57,7 +50,7 @@ def find_waiting_in_words(tx: Transaction, decisions: Sequence[Decision], text: 
     if is_bare_verdict(text):
         return ""
     alike = (decision for decision in reversed(decisions) if bare(decision.text) == bare(text))
-    return next((decision.id for decision in alike if is_waiting(tx, decision)), "")
+    return next((decision.id for decision in alike if is_awaiting_answer(tx, decision)), "")
 
 
 def check_free_to_restart(tx: Transaction, earlier: Decision | None, person: str) -> Finding | None:

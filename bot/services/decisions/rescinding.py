@@ -1,25 +1,25 @@
-"""Give a rescission the rule of the decision that it rescinds."""
+"""Check a proposal that rescinds or replaces a decision.
+
+A rescission takes the rule of the decision that it rescinds. A replacement for spending must have a cost too.
+"""
 
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from bot.rules.decision.money import find_current_class
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
-from bot.rules.parsing.currencies import STERLING
-from bot.services.common.fields import parse_amount
-from bot.services.decisions.cost_rule import choose_class
-from bot.services.record.outcomes import find_rescinded
-from bot.services.record.rescissions import find_last_attempt, find_rescindable
-from bot.services.record.spending_reports import with_cost
-
-if TYPE_CHECKING:
-    from bot.rules.terms.parts import Terms
-    from bot.services.decisions.proposal import OpenDecision
-    from storage.facts import Decision
-    from storage.transaction import Transaction
+from bot.rules.parsing.money import STERLING
+from bot.rules.terms.parts import Terms
+from bot.services.checks.fields import parse_amount
+from bot.services.decisions.costs import choose_class
+from bot.services.decisions.form_data import OpenDecision
+from bot.services.results.disputes import find_last_attempt, find_rescindable, is_in_force
+from bot.services.results.outcomes import can_replace, find_rescinded, list_versions
+from bot.services.results.status import with_cost
+from storage.facts import Decision
+from storage.transaction import Transaction
 
 
 def check_rescinding(tx: Transaction, form: OpenDecision) -> Finding | None:
@@ -63,3 +63,26 @@ def with_original_report(tx: Transaction, decision: Decision) -> Decision:
     kind = find_current_class(tx.terms(decision.terms), tx.terms_on(original).decision_class(original.judged_as))
     reported = original.reported_pence if original.amount_pence else with_cost(tx, original).amount_pence
     return replace(decision, money_class=kind.id, reported_pence=reported or None)
+
+
+def check_spending_kept(
+    tx: Transaction, terms: Terms, decision_class: str, channel: Channel, earlier: Decision | None
+) -> Finding | None:
+    """Return why this class cannot be used to put `earlier` again: it would take a sum out of the budget.
+
+    `terms` must be as they apply at the new cost, which makes special business a type of spending.
+    """
+    chosen = terms.classes.get(decision_class)
+    if earlier is None or chosen is None or chosen.financial:
+        return None
+    if not any(kind.financial for kind in terms.classes.values()):
+        return None
+    return ask_whole_cost(tx, channel, earlier)
+
+
+def ask_whole_cost(tx: Transaction, channel: Channel, earlier: Decision | None) -> Finding | None:
+    """Return the error for a form without a cost, if it would replace spending in force."""
+    for version in reversed(list_versions(tx, earlier)) if earlier else ():
+        if can_replace(channel, version) and with_cost(tx, version).amount_pence and is_in_force(tx, version):
+            return Finding(code="class-replaces-spending", met=False, facts={"ref": version.ref}, reading="entry")
+    return None

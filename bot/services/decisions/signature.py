@@ -1,50 +1,67 @@
-"""The authorised signatory signs a decision that was carried, or declines with a reason."""
+"""Ask the signatory to sign a decision that was carried, and record their signature or refusal.
+
+A chair's action or an urgent vote is chased within hours, so that it is signed on the same day.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from datetime import datetime, time, timedelta
+from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.meetings import GROUP, may_sign
-from bot.rules.conduct.periods import veto_ends
-from bot.rules.facts.findings import Refusal, Waiting
+from bot.rules.conduct.votes import veto_ends
+from bot.rules.days.dates import DAY, moment_at
+from bot.rules.days.reminders import URGENT_UNTIL, is_quiet, morning, woken
+from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.rules.facts.record import Channel
-from bot.services.common.decided_alone import get_body, is_decided_alone
-from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, notify, refresh_requests, refresh_result
-from bot.services.common.outside_copies import list_outside
-from bot.services.common.permissions import check_permission, not_met
-from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.common.write_ups import find_release_time, list_held_batches
+from bot.rules.terms.parts import Terms
+from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.checks.permissions import check_permission, not_met
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.spending_notices import list_spending_proposers
-from bot.services.people.on_decision import ROLE_SIGNATORY, offices
-from bot.services.people.presiding import presider
-from bot.services.people.seats import seated_under, signing_under
-from bot.services.people.unconfirmed_alternates import not_sent
-from bot.services.record.disputes import disputed, waits_for
-from bot.services.record.facts import DecisionFacts, is_casting_vote_disowned
-from bot.services.record.first_asked import send_request
-from bot.services.record.outcomes import outcome_now
-from bot.services.record.rules_input import load_facts
-from bot.services.record.signatories import naming_of, to_be_signed
-from bot.terms.bank_holidays import bank_holidays
-from storage.facts import Act, OfferState, Signature
-from storage.message_keys import make_key
+from bot.services.participants.attendance import not_sent
+from bot.services.participants.contacts import clocks_of, list_outside
+from bot.services.participants.decision_roles import ROLE_SIGNATORY, offices
+from bot.services.participants.presiding import presider
+from bot.services.participants.seats import seated_under, signing_under
+from bot.services.results.disputes import disputed, waits_for
+from bot.services.results.facts import DecisionFacts, get_body, is_casting_vote_disowned, is_decided_alone
+from bot.services.results.outcomes import outcome_now
+from bot.services.results.periods import is_signature_urgent
+from bot.services.results.rules_input import load_facts
+from bot.services.results.signatories import naming_of, to_be_signed
+from bot.services.results.write_ups import find_release_time, list_held_batches
+from bot.services.shared_writes.messages import (
+    announce,
+    find_first_asked,
+    notify,
+    refresh_requests,
+    refresh_result,
+    send_request,
+)
+from bot.services.shared_writes.refusals import refuse, refuse_unknown
+from bot.terms.countries import bank_holidays
+from storage.facts import Act, Body, Decision, DecisionState, OfferState, Signature
+from storage.message_keys import make_key, name_repeat
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-    from datetime import datetime
-
-    from bot.rules.facts.findings import Finding
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Body, Decision
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 REQUEST, UNSIGNED = "signature-request", "unsigned"
 REPEATED = 4
 """The maximum number of repeat requests to sign a chair's action."""
+
+AGAIN = timedelta(hours=2)
+TIMES = REPEATED - 1
+"""The maximum number of repeat requests on one day. One more is sent the next morning."""
+DECIDER_AFTER, AT_LEAST = timedelta(hours=4), timedelta(hours=1)
+EVENING = time(19, 30)
+"""The latest time at which the person who decided is notified on the same day."""
+STALE = timedelta(hours=6)
+"""A message that is overdue by this much, for example after downtime, is dropped."""
+OVER = 3 * DAY
+"""All follow-up messages fall within this period after the first request."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -255,3 +272,105 @@ def redraw_signing(tx: Transaction, facts: DecisionFacts) -> None:
     decision = facts.decision
     refresh_requests(tx, REQUEST, decision, signatories(tx, tx.terms_on(decision), facts))
     refresh_result(tx, decision)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AskAgain:
+    act: Act
+    decision: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Step:
+    """A follow-up message: repeat number `again` to a signatory or, if `again` is 0, a notice to the decider."""
+
+    person: str
+    again: int
+    at: datetime
+
+    def key(self, decision: str) -> str:
+        """Return the outbox key that deduplicates this message."""
+        if self.again:
+            return make_key(REQUEST, name_repeat(decision, self.again), self.person)
+        return make_key(UNSIGNED, decision, self.person)
+
+
+def asked_again_at(decided: datetime, zone: ZoneInfo) -> tuple[datetime, ...]:
+    """Return the times at which to repeat a signature request: after two hours, then up to twice more that day.
+
+    Quiet hours are avoided. A final request follows the next morning, unless the first was already held overnight.
+    """
+    first = woken(decided + AGAIN, zone, URGENT_UNTIL)
+    day = first.astimezone(zone).date()
+    times = (first + n * AGAIN for n in range(TIMES))
+    same_day = tuple(at for at in times if not is_quiet(at, zone, URGENT_UNTIL) and at.astimezone(zone).date() == day)
+    overnight = day > decided.astimezone(zone).date()
+    return same_day if overnight else (*same_day, morning(day + DAY, zone))
+
+
+def decider_told_at(decided: datetime, zone: ZoneInfo) -> datetime:
+    """Return when to tell the person who decided that no one has signed.
+
+    This is four hours after the decision, brought forward to the evening or delayed until morning to avoid the night.
+    """
+    at, evening = decided + DECIDER_AFTER, moment_at(decided.astimezone(zone).date(), EVENING, zone)
+    return evening if decided + AT_LEAST <= evening < at else woken(at, zone, URGENT_UNTIL)
+
+
+def steps_of(tx: Transaction, decision: Decision) -> tuple[Step, ...]:
+    """Return the schedule of follow-up messages for an urgent signature, earliest first, or else nothing."""
+    closed = decision.closed_at
+    if decision.state is not DecisionState.CLOSED or closed is None or decision.channel is Channel.MEETING:
+        return ()
+    if not is_signature_urgent(tx.terms_on(decision), decision):
+        return ()
+    signing = signing_under(tx, decision.body, tx.terms_on(decision))
+    asked_at = find_first_asked(tx, REQUEST, decision, signing) or closed
+    if tx.now() > asked_at + OVER:
+        return ()
+    facts = load_facts(tx, decision)
+    if Waiting.SIGNATURE not in waits_for(tx, facts):
+        return ()
+    return tuple(sorted(_build_steps(tx, facts, asked_at), key=lambda step: (step.at, step.person)))
+
+
+def _build_steps(tx: Transaction, facts: DecisionFacts, asked_at: datetime) -> Iterator[Step]:
+    decision = facts.decision
+    terms = tx.terms_on(decision)
+    signers = _list_signers(tx, facts)
+    for person in signers:
+        zone = clocks_of(tx.person(person), terms)
+        yield from (Step(person=person, again=n, at=at) for n, at in enumerate(asked_again_at(asked_at, zone), start=1))
+    if signers:
+        zone = clocks_of(tx.person(decision.opened_by), terms)
+        yield Step(person=decision.opened_by, again=0, at=decider_told_at(asked_at, zone))
+
+
+def _list_signers(tx: Transaction, facts: DecisionFacts) -> tuple[str, ...]:
+    """Return the eligible signatories, except one who has declined."""
+    declined = facts.signature.person if facts.signature is not None and not facts.signature.signed else ""
+    return tuple(person for person in signatories(tx, tx.terms_on(facts.decision), facts) if person != declined)
+
+
+def due_steps(tx: Transaction, decision: Decision) -> tuple[Step, ...]:
+    """Return the follow-up messages that are due and not yet queued. If a person has several, keep the latest."""
+    now, last = tx.now(), dict[tuple[str, bool], Step]()
+    for step in steps_of(tx, decision):
+        if step.at <= now < step.at + STALE:
+            last[step.person, step.again > 0] = step
+    return tuple(step for step in last.values() if tx.posted_at(step.key(decision.id)) is None)
+
+
+def ask_again(tx: Transaction, command: AskAgain) -> int:
+    """Queue the follow-up messages that are due for an urgent signature, and return their number."""
+    decision = tx.decision(command.decision)
+    if decision is None:
+        return 0
+    steps = due_steps(tx, decision)
+    for step in steps:
+        if step.again:
+            notify(tx, REQUEST, decision, step.person, name_repeat(decision.id, step.again), data={"again": step.again})
+        else:
+            signers = _list_signers(tx, load_facts(tx, decision))
+            notify(tx, UNSIGNED, decision, step.person, decision.id, data={"asked": list(signers)})
+    return len(steps)

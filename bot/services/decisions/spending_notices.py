@@ -1,31 +1,42 @@
-"""Tell everyone who was told that spending could start when it must stop, and when it may resume."""
+"""Tell people when spending must stop or may resume, and ask how much was already committed."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from dataclasses import dataclass
 
-from bot.services.common.crowds import is_crowd
-from bot.services.common.decided_alone import get_body
-from bot.services.common.looking import get_viewer_roles
-from bot.services.common.messages import notify
-from bot.services.common.spending import is_spending
-from bot.services.common.write_ups import RECEIPT, SPENDING_NOTICE, SUMMARY, find_release_time
-from bot.services.people.confidence import can_read_decision
-from bot.services.people.in_body import those_presiding
-from bot.services.people.seats import signing_under
-from bot.services.record.decision_status import State
-from bot.services.record.outcomes import list_replacements
-from bot.services.record.proposers import list_proposers
-from bot.services.record.rules_input import load_facts
+from bot.rules.facts.findings import Finding, Refusal, Result
+from bot.rules.facts.record import Channel
+from bot.services.checks.fields import FieldErrors, get_currency, parse_amount
+from bot.services.checks.permissions import check_role, not_met
+from bot.services.decisions.budgets import sum_written
+from bot.services.ledger.spending import find_account, is_committed_amount_due
+from bot.services.participants.body_roles import get_officer_roles, those_presiding
+from bot.services.participants.confidentiality import can_read_decision
+from bot.services.participants.contacts import is_crowd
+from bot.services.participants.cover import find_away
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.seats import signing_under
+from bot.services.participants.viewers import get_viewer_roles
+from bot.services.results.disputes import is_in_force
+from bot.services.results.facts import get_body, is_spending
+from bot.services.results.how_reached import list_proposers
+from bot.services.results.outcomes import ended, list_replacements, list_versions
+from bot.services.results.rules_input import load_facts
+from bot.services.results.status import DecisionStatus, State
+from bot.services.results.write_ups import RECEIPT, SPENDING_NOTICE, SUMMARY, find_release_time
+from bot.services.shared_writes.messages import notify
+from bot.services.shared_writes.refusals import refuse, refuse_unknown
+from storage.facts import Act, Decision
 from storage.facts.announced import AnnouncedState
 from storage.message_keys import make_key, name_repeat
 from storage.message_kinds import has_trait, list_kinds
 from storage.message_traits import Spending
+from storage.queries.inbox import service_result
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from bot.services.record.decision_status import DecisionStatus
-    from storage.facts import Decision
-    from storage.transaction import Transaction
+REQUEST = "committed-request"
+
+_REJECTED = frozenset({Result.LOST, Result.REFERRED, Result.DISPUTED})
 
 
 def list_spenders(tx: Transaction, decision: Decision) -> set[str]:
@@ -121,3 +132,82 @@ def tell_to_resume(tx: Transaction, decision: Decision) -> None:
     about = name_repeat(decision.id, tx.new_id())
     for reader in sorted(_list_untold(tx, decision).difference(held.values())):
         notify(tx, SPENDING_NOTICE, decision, reader, about)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordCommitted:
+    """Command to record how much of a decision's cost was committed. `amount` is as typed."""
+
+    act: Act
+    decision: str
+    amount: str
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CommittedRecorded:
+    decision: str
+    pence: int
+
+
+def ask_committed(tx: Transaction, decision: Decision) -> None:
+    """Ask the Chair how much was spent under a proposal, if the ledger needs that."""
+    current = tx.decision(decision.id) or decision
+    for version in list_versions(tx, current):
+        if is_committed_amount_due(tx, version):
+            tx.unsettle(version.id)
+            for person in list_asked(tx, version):
+                notify(tx, REQUEST, version, person, version.id)
+
+
+def list_asked(tx: Transaction, decision: Decision) -> tuple[str, ...]:
+    """Return the Chair and, while they are away, the secretaries. A deputy has no power over budgets."""
+    chairs = those_presiding(tx, get_body(tx, decision))
+    is_away = find_away(tx, decision.body).issuperset(chairs)
+    return tuple(dict.fromkeys((*chairs, *(tx.officers(decision.body, SECRETARIAT) if is_away else ()))))
+
+
+def record_committed(tx: Transaction, command: RecordCommitted) -> CommittedRecorded | Refusal | FieldErrors:
+    """Record the amount, which returns the rest to the budget. A later answer corrects an earlier one."""
+    decision = tx.lock_decision(command.decision, exclusive=True)
+    if decision is None:
+        return refuse_unknown("no-such-decision")
+    terms = tx.terms(get_body(tx, decision).terms)
+    finding = check_role("budget", get_officer_roles(tx, decision.body, terms, command.act.person), terms)
+    account = find_account(tx, decision)
+    if finding is None and (account is None or account.last_ended is None):
+        finding = not_met(terms, "spending-not-refused", "ratification")
+    if finding is not None:
+        return refuse(tx, "budget", finding, decision)
+    currency = get_currency(tx, decision.body)
+    pence, cost = parse_amount(command.amount, currency), account.most if account else 0
+    if isinstance(pence, Finding):
+        return FieldErrors(errors={"amount": pence})
+    if cost and pence > cost:
+        too_much = Finding(
+            code="committed-above-cost", met=False, facts={"named": sum_written(cost, currency)}, reading="entry"
+        )
+        return FieldErrors(errors={"amount": too_much})
+    tx.update_decision(decision.id, committed_pence=pence, committed_at=tx.now())
+    tx.log(decision.body, "slack:money:committed", {"amount_pence": pence}, decision=decision.id)
+    return CommittedRecorded(decision=decision.id, pence=pence)
+
+
+def report_lost_vote(tx: Transaction, vote: Decision) -> None:
+    """If the vote was not carried, say so once to the signatories of each such chair's action, and to its author."""
+    outcome = ended(tx, vote)
+    if outcome is None or vote.closed_at is None or outcome.result not in _REJECTED:
+        return
+    for action in list_versions(tx, vote):
+        if action.opened_at < vote.closed_at and _was_taken_during_vote(tx, action) and is_in_force(tx, action):
+            signature = tx.signature(action.id)
+            people = {action.opened_by, *signing_under(tx, action.body, tx.terms_on(action))}
+            for person in sorted(people | ({signature.person} if signature else set())):
+                notify(tx, "action-vote-lost", action, person, action.id, data={"vote": vote.ref})
+
+
+def _was_taken_during_vote(tx: Transaction, action: Decision) -> bool:
+    vote = tx.decision(action.again_of) if action.again_of and action.channel is Channel.URGENT else None
+    if vote is not None and vote.corrected_as == action.ref:  # A correction replaces the mistaken action.
+        return _was_taken_during_vote(tx, vote)
+    return vote is not None and (vote.processed_at is None or vote.processed_at > action.opened_at)

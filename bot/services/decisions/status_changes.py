@@ -6,29 +6,23 @@ decisions whose messages it redraws. Only their status is compared, so no servic
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
-from bot.services.common.messages import notify
-from bot.services.common.spending import is_spending
-from bot.services.decisions import committed, signature
+from bot.services.decisions import signature, spending_notices
 from bot.services.decisions.spending_notices import tell_to_resume, tell_to_stop
-from bot.services.record.decision_status import RECEIPTS, MayAct, State
-from bot.services.record.rules_input import load_facts
-from bot.services.record.spending import is_committed_amount_due
-from bot.services.record.status_facts import read_outcome, read_status_of
-from bot.services.record.ties import find_casting_voter
+from bot.services.ledger.spending import is_committed_amount_due
+from bot.services.results.facts import is_spending
+from bot.services.results.rules_input import load_facts
+from bot.services.results.status import RECEIPTS, DecisionStatus, MayAct, State, read_outcome, read_status_of
+from bot.services.results.ties import find_casting_voter
+from bot.services.shared_writes.messages import notify
+from storage.facts import Decision
 from storage.facts.acts import REPEATED
 from storage.facts.announced import AnnouncedState
 from storage.message_keys import name_reopened
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping
-
-    from bot.services.record.decision_status import DecisionStatus
-    from storage.facts import Decision
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 
 def announce_changes(tx: Transaction, decisions: Iterable[str]) -> None:
@@ -93,7 +87,7 @@ def _announce(
         voter = find_casting_voter(tx, load_facts(tx, decision))
         _ask_again(tx, "casting-request", decision, [voter.person] if voter else [], {})
     if after.wants_amount and not before.wants_amount:
-        _ask_again(tx, committed.REQUEST, decision, committed.list_asked(tx, decision), {})
+        _ask_again(tx, spending_notices.REQUEST, decision, spending_notices.list_asked(tx, decision), {})
 
 
 def _ask_again(

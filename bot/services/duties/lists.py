@@ -1,40 +1,44 @@
-"""Task lists: a person's own tasks, and all of a body's tasks for its officers."""
+"""List a person's own tasks or all of a committee's, open one task, and remind the people who have it."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
-from datetime import date, timedelta
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import date, datetime, timedelta
 
+from bot.rules.facts.record import Channel
 from bot.rules.terms.titles import titled
-from bot.services.common.visibility import Shown, can_see
-from bot.services.duties.body_that_day import DUTY_DONE
-from bot.services.duties.drafts import on_drafts
-from bot.services.duties.owed import AT_HOME, SOON, all_missed, can_know_of, horizon, is_missed, to_do
-from bot.services.duties.owners import is_chasing_deputy
-from bot.services.duties.reading_ahead import read_ahead, read_places
-from bot.services.duties.settled import PERSONAL
+from bot.services.alternates.chairs_deputy import describe_own_request
+from bot.services.alternates.messages import told_of
+from bot.services.briefs.register import may_open_in
+from bot.services.checks.visibility import Shown, can_see
+from bot.services.decisions.proposals import describe_proposal
+from bot.services.duties.decision_duties import ADD_TO_AGENDA, VOTE_AGAIN
+from bot.services.duties.duty import Duty, is_chasing_deputy
+from bot.services.duties.marking_done import PERSONAL, held_on
+from bot.services.duties.request_duties import on_drafts
+from bot.services.duties.snapshot import DUTY_DONE, read_ahead, read_places
 from bot.services.duties.task_cache import load_all_tasks
-from bot.services.duties.telling import held_on
-from bot.services.people.in_body import bodies_of, body_asked
-from bot.services.people.parents import parent_here
-from bot.services.people.places import roles_in
-from storage.facts import Act
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable
-    from datetime import datetime
-
-    from bot.services.duties.duty import Duty
-    from storage.facts import Body
-    from storage.facts.duties import DutyDone
-    from storage.transaction import Transaction
+from bot.services.duties.tasks import AT_HOME, SOON, all_missed, can_know_of, horizon, is_missed, to_do
+from bot.services.participants.body_roles import bodies_of, body_asked, get_officer_roles
+from bot.services.participants.parents import parent_here
+from bot.services.petitions.meeting_requests import describe_request
+from bot.services.shared_writes.matter_questions import describe_question
+from bot.services.shared_writes.messages import notify_about_body
+from storage.facts import Act, Body
+from storage.facts.duties import DutyDone
+from storage.facts.matter_questions import MatterQuestion
+from storage.facts.proposals import Proposal
+from storage.queries.inbox import service_result
+from storage.transaction import Transaction
 
 LATELY = timedelta(days=31)
 SAYABLE = timedelta(days=92)
 """A duty can be marked as done at least this long before it is due."""
 _WEEK = 7
 """A reminder can go out up to this many days early, in an officer's weekly list or before a holiday."""
+
+REMINDER = "task-reminder"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -196,7 +200,7 @@ def duties_to_say(tx: Transaction, query: DutiesQuery) -> tuple[DutyLine, ...]:
 
 
 def _can_see_all(tx: Transaction, body: Body, person: str) -> bool:
-    return can_see(Shown.DUTIES, roles_in(tx, body.id, tx.terms(body.terms), person))
+    return can_see(Shown.DUTIES, get_officer_roles(tx, body.id, tx.terms(body.terms), person))
 
 
 def _load_bodies(tx: Transaction, person: str) -> tuple[Body, ...]:
@@ -256,3 +260,98 @@ def _list_recently_done(tx: Transaction, body: Body, now: datetime) -> tuple[Sai
             named = replace(record, title=titled(terms, record.title))
             grouped[act] = SaidLine(done=named, count=count, held_on=held_on(tx, record))
     return tuple(grouped.values())
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TaskQuery:
+    """`key` is the task's key in the body whose ID is `body`."""
+
+    act: Act
+    body: str
+    key: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TaskBrief:
+    line: DutyLine
+    question: Mapping[str, object] = field(default_factory=dict)
+    """The data of the question, if the task is to say whether two matters are the same."""
+    proposal: Mapping[str, object] = field(default_factory=dict)
+    """The data of the proposal, if the task is to review one."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RemindOwners:
+    act: Act
+    body: str
+    key: str
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OwnersReminded:
+    """`people` is empty if the task is not overdue, or the person who asked does not run the committee."""
+
+    people: tuple[str, ...] = ()
+    names: tuple[str, ...] = ()
+    """In the order of `people`, and empty where no name is known."""
+
+
+def find_task(tx: Transaction, query: TaskQuery) -> TaskBrief | None:
+    """Return a task of the person who asks, or None if it is finished or is not theirs."""
+    person, now, body = query.act.person, tx.now(), tx.body(query.body)
+    tasks = list(on_drafts(tx, person))
+    if body is not None:
+        read_ahead(tx, (body,))
+        tasks += [(body, duty) for duty in to_do(tx, body, now, now + find_reach(tx, body, now), only=person)]
+    for owning_body, duty in tasks:
+        if duty.key == query.key and duty.concerns(person):
+            question = tx.get(MatterQuestion, duty.subject) if duty.name == "same-matter" else None
+            line = DutyLine(owed=duty, body=owning_body, late=duty.due <= now, mine=True)
+            if duty.act == VOTE_AGAIN and body is not None and not may_open_in(tx, body, person, Channel.REMOTE).met:
+                line = replace(line, owed=replace(duty, act=ADD_TO_AGENDA))
+            if duty.name == "meeting-request" and (request := tx.get(Proposal, duty.subject)) is not None:
+                return TaskBrief(line=line, proposal=describe_request(tx, owning_body, request))
+            if duty.name == "proposal" and (proposal := tx.get(Proposal, duty.subject)) is not None:
+                return TaskBrief(line=line, proposal=describe_proposal(owning_body, proposal, currency=duty.currency))
+            return TaskBrief(line=line, question=describe_question(tx, question, person) if question else {})
+    return None
+
+
+def find_request(tx: Transaction, query: TaskQuery) -> Mapping[str, object]:
+    """Return the data of the request for cover that a task is about, also once the reader has answered it."""
+    (name, _, subject), body = query.key.partition(":"), tx.body(query.body)
+    if body is not None and name == "agree-deputy":
+        return describe_own_request(tx, body, subject)
+    mandate = tx.mandate(subject)
+    if mandate is None or body is None or (mandate.body, mandate.person) != (body.id, query.act.person):
+        return {}
+    return {**told_of(tx, body, mandate), "to": mandate.person}
+
+
+def remind_owners(tx: Transaction, command: RemindOwners) -> OwnersReminded:
+    """Queue a reminder for everyone who has this overdue task. Each person gets at most one a day for it."""
+    body, person, now = tx.lock_body(command.body), command.act.person, tx.now()
+    if body is None:
+        return OwnersReminded()
+    roles = get_officer_roles(tx, body.id, tx.terms(body.terms), person)
+    if not (can_see(Shown.DUTIES, roles) or is_chasing_deputy(tx, body, person)):
+        return OwnersReminded()
+    overdue = [duty for duty in to_do(tx, body, now, now) if duty.due <= now]
+    groups = {duty.group for duty in overdue if duty.key == command.key}
+    tasks = {owner: duty for duty in overdue if duty.group in groups for owner in duty.owners if owner != person}
+    names = load_names(tx, tasks)
+    for owner, duty in tasks.items():
+        data = {
+            "task": f"{body.id}:{duty.key}",
+            "name": duty.name,
+            "title": duty.title,
+            "held_at": duty.held_at.isoformat() if duty.held_at else "",
+            "zone": duty.zone,
+            "due_on": duty.on.isoformat(),
+            "words": dict(duty.words),
+            "body": body.name,
+            "person": person,
+        }
+        notify_about_body(tx, REMINDER, body, owner, f"{body.id}:{duty.key}:{now.date()}", data=data)
+    return OwnersReminded(people=tuple(tasks), names=tuple(names.get(owner, "") for owner in tasks))

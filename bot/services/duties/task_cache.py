@@ -5,28 +5,23 @@ An entry has everyone's tasks, or one reader's. Home uses either, and works out 
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from bot.rules.days.local_times import day_of, ends
+from bot.rules.days.dates import day_of, ends
 from bot.services.alternates.applied_mandates import beginnings
-from bot.services.common.batch_reads import read_bodies
-from bot.services.duties.awaited import Awaited, count_awaited
-from bot.services.duties.owed import AT_HOME, SOON, derive_tasks, horizon, select_tasks
-from bot.services.duties.reading_ahead import read_ahead
-from bot.services.people.meeting_hours import TOGETHER
-from bot.services.people.parents import parent_here
-from bot.services.record.signatories import naming_body
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
-    from datetime import datetime
-
-    from bot.services.duties.duty import Duty
-    from storage.facts import Body
-    from storage.transaction import Transaction
+from bot.services.duties.decision_duties import Awaited, count_awaited
+from bot.services.duties.duty import Duty
+from bot.services.duties.snapshot import read_ahead
+from bot.services.duties.tasks import AT_HOME, SOON, derive_tasks, horizon, select_tasks
+from bot.services.participants.batch_reads import read_bodies
+from bot.services.participants.meeting_facts import TOGETHER
+from bot.services.participants.parents import parent_here
+from bot.services.results.signatories import naming_body
+from storage.facts import Body
+from storage.transaction import Transaction
 
 MAX_AGE = timedelta(hours=1)
 """The limit for what no audit log records, such as a person's new name in Slack."""

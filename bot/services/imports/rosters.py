@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
+from bot.imports.tables import UnreadableError
+from bot.rules.editing.members import ListedRole
+from bot.rules.editing.questions import UnfitAnswerError
 from bot.rules.facts.findings import Finding
 from storage.facts import PlaceKind
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from bot.imports.limits import UnreadableError
-    from bot.rules.editing.listed_roles import ListedRole
-    from bot.rules.editing.questions import UnfitAnswerError
 
 Place = tuple[PlaceKind, str]
 _KEPT_UNDER = {PlaceKind.SEAT: "seats", PlaceKind.ATTENDEE: "attendees", PlaceKind.OFFICE: "officers"}

@@ -4,25 +4,24 @@ from __future__ import annotations
 
 from dataclasses import asdict, dataclass, replace
 from datetime import date, datetime
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.facts.record import Channel
 from bot.rules.terms.interests import NOTHING
-from bot.services.common.fields import FieldErrors, read_day
-from bot.services.common.permissions import check_role, not_met
-from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.common.roles import Role
+from bot.rules.terms.parts import Terms
+from bot.services.checks.fields import FieldErrors, read_day
+from bot.services.checks.permissions import Role, check_role, check_timing, not_met
 from bot.services.interests.form import day_in, late, misplaced, read_interest, stands
 from bot.services.interests.publication import keep_withheld
 from bot.services.interests.suggestions import suggest_interest
-from bot.services.people.in_body import roles_in
-from storage.facts import Act, Interest, InterestEnd
+from bot.services.participants.body_roles import bodies_for, roles_in
+from bot.services.participants.confidentiality import decision_told
+from bot.services.participants.decision_roles import right_to_vote
+from bot.services.participants.recusals import has_declared
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from storage.facts import Act, Body, Decision, Interest, InterestEnd
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Body
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -205,3 +204,51 @@ def _build_log_data(tx: Transaction, interest: Interest) -> dict[str, object]:
         "replaces": interest.replaces,
         "changed_on": interest.changed_on.isoformat() if interest.changed_on else None,
     }
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OpenVotesQuery:
+    """`vote` is included even if the person has since left its committee."""
+
+    act: Act
+    vote: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OpenVote:
+    """An open vote as the person may see it."""
+
+    decision: Decision
+    committee: str
+    own_ruling: bool
+    """Members decide for themselves whether they vote."""
+    declared: bool
+    """The person has already declared an interest in it."""
+
+
+def list_open_votes(tx: Transaction, query: OpenVotesQuery) -> tuple[OpenVote, ...]:
+    """List the open votes in which the person has a part as a member or deputy, the next to close first."""
+    person, now = query.act.person, tx.now()
+    decisions = {decision.id: decision for body in bodies_for(tx, person) for decision in tx.unsettled(body.id)}
+    if query.vote and (named := tx.decision(query.vote)) is not None:
+        decisions[named.id] = named
+    open_votes = [decision for decision in decisions.values() if check_can_declare(tx, decision, person) is None]
+    open_votes.sort(key=lambda vote: (vote.channel is not Channel.MEETING, vote.closes_at or now, vote.opened_at))
+    return tuple(
+        OpenVote(
+            decision=decision_told(tx, decision, person),
+            committee=body.name,
+            own_ruling=tx.terms_on(decision).conflicts.members_decide,
+            declared=has_declared(tx, decision.id, person),
+        )
+        for decision in open_votes
+        if (body := tx.body(decision.body)) is not None
+    )
+
+
+def check_can_declare(tx: Transaction, decision: Decision, person: str) -> Finding | None:
+    """Return why the person cannot declare an interest in this vote, if there is a reason."""
+    if (too_late := check_timing("conflict", decision, tx.now())) is not None:
+        return too_late
+    right = right_to_vote(tx, decision, tx.terms_on(decision), person, None)
+    return right if isinstance(right, Finding) else None

@@ -4,17 +4,14 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date, datetime
-from typing import TYPE_CHECKING, Protocol
+from typing import Protocol
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding
 from bot.rules.terms.interests import KINDS, NOTHING, late_by
-from bot.services.common.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, read_day
-from storage.facts import InterestEnd
-
-if TYPE_CHECKING:
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Interest
+from bot.rules.terms.parts import Terms
+from bot.services.checks.fields import REASON_LIMIT, TITLE_LIMIT, FieldErrors, check_words, clean_text, read_day
+from storage.facts import Interest, InterestEnd
 
 
 class InterestForm(Protocol):

@@ -1,21 +1,34 @@
-"""Whether an interest's details may be published: only after notice to its member, who can have them withheld."""
+"""Tell members that their interests will be published, and let them have the details withheld.
+
+An interest's details may be published only after that notice.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import dataclass
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from datetime import date, datetime, timedelta
 
+from bot.rules.facts.findings import Refusal
+from bot.rules.terms.interests import NOTHING
+from bot.services.checks.permissions import Role, check_role
+from bot.services.interests.form import day_in
+from bot.services.participants.body_roles import members, those_presiding
+from bot.services.participants.contacts import select_outside, told_alone
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from storage.facts import Act, Body, Conflict, Interest, ItemConflict
 from storage.facts.disclosures import Disclosure, DisclosureKind
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from storage.facts import Interest
-    from storage.transaction import Transaction
+from storage.message_keys import make_key
+from storage.queries.inbox import service_result
+from storage.transaction import Transaction
 
 NOTICE_PERIOD = timedelta(days=7)
 """The time that a member has to ask for an interest's details to be withheld before they are first published."""
+
+PUBLIC_FOR = timedelta(days=183)
+"""How long an interest stays in the public register after it ends."""
+Declaration = Interest | Conflict | ItemConflict
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -59,3 +72,158 @@ def keep_withheld(tx: Transaction, interest: Interest) -> None:
     """Withhold a new version of a registered interest if the version that it replaces was withheld."""
     if interest.replaces and find_publication(tx, interest.replaces).is_withheld:
         record_disclosure(tx, interest.body, interest.id, DisclosureKind.WITHHELD)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PublicInterest:
+    """An interest that the site shows, or will show unless its details are withheld."""
+
+    declaration: Declaration
+    publication: Publication
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BodyRequest:
+    act: Act
+    body: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OwnInterests:
+    body: Body
+    zone: str
+    now: datetime
+    interests: tuple[PublicInterest, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WithholdInterest:
+    """With `withheld` false, the member takes back an earlier request."""
+
+    act: Act
+    interest: str
+    withheld: bool = True
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class InterestWithheld:
+    body: str
+
+
+def get_declarer(declaration: Declaration) -> str:
+    return declaration.person if isinstance(declaration, Interest) else declaration.declared_by
+
+
+def list_public_register(tx: Transaction, body: str, day: date) -> list[Interest]:
+    """Return the current members' register entries that are current on a day, or ended recently."""
+    seated = set(tx.holders(body).values())
+    entries = (*tx.interests(body), *tx.interests_ended(body))
+    return [
+        entry
+        for entry in entries
+        if entry.person in seated and (entry.ends_on is None or entry.ends_on >= day - PUBLIC_FOR)
+    ]
+
+
+def list_declarations(tx: Transaction, body: Body, skip: Collection[str] = ()) -> list[Declaration]:
+    """Return the interests that the public register or minutes could show, newest first, apart from IDs in `skip`."""
+    register = list_public_register(tx, body.id, day_in(tx.terms(body.terms), tx.now()))
+    declarations: dict[str, Declaration] = {entry.id: entry for entry in register if entry.kind != NOTHING}
+    occasions: list[Conflict | ItemConflict] = [*tx.conflicts_of(body.id), *tx.item_conflicts_of(body.id)]
+    by_id = {entry.id: entry for entry in occasions}
+    for entry in occasions:
+        first = by_id.get(entry.interest or entry.id, entry)
+        if first.id not in skip and first.id not in declarations and not _is_confidential(tx, entry):
+            declarations[first.id] = first
+    included = (entry for entry in declarations.values() if entry.id not in skip)
+    return sorted(included, key=lambda entry: entry.declared_at, reverse=True)
+
+
+def _is_confidential(tx: Transaction, entry: Conflict | ItemConflict) -> bool:
+    occasion = tx.decision(entry.decision) if isinstance(entry, Conflict) else tx.item(entry.item)
+    return occasion is None or occasion.confidential is not None
+
+
+def list_unnotified(tx: Transaction, body: Body) -> list[Declaration]:
+    """Return the interests whose members have still to be sent a notice. There are none while publishing is off."""
+    if not body.public:
+        return []
+    disclosures = tx.all(Disclosure, body=body.id)
+    notified = {entry.interest for entry in disclosures if entry.kind is DisclosureKind.NOTIFIED}
+    latest = {entry.interest: entry.kind for entry in disclosures}
+    withheld = {interest for interest, kind in latest.items() if kind is DisclosureKind.WITHHELD}
+    return list_declarations(tx, body, notified | withheld)
+
+
+def send_notices(tx: Transaction, command: BodyRequest) -> int:
+    """Send one notice to each person with an interest that is to be published, and return how many were sent."""
+    body = tx.lock_body(command.body)
+    return 0 if body is None else _queue_notices(tx, body, ())
+
+
+def announce_publishing(tx: Transaction, body: Body) -> None:
+    """Tell the channel and every member that publishing has started."""
+    if body.channel:
+        data = {"body": body.id, "body_name": body.name, "by": tx.act.person}
+        tx.post("publishing-started", body=body.id, to=body.channel, key=make_key("publishing", tx.new_id()), data=data)
+    everyone = tuple(members(tx, body))
+    _queue_notices(tx, body, told_alone(everyone) or select_outside(tx, everyone))
+
+
+def _queue_notices(tx: Transaction, body: Body, everyone: Collection[str]) -> int:
+    by_person: dict[str, list[Declaration]] = {person: [] for person in everyone}
+    for declaration in list_unnotified(tx, body):
+        by_person.setdefault(get_declarer(declaration), []).append(declaration)
+    data = {"body": body.id, "body_name": body.name}
+    for person, declarations in by_person.items():
+        key = make_key("publication-notice", tx.new_id(), person)
+        for declaration in declarations:
+            record_disclosure(tx, body.id, declaration.id, DisclosureKind.NOTIFIED, key)
+        tx.post("publication-notice", body=body.id, to=person, key=key, data={**data, "count": len(declarations)})
+    return len(by_person)
+
+
+def load_own_interests(tx: Transaction, query: BodyRequest) -> OwnInterests | None:
+    """Return the reader's interests that may be published. None if the body does not exist or they have none."""
+    body = tx.body(query.body)
+    if body is None:
+        return None
+    interests = tuple(
+        PublicInterest(declaration=declaration, publication=find_publication(tx, declaration.id))
+        for declaration in list_declarations(tx, body)
+        if get_declarer(declaration) == query.act.person
+    )
+    zone = tx.terms(body.terms).time_zone
+    return OwnInterests(body=body, zone=zone, now=tx.now(), interests=interests) if interests else None
+
+
+def withhold_interest(tx: Transaction, command: WithholdInterest) -> InterestWithheld | Refusal:
+    """Keep an interest's details off the site, or allow them again. Only the person whose interest it is may."""
+    declaration = (
+        tx.get(Interest, command.interest)
+        or tx.get(Conflict, command.interest)
+        or tx.get(ItemConflict, command.interest)
+    )
+    owner = tx.decision(declaration.decision) if isinstance(declaration, Conflict) else declaration
+    body = tx.lock_body(owner.body) if owner is not None else None
+    if declaration is None or body is None:
+        return refuse_unknown("no-such-interest")
+    roles = frozenset({Role.DECLARANT} if get_declarer(declaration) == command.act.person else ())
+    if finding := check_role("interest-change", roles, tx.terms(body.terms)):
+        return refuse_in(tx, "interest-change", finding, body=body.id)
+    before = find_publication(tx, declaration.id)
+    if before.is_withheld != command.withheld:
+        kind = DisclosureKind.WITHHELD if command.withheld else DisclosureKind.ALLOWED
+        record_disclosure(tx, body.id, declaration.id, kind)
+        if before.is_public(tx.now()):
+            _ask_to_republish(tx, body)
+    return InterestWithheld(body=body.id)
+
+
+def _ask_to_republish(tx: Transaction, body: Body) -> None:
+    """Ask the secretariat or Chair to republish. The site is static, so withheld details stay on it until then."""
+    data = {"body_name": body.name, "key": body.key, "person": tx.act.person}
+    for person in tx.officers(body.id, SECRETARIAT) or those_presiding(tx, body):
+        key = make_key("details-withheld", tx.new_id(), person)
+        tx.post("details-withheld", body=body.id, to=person, key=key, data=data)

@@ -4,33 +4,25 @@ from __future__ import annotations
 
 import json
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+from datetime import date, datetime
 
-from bot.rules.calendar.yearly import clause_on
+from bot.rules.calendar.duties import clause_on
+from bot.rules.facts.findings import Finding
+from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import NOTHING, Confirms
-from bot.services.common.looking import drop_one_off_alternate_role
-from bot.services.common.permissions import check_role
-from bot.services.common.redaction import redact
-from bot.services.common.roles import Role
-from bot.services.common.visibility import WITHHELD, Shown, can_see
+from bot.rules.terms.parts import Terms
+from bot.services.checks.permissions import Role, check_role
+from bot.services.checks.visibility import WITHHELD, Shown, can_see, redact
 from bot.services.interests.confirmations import latest_answers, outstanding, owed_by
 from bot.services.interests.form import day_in, stands
-from bot.services.matters.interests import get_interest_id
-from bot.services.matters.ruling_sources import is_mistaken_entry
-from bot.services.people.confidence import can_read_decision, can_read_item, decision_told, item_told
-from bot.services.people.in_body import acting_in, bodies_for, members, roles_in, those_presiding
-from bot.services.people.meeting_dates import date_at_meeting
-from bot.services.people.on_decision import SECRETARIAT
-from storage.facts import Act, Conflict, InError, Interest
-
-if TYPE_CHECKING:
-    from datetime import date, datetime
-
-    from bot.rules.facts.findings import Finding
-    from bot.rules.facts.record import Ruling
-    from bot.rules.terms.parts import Terms
-    from storage.facts import AgendaItem, Body, Decision, ItemConflict, Meeting, Round
-    from storage.transaction import Transaction
+from bot.services.matters.interests import get_interest_id, is_mistaken_entry
+from bot.services.participants.body_roles import acting_in, bodies_for, members, roles_in, those_presiding
+from bot.services.participants.confidentiality import can_read_decision, can_read_item, decision_told, item_told
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.meeting_facts import date_at_meeting
+from bot.services.participants.viewers import drop_one_off_alternate_role
+from storage.facts import Act, AgendaItem, Body, Conflict, Decision, InError, Interest, ItemConflict, Meeting, Round
+from storage.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,61 +1,105 @@
-"""Record the "I'm away" form in one transaction: a deputy or proxy, who takes the chair, views and apologies."""
+"""Record the "I'm away" and "Name your deputy" forms, each in one transaction, and end an absence.
+
+When a member comes back their cover ends, votes already cast stand, and a named deputy stays named.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
-from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.rules.conduct.acting import asks_for_authority
+from bot.rules.conduct.actors import asks_for_authority
 from bot.rules.facts.findings import Refusal
-from bot.services.alternates.absence_messages import describe_deputy
-from bot.services.alternates.absent_holders import warn_of_absence, warn_of_missed_vote
-from bot.services.alternates.cover_answers import choose_deputy, choose_no_one
-from bot.services.alternates.cover_choices import record_choice
-from bot.services.alternates.ending_mandates import end
+from bot.rules.facts.record import Channel, Choice
+from bot.services.alternates.at_meetings import AskToReturn, ReturnAsked, ask_to_return
+from bot.services.alternates.chairs_deputy import close_needless_request
+from bot.services.alternates.cover import (
+    choose_deputy,
+    choose_no_one,
+    hand_over_cover,
+    list_coming_absences,
+    load_cover_facts,
+    settle_cover,
+)
 from bot.services.alternates.lodged_votes import can_instruct
-from bot.services.alternates.mandate_messages import get_confirmation_kind, tell_mandate
-from bot.services.alternates.mandate_spans import MEETING, PERIOD, STANDING, UNTIL_BACK, Span, meet, read_span, span_of
+from bot.services.alternates.mandate_answers import MandateEnded, found_mandate
+from bot.services.alternates.mandate_periods import (
+    MEETING,
+    NAMED,
+    PERIOD,
+    STANDING,
+    UNTIL_BACK,
+    Span,
+    meet,
+    read_span,
+    span_of,
+)
 from bot.services.alternates.mandates import (
     GiveStandingProxy,
     MandateGiven,
     NameAlternate,
     check_deputy,
+    end,
+    end_absences,
     find_deputy_cover,
     give_standing_proxy,
+    mark_report_ended,
     name_alternate,
+    record_choice,
+)
+from bot.services.alternates.messages import (
+    describe_deputy,
+    get_confirmation_kind,
+    tell_mandate,
+    warn_of_absence,
+    warn_of_missed_vote,
 )
 from bot.services.alternates.nominations import AlternateNominated, NominateAlternate, nominate_alternate
-from bot.services.alternates.settling_cover import settle_cover
-from bot.services.alternates.standing_in import NameStandIn, StandInNamed, name_stand_in
-from bot.services.alternates.vote_stand_ins import NameVoteStandIn, VoteStandInNamed, name_vote_stand_in
-from bot.services.common.cover import ENDED_ON_REQUEST, lasts, list_current_cover, list_meeting_cover, list_register
-from bot.services.common.fields import FieldErrors, read_day
-from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify, notify_about_body
-from bot.services.common.refusals import refuse_unknown
+from bot.services.alternates.stand_ins import (
+    NameStandIn,
+    NameVoteStandIn,
+    StandInNamed,
+    VoteStandInNamed,
+    name_stand_in,
+    name_vote_stand_in,
+)
+from bot.services.checks.fields import FieldErrors, read_day
+from bot.services.checks.permissions import check_timing, not_met
 from bot.services.decisions.proposals import warn_proposers
 from bot.services.meetings.apologies import ShareView, ViewGiven, sent_apologies, share_view
 from bot.services.meetings.attendance import NoteSelf, note_self
 from bot.services.meetings.proxy_votes import ProxyVotesLodged, check_items, lodge_own_votes, update_open_motions
-from bot.services.people.at_meeting import load_meeting, unfit_at
-from bot.services.people.away import describe_missed_meetings, list_absences
-from bot.services.people.proxy_instructions import find_instructions
-from bot.services.people.proxy_vote_receipts import has_apologies_message
-from bot.services.record.awaited_rulings import forward_all_requests
+from bot.services.participants.cover import (
+    ENDED_ON_REQUEST,
+    describe_missed_meetings,
+    is_current,
+    is_in_force,
+    lasts,
+    list_absences,
+    list_cover_at,
+    list_current_cover,
+    list_meeting_cover,
+    list_register,
+)
+from bot.services.participants.meeting_facts import TOGETHER, MeetingFacts
+from bot.services.participants.meeting_roles import load_meeting, unfit_at
+from bot.services.participants.proxy_instructions import find_instructions
+from bot.services.participants.viewers import LIVE_OFFER_STATES
+from bot.services.results.rules_input import load_facts
+from bot.services.results.voters import owing
+from bot.services.results.write_ups import has_card
+from bot.services.shared_writes.messages import notify, notify_about_body
+from bot.services.shared_writes.proxy_messages import has_apologies_message
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from bot.services.shared_writes.ruling_requests import forward_all_requests
 from bot.services.votes.proxies import GiveProxy, ProxyGiven, give_proxy
 from bot.services.votes.statements import ShareViews, Stated, share_views
-from storage.facts import Act, OfferState, PresenceState, SittingState
+from storage.facts import Act, Body, Mandate, Nomination, OfferState, PresenceState, SittingState
 from storage.facts.absences import Absence, CoverAnswer
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from bot.rules.facts.record import Choice
-    from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import Body, Mandate, Nomination
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 VOTE = "vote"
 DEPUTY, PROXY, NO_ONE = "deputy", "proxy", "none"
@@ -510,3 +554,250 @@ def _add_result(outcome: AbsenceRecorded, result: object) -> AbsenceRecorded:
             return replace(outcome, shared_views=True)
         case _:
             return outcome
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NameDeputy:
+    """`votes` holds the IDs of the open votes that the deputy is also to cover."""
+
+    act: Act
+    body: str
+    person: str
+    seat: str = ""
+    authority: bool | None = None
+    votes: tuple[str, ...] = ()
+    takes_over: bool | None = None
+    """Whether they are to cover the present absences for which the member has another deputy, or chose no one."""
+
+
+def name_deputy(tx: Transaction, command: NameDeputy) -> AbsenceRecorded | Refusal | FieldErrors:
+    """Ask someone to be the member's named deputy. Raises LaterStepRefusedError if one of the votes is refused."""
+    body, act, person = tx.body(command.body), command.act, command.person
+    if body is None:
+        return refuse_unknown("no-such-body")
+    tx.lock_mandates(body.id)
+    earlier = _find_naming(tx, command) if command.votes or command.takes_over else None
+    if earlier is None:
+        absences = list_coming_absences(tx, load_cover_facts(tx, body, act.person))
+        naming = NameAlternate(
+            act=act,
+            body=body.id,
+            person=person,
+            scope=NAMED,
+            seat=command.seat,
+            authority=command.authority,
+            place=1,
+            takes_over=command.takes_over,
+            will_cover=any(away.is_waiting or (command.takes_over and away.needs_asking) for away in absences),
+        )
+        named = name_alternate(tx, naming)
+        if isinstance(named, Refusal | FieldErrors):
+            return named
+        confirm_request(tx, body, named)
+    elif command.takes_over:
+        _take_over(tx, body, earlier)
+    name = deputy.name if (deputy := tx.person(person)) else ""
+    outcome = AbsenceRecorded(zone=tx.terms(body.terms).time_zone, asked=person, asked_name=name, has_message=True)
+    for vote in sorted(command.votes):
+        absence = ReportAbsence(
+            act=act, body=body.id, target=f"{VOTE}:{vote}", cover=DEPUTY, person=person, authority=command.authority
+        )
+        result = report_absence(tx, absence)
+        if not isinstance(result, AbsenceRecorded):
+            raise LaterStepRefusedError(result)
+        outcome = result
+    return outcome
+
+
+def _find_naming(tx: Transaction, command: NameDeputy) -> Mandate | None:
+    """Return the member's earlier request to the same person to be their deputy."""
+    for mandate in list_current_cover(tx, command.body, with_requests=True):
+        is_same = (mandate.given_by, mandate.person) == (command.act.person, command.person)
+        if is_same and not mandate.is_for_absence and command.seat in ("", mandate.seat):
+            return mandate
+    return None
+
+
+def _take_over(tx: Transaction, body: Body, named: Mandate) -> None:
+    """Give the member's present absences to a deputy who was named before, or do so once they accept."""
+    if named.state is OfferState.ACCEPTED:
+        hand_over_cover(tx, body, named)
+        settle_cover(tx, body.id)  # The caller reports absences from votes against this cover.
+        return
+    tx.update_mandate(named.id, takes_over=True)
+    tx.log(body.id, "slack:alternate:changed", {"mandate": named.id, "of_seat": named.seat, "takes_over": True})
+    tell_mandate(tx, "mandate-offer", body, named, named.person, anew=True, will_cover=True)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ComeBack:
+    """`mandate` is the cover for the absence."""
+
+    act: Act
+    mandate: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EndUncoveredAbsence:
+    """`report` is the ID of the absence. A button from before absences were stored has only its `meetings` to go by."""
+
+    act: Act
+    body: str
+    report: str
+    meetings: tuple[str, ...]
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AbsenceCancelled:
+    """The absence had not begun."""
+
+    absence: str
+
+
+def end_uncovered_absence(
+    tx: Transaction, command: EndUncoveredAbsence
+) -> MandateEnded | AbsenceCancelled | ReturnAsked | Refusal | None:
+    """End an absence that has no cover of its own, and withdraw the apologies that it sent.
+
+    Apologies stay for any meeting for which the member has arranged other cover.
+    """
+    body, member = tx.body(command.body), command.act.person
+    if body is None:
+        return refuse_unknown("no-such-body")
+    lock_running_meeting(tx, body.id)
+    meetings = lock_meetings_ahead(tx, body.id)
+    tx.lock_mandates(body.id)
+    if (absence := tx.get(Absence, command.report)) is None:
+        _withdraw_apologies(tx, meetings, command.meetings, ())
+        mark_report_ended(tx, body, member, command.report)
+        return None
+    if (absence.body, absence.person) != (body.id, member):
+        return refuse_unknown("no-such-offer")
+    if absence.is_over(tx.now()):
+        return refuse_in(tx, "mandate-end", not_met(tx.terms(body.terms), "absence-over", "alternates"), body=body.id)
+    is_present = absence.includes(tx.now())
+    if is_present and (in_force := _list_cover_now(tx, body.id, member)):
+        return come_back(tx, ComeBack(act=command.act, mandate=in_force[0].id))
+    absences = _list_present_absences(tx, body.id, member) if is_present else _list_same_absences(tx, absence)
+    end_absences(tx, body, absences)
+    close_needless_request(tx, body)
+    _withdraw_apologies(tx, meetings, [ident for away in absences for ident in away.meeting_ids], absences)
+    return None if is_present else AbsenceCancelled(absence=absence.id)
+
+
+def _list_cover_now(tx: Transaction, body: str, member: str) -> list[Mandate]:
+    return [cover for cover in list_cover_at(tx, body, tx.now()) if cover.given_by == member and cover.is_for_absence]
+
+
+def _list_present_absences(tx: Transaction, body: str, member: str) -> list[Absence]:
+    """The member and an officer may each have recorded the same absence."""
+    return [absence for absence in list_absences(tx, body, member) if absence.includes(tx.now())]
+
+
+def _list_same_absences(tx: Transaction, absence: Absence) -> list[Absence]:
+    dates = (absence.begins_at, absence.ends_at)
+    return [
+        other for other in list_absences(tx, absence.body, absence.person) if (other.begins_at, other.ends_at) == dates
+    ]
+
+
+def _withdraw_apologies(
+    tx: Transaction, meetings: list[MeetingFacts], sent_for: Collection[str], ended: Collection[Absence]
+) -> None:
+    for meeting in meetings:
+        if meeting.meeting.id in sent_for and _is_away_uncovered(tx, meeting, ended):
+            coming = NoteSelf(act=tx.act, meeting=meeting.meeting.id, state=PresenceState.EXPECTED)
+            note_self(tx, coming, is_for_period=True)
+
+
+def come_back(tx: Transaction, command: ComeBack) -> MandateEnded | ReturnAsked | Refusal:
+    """End all the member's cover for this absence, and withdraw the apologies that it sent.
+
+    If the deputy is in the member's place at a meeting, ask the chair instead, because a seat passes back only
+    between items.
+    """
+    mandate = tx.mandate(command.mandate)
+    if mandate is None or mandate.given_by != command.act.person or mandate.begins_at is None:
+        return refuse_unknown("no-such-offer")
+    running, meetings = lock_running_meeting(tx, mandate.body), lock_meetings_ahead(tx, mandate.body)
+    if (locked := found_mandate(tx, mandate.id)) is None:
+        return refuse_unknown("no-such-offer")
+    mandate, body = locked
+    if not is_current(tx, mandate):
+        return refuse_in(tx, "mandate-end", not_met(tx.terms(body.terms), "cover-over", "alternates"), body=body.id)
+    begins_at = max(mandate.begins_at or tx.now(), tx.now())
+    in_force = _list_cover_now(tx, body.id, mandate.given_by)
+    ending = in_force if mandate in in_force else [mandate]
+    for cover in ending:
+        if running is not None and cover in in_force and running.there.get(cover.seat) == cover.person:
+            return ask_to_return(tx, AskToReturn(act=command.act, mandate=cover.id))
+    for cover in ending:
+        end(tx, body, cover, ENDED_ON_REQUEST, keeps_votes=True)
+    absences = [
+        absence
+        for absence in list_absences(tx, body.id, mandate.given_by)
+        if absence.cover == mandate.id or ((mandate in in_force or mandate.called_for) and absence.includes(begins_at))
+    ]
+    end_absences(tx, body, absences)
+    sent_for = [meeting.meeting.id for meeting in meetings if _is_in_periods(meeting, ending)]
+    _withdraw_apologies(
+        tx, meetings, [*sent_for, *(ident for away in absences for ident in away.meeting_ids)], absences
+    )
+    settle_cover(tx, body.id)  # It can return votes to the member.
+    ask_for_returned_votes(tx, body.id, mandate.given_by, mandate.id)
+    is_ahead = mandate not in in_force
+    return MandateEnded(mandate=mandate.id, body=body.id, kind=mandate.kind, seat=mandate.seat, was_ahead=is_ahead)
+
+
+def ask_for_returned_votes(tx: Transaction, body: str, member: str, cover: str) -> None:
+    """Ask a member for each open vote that was with the deputy whose mandate or nomination, `cover`, has ended."""
+    ended = tx.mandate(cover)
+    for vote in tx.unsettled(body):
+        if check_timing("ballot", vote, tx.now()) is not None:
+            continue
+        was_covered = any(
+            cover in (offer.id, offer.mandate) or (ended is not None and _has_ended_since(offer, ended))
+            for offer in tx.nominations(decision=vote.id)
+        )
+        for seat, person in owing(tx.terms_on(vote), load_facts(tx, vote)) if was_covered else ():
+            if person != member:
+                continue
+            if vote.channel is not Channel.MEETING:
+                notify(tx, "reminder", vote, member, f"{vote.id}:{seat}:{cover}", data={"seat": seat})
+            elif has_card(tx, vote):  # This is the request that arriving sends, so they don't get two.
+                notify(tx, "reminder", vote, member, f"{vote.id}:{seat}", data={"seat": seat})
+
+
+def _has_ended_since(offer: Nomination, mandate: Mandate) -> bool:
+    is_since = bool(offer.answered_at and mandate.ended_at and offer.answered_at >= mandate.ended_at)
+    return is_since and (offer.seat, offer.state) == (mandate.seat, OfferState.ENDED)
+
+
+def _is_in_periods(meeting: MeetingFacts, ended: list[Mandate]) -> bool:
+    """Only a period with a last day sends apologies."""
+    return any(cover.ends_at and is_in_force(cover, meeting.meeting.held_at) for cover in ended)
+
+
+def _is_away_uncovered(tx: Transaction, meeting: MeetingFacts, ended: Collection[Absence]) -> bool:
+    """Cover for which a deputy was called goes with the `ended` absences, so it is no reason to keep apologies."""
+    member, gone = tx.act.person, {meeting.meeting.id, *(absence.id for absence in ended)}
+    others = (cover for cover in list_meeting_cover(tx, meeting.meeting, with_requests=True) if cover.is_for_absence)
+    has_own_apologies = any(choice.member == member for choice in tx.cover_choices([meeting.meeting.id]))
+    for cover in others:
+        if cover.given_by == member and (cover.called_for not in gone or (cover.meeting and has_own_apologies)):
+            return False
+    return sent_apologies(tx, meeting, member)
+
+
+def lock_running_meeting(tx: Transaction, body: str) -> MeetingFacts | None:
+    """Return the meeting that is under way, unless it is only being written up afterwards."""
+    meeting = load_meeting(tx, meeting_id) if (meeting_id := tx.sitting_now(body)) else None
+    now = tx.now()
+    return meeting if meeting is not None and now <= meeting.meeting.held_at + TOGETHER else None
+
+
+def lock_meetings_ahead(tx: Transaction, body: str) -> list[MeetingFacts]:
+    """Return the meetings that have not started. Lock them before the mandates, as when a motion is put."""
+    meetings = (load_meeting(tx, meeting.id) for meeting in tx.meetings(body, after=tx.now()))
+    return [meeting for meeting in meetings if meeting is not None and meeting.sitting.state is SittingState.CALLED]

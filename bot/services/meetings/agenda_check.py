@@ -1,7 +1,6 @@
-"""The check that ends a pasted agenda: which lines are confidential, its outline, and which line each item is.
+"""Check a pasted agenda or a new title: what is confidential, what is under each heading, and which item is which.
 
-Nothing is stored until it is answered. Rows and lines have keys that are derived from what was shown, so an answer
-never applies to an item or line that has changed since.
+A renamed item keeps its matter, and its title goes through the same checks as a new item's.
 """
 
 from __future__ import annotations
@@ -9,37 +8,56 @@ from __future__ import annotations
 import hashlib
 from base64 import b32encode
 from collections import Counter
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
 from bot.rules.parsing.agendas import SUB_ITEM, AgendaLine, Standing, is_whole_agenda, mentions_minutes, read_agenda
-from bot.services.agenda.leftovers import take_off
-from bot.services.agenda.line_matching import Match, mark_parts, match_lines, normalise_title
-from bot.services.agenda.outline import add_parts, list_headings, list_markers, move_parts
-from bot.services.agenda.pasted import can_move_to_part_two, check_lines, enter_lines
-from bot.services.agenda.revised_matching import Revision
-from bot.services.agenda.separating import separate_item
-from bot.services.agenda.shared_lines import mark_shared, suggest_shared
-from bot.services.agenda.sub_items import can_put_under, find_named_heading, must_keep_heading
-from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.common.permissions import check_role
-from bot.services.matters.labels import is_relative
-from bot.services.meetings.agenda_renaming import check_title, find_title_links, rename
-from bot.services.people.at_meeting import roles_at
-from bot.services.people.confidence import is_item_hidden
-from bot.services.people.proxy_instructions import list_voted_items
-from bot.services.people.proxy_items import list_with_headings
-from bot.services.people.recusals import list_declared_at
-from storage.facts import ItemKind
+from bot.services.agenda.items import is_in_notice, is_late_from, names_matters, set_title
+from bot.services.agenda.line_matching import (
+    Match,
+    Revision,
+    add_parts,
+    list_line_headings,
+    list_markers,
+    mark_parts,
+    match_lines,
+    move_parts,
+    normalise_title,
+)
+from bot.services.agenda.order import is_listed
+from bot.services.agenda.pasting import (
+    can_move_to_part_two,
+    check_lines,
+    enter_lines,
+    mark_shared,
+    resume_matter,
+    suggest_shared,
+)
+from bot.services.agenda.sub_items import can_put_under, find_named_heading, must_keep_heading, separate_item
+from bot.services.agenda.unfinished_business import find_item_links, take_off
+from bot.services.checks.fields import (
+    ITEM_TITLE_LIMIT,
+    REASON_LIMIT,
+    FieldErrors,
+    check_words,
+    clean_text,
+    wrong_fields,
+)
+from bot.services.checks.permissions import check_role
+from bot.services.decisions.interests import join_matters
+from bot.services.matters.headings import is_relative
+from bot.services.matters.resemblance import Wording
+from bot.services.participants.confidentiality import is_item_hidden
+from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.meeting_roles import roles_at
+from bot.services.participants.proxy_instructions import list_voted_items, list_with_headings
+from bot.services.participants.recusals import list_declared_at
+from bot.services.results.earlier_matters import NO_LINKS, Links, NewBusiness
+from bot.services.shared_writes.matter_questions import record_links
+from storage.facts import AgendaItem, ItemKind
 from storage.facts.proposals import PART_TWO, PUBLIC
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping, Sequence
-
-    from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import AgendaItem
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 KEEP = "keep"
 LEAVE_OFF = "off"
@@ -57,6 +75,72 @@ UNCHECKED = "agenda-unchecked"
 MAX_ROWS = 190
 """The answers to this many rows fit in a button's value. It is well above the longest agenda that can be pasted."""
 _FORMALITIES = (Standing.WELCOME, Standing.MATTERS_ARISING, Standing.OTHER_BUSINESS)
+
+
+def find_title_links(
+    tx: Transaction, item: AgendaItem, title: str | None, answers: Mapping[str, str], *, can_ask: bool = True
+) -> Links:
+    """Return the earlier matters that a new title may continue, or the questions to ask about them."""
+    if title is None or title == item.title or item.kind is not ItemKind.MATTER:
+        return NO_LINKS
+    wording = Wording(title, item.words)
+    new = NewBusiness(
+        body=item.body, person=tx.act.person, wording=wording, answers=answers, can_ask=can_ask, matter=item.matter
+    )
+    return find_item_links(tx, new)
+
+
+def rename(
+    tx: Transaction, meeting: MeetingFacts, item: AgendaItem, title: str, links: Links, *, can_wait: bool = True
+) -> bool:
+    """Give an item a new title, and return whether that awaits agreement.
+
+    It does whenever a new item would be late. Until then the item stays on the agenda under the title that it had.
+    A title in the notice that calls the meeting is never late, so `can_wait` is False for it.
+    """
+    if title == item.title:
+        tx.update_item(item.id, proposed_title=None)
+        tx.log(item.body, "slack:agenda:title-proposed", {"item": item.id, "title": None})
+        return False
+    waits = can_wait and is_listed(item) and is_late_from(tx, meeting, tx.act.person)
+    tx.update_item(item.id, renamed_at=tx.now())
+    if waits:
+        tx.update_item(item.id, proposed_title=title)
+        tx.log(item.body, "slack:agenda:title-proposed", {"item": item.id, "title": tx.text(title)})
+    else:
+        set_title(tx, item, title)
+    if item.kind is ItemKind.MATTER:
+        _link_matter(tx, meeting, item, links)
+    return waits
+
+
+def _link_matter(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, links: Links) -> None:
+    """Join the item's matter to the one that it is said to continue, so that it has the history of both."""
+    record_links(tx, meeting.body, links, item, tx.act.person)
+    if links.matter:
+        resume_matter(tx, item, links.matter)
+        join_matters(tx, item.matter, links.matter)
+
+
+def check_title(meeting: MeetingFacts, item: AgendaItem, title: str) -> Finding | None:
+    """Return why an item can't have this new title, or None."""
+    # Notice is judged by the title, so an item must not gain it by being given a title that was in the notice.
+    is_borrowed = title != item.title and is_in_notice(title, meeting.sitting.matters) and title not in item.titles
+    if is_borrowed:
+        return Finding(code="title-in-notice", met=False, reading="entry")
+    return check_not_in_notice(meeting, item) or check_words(title, name="title", limit=ITEM_TITLE_LIMIT)
+
+
+def check_not_in_notice(meeting: MeetingFacts, item: AgendaItem) -> Finding | None:
+    if not names_matters(meeting) or not is_in_notice(item.title, meeting.sitting.matters):
+        return None
+    kind = meeting.terms.meetings.kinds[meeting.meeting.kind]
+    return Finding(code="item-in-notice", clause=kind.clause, met=False, reading=kind.reading)
+
+
+# The check that ends a pasted agenda: which lines are confidential, its outline, and which line each item is.
+# Nothing is stored until it is answered. Rows and lines have keys that are derived from what was shown, so an answer
+# never applies to an item or line that has changed since.
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -124,7 +208,7 @@ class AgendaCheck:
         chosen = {at for at, key in enumerate(self.lines) if key in answers.get_part_two(self.version)}
         if self.section is not None:
             chosen.update(range(self.section, len(self.lines)))
-        return add_parts(chosen, list_headings(list(self.lines.values())))
+        return add_parts(chosen, list_line_headings(list(self.lines.values())))
 
     def get_answer(self, row: Row, answers: LineAnswers) -> str:
         """Return the answer to a row, or "" if it has none that is still offered."""
@@ -148,7 +232,7 @@ class AgendaCheck:
         """
         lines = self.suggest_outline(answers)
         changed: set[int] = set()
-        for at, (key, above) in enumerate(zip(self.lines, list_headings(lines), strict=True)):
+        for at, (key, above) in enumerate(zip(self.lines, list_line_headings(lines), strict=True)):
             role = answers.get_role(key)
             if role == ITEM and (above is not None or not lines[at].has_number):
                 lines[at] = replace(lines[at], label="", title=lines[at].text, is_chosen=True)
@@ -182,7 +266,7 @@ def build_check(
     revision.match_reworded()
     suggest_shared(matches)
     at_risk = {item.id for item in _list_acted_on(tx, meeting, items) if revision.may_repeat(item)}
-    headings = list_headings(mark_parts(lines, matches, section))
+    headings = list_line_headings(mark_parts(lines, matches, section))
     taken = {match.line for match in matches}
     free = [line for at, line in enumerate(lines) if at not in taken]
     rows = []
@@ -307,7 +391,7 @@ def _list_separated(check: AgendaCheck, answers: LineAnswers) -> list[AgendaItem
 
 def _check_outline(tx: Transaction, check: AgendaCheck, answers: LineAnswers) -> FieldErrors | None:
     lines = list(check.lines.values())
-    above = zip(lines, list_headings(lines), strict=True)
+    above = zip(lines, list_line_headings(lines), strict=True)
     if any(line.is_chosen and not line.label and heading is not None for line, heading in above):
         return wrong_fields({ITEM: Finding(code="line-between-parts", met=False, reading="entry")})
     if any(is_item_hidden(tx, item.id, tx.act.person) for item in _list_separated(check, answers)):
@@ -362,7 +446,7 @@ def _map_chosen_headings(check: AgendaCheck, answers: LineAnswers) -> dict[str, 
     keys = list(check.lines)
     chosen = _map_chosen_items(check, answers)
     headings: dict[str, AgendaItem | None] = dict.fromkeys(keys)
-    for key, above in zip(keys, list_headings(list(check.lines.values())), strict=True):
+    for key, above in zip(keys, list_line_headings(list(check.lines.values())), strict=True):
         if above is not None:
             headings[key] = chosen.get(keys[above]) or headings[keys[above]]
     return headings

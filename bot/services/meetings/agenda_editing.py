@@ -1,59 +1,88 @@
-"""Edit an agenda before its meeting: add, change, move and remove items. Every change is saved and logged at once."""
+"""Edit an agenda's items and heading before its meeting, and send it out.
+
+Every change is saved and logged at once. Whatever needs agreement goes first to those who set the agenda.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from enum import StrEnum
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.agendas import is_label, read_agenda
-from bot.rules.parsing.links import PAPERS_LIMIT, links_typed
-from bot.services.agenda.agenda import LeftOut, check_may_agree, leave_off
-from bot.services.agenda.agreement import ask_setters, note_edit
-from bot.services.agenda.coming import prepared
-from bot.services.agenda.items import is_late_from, lies_ahead
-from bot.services.agenda.order import is_listed, list_part, move_within_part
-from bot.services.agenda.outside_minutes import (
+from bot.rules.parsing.text import PAPERS_LIMIT, links_typed
+from bot.services.agenda.adding_items import (
+    AgreeAgenda,
+    LeftOut,
+    agenda_waits_for,
+    agree_agenda,
+    check_may_agree,
+    leave_off,
+)
+from bot.services.agenda.agreement_requests import (
+    anything_on,
+    ask_setters,
+    find_last_change,
+    get_change_time,
+    has_late_request,
+    has_unagreed_changes,
+    note_edit,
+    setters,
+)
+from bot.services.agenda.automatic_items import (
     add_outside_minutes,
+    apply_move,
     check_minutes_date,
     is_typed_minutes,
+    prepared,
     remove_outside_minutes,
 )
-from bot.services.agenda.paper_changes import replace_links
-from bot.services.agenda.pasted import check_lines, clean_agenda
-from bot.services.agenda.removing import check_carried_over
-from bot.services.agenda.separating import separate_item
+from bot.services.agenda.items import is_late_from, lies_ahead
+from bot.services.agenda.order import is_listed, list_part, move_within_part
+from bot.services.agenda.papers import replace_links
+from bot.services.agenda.pasting import check_lines, clean_agenda
+from bot.services.agenda.schedule import Schedule
 from bot.services.agenda.sub_items import (
     adopt_current_numbering,
     can_renumber,
     follow_new_number,
+    separate_item,
     store_headings,
     would_spread_safeguards,
 )
-from bot.services.common.fields import FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse_unknown
-from bot.services.meetings.agenda_check import AgendaCheck, LineAnswers, apply_answers, build_check, check_answers
-from bot.services.meetings.agenda_renaming import check_not_in_notice, check_title, find_title_links, rename
-from bot.services.people.at_meeting import load_meeting, unfit_at
-from bot.services.people.confidence import is_item_hidden
-from bot.services.people.meeting_hours import is_agenda_past
-from bot.services.people.meeting_refusals import refuse_at
-from bot.services.people.sitting_changes import change
-from storage.facts import Act, Agreement, Consent, ItemKind
+from bot.services.agenda.unfinished_business import Move, check_carried_over
+from bot.services.agenda.yearly_business import plan_year
+from bot.services.checks.fields import FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.checks.permissions import not_met
+from bot.services.meetings.agenda_check import (
+    AgendaCheck,
+    LineAnswers,
+    apply_answers,
+    build_check,
+    check_answers,
+    check_not_in_notice,
+    check_title,
+    find_title_links,
+    rename,
+)
+from bot.services.participants.confidentiality import is_item_hidden
+from bot.services.participants.meeting_facts import ItemQuery, MeetingFacts, MeetingQuery, is_agenda_past
+from bot.services.participants.meeting_roles import list_agreeing_seats, load_meeting, unfit_at
+from bot.services.shared_writes.meeting_messages import post_agenda, tell_at
+from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
+from bot.services.shared_writes.sittings import change
+from storage.facts import Act, AgendaItem, Agreement, Consent, ItemKind
+from storage.message_keys import make_key, name_agenda
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from bot.services.people.meeting_facts import ItemQuery, MeetingFacts
-    from storage.facts import AgendaItem
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 EDIT = "agenda-edit"
 MAX_MINUTES_ALLOWED = 480
 OWN_KINDS = (ItemKind.MATTER, ItemKind.STANDING)
 """The kinds of item that can be renamed, removed or moved to the other part. The rest have to be on the agenda."""
+
+NAME_LIMIT, OPENING_LIMIT = 100, 1500
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -361,3 +390,158 @@ def _check_removable(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -
 
 def _build_error(code: str, **facts: int) -> Finding:
     return Finding(code=code, met=False, facts=facts, reading="entry")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EditHeading:
+    """An empty field removes what the meeting had."""
+
+    act: Act
+    meeting: str
+    name: str = ""
+    opening_words: str = ""
+
+
+def edit_heading(tx: Transaction, command: EditHeading) -> AgendaEdited | Refusal | FieldErrors:
+    meeting = load_editable(tx, command.meeting)
+    if isinstance(meeting, Refusal):
+        return meeting
+    name, opening = clean_text(command.name), clean_text(command.opening_words, lines=True)
+    errors = {
+        "name": check_words(name, name="text", limit=NAME_LIMIT, required=False),
+        "opening_words": check_words(opening, name="text", limit=OPENING_LIMIT, required=False),
+    }
+    if (error := wrong_fields(errors)) is not None:
+        return error
+    if (name, opening) != (meeting.sitting.name or "", meeting.sitting.opening_words or ""):
+        note_edit(tx, change(tx, meeting, name=name or None, opening_words=opening or None))
+        texts = {key: tx.text(text) if text else None for key, text in (("title", name), ("words", opening))}
+        tx.log(meeting.body.id, "slack:agenda:heading-edited", {"meeting": command.meeting, **texts})
+    return AgendaEdited(meeting=command.meeting)
+
+
+class Sent(StrEnum):
+    AGENDA = "agenda"
+    UPDATE = "update"
+    FOR_AGREEMENT = "for-agreement"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SendAgenda:
+    act: Act
+    meeting: str
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AgendaSent:
+    meeting: str
+    sent: Sent
+
+
+def send_agenda(tx: Transaction, command: SendAgenda) -> AgendaSent | Refusal:
+    """Send the agenda as it stands. If the sender is one of those who set it, this is their agreement."""
+    meeting = load_editable(tx, command.meeting)
+    if isinstance(meeting, Refusal):
+        return meeting
+    if is_agenda_past(meeting.meeting, meeting.sitting, tx.now()):
+        return refuse_at(tx, EDIT, not_met(meeting.terms, "agenda-past", "meeting"), meeting)
+    meeting = prepared(tx, meeting, tx.now())
+    if not anything_on(tx, meeting):
+        return refuse_at(tx, EDIT, not_met(meeting.terms, "agenda-still-empty", "meeting"), meeting)
+    missing, is_update = agenda_waits_for(tx, meeting), meeting.sitting.agenda_agreed_at is not None
+    if is_update and not missing and not has_unagreed_changes(tx, meeting):
+        return _send_update(tx, meeting)
+
+    if not _can_agree(tx, meeting, missing, command.act.person):
+        _ask_for_agreement(tx, meeting, missing)
+        return AgendaSent(meeting=command.meeting, sent=Sent.FOR_AGREEMENT)
+    agreed = agree_agenda(tx, AgreeAgenda(act=command.act, meeting=command.meeting))
+    if isinstance(agreed, Refusal):
+        return agreed
+    sent = Sent.UPDATE if is_update else Sent.AGENDA
+    return AgendaSent(meeting=command.meeting, sent=Sent.FOR_AGREEMENT if agreed.missing else sent)
+
+
+def _can_agree(tx: Transaction, meeting: MeetingFacts, missing: tuple[str, ...], person: str) -> bool:
+    is_awaited = not missing or not set(missing).isdisjoint(list_agreeing_seats(tx, meeting, person))
+    return is_awaited and check_may_agree(tx, meeting, person) is None
+
+
+def is_with_others(tx: Transaction, query: MeetingQuery) -> bool:
+    """Return whether the agenda as it stands has been sent for agreement, and the reader has nothing to add to that."""
+    meeting = load_meeting(tx, query.meeting, lock=False)
+    if meeting is None or _can_agree(tx, meeting, agenda_waits_for(tx, meeting), query.act.person):
+        return False
+    if any(_is_already_asked(tx, meeting, person) for person in setters(tx, meeting)):
+        return True
+    changed_at = find_last_change(tx, meeting)
+    moments = {
+        *map(get_change_time, tx.items(query.meeting)),
+        *(agreement.at for agreement in tx.all(Agreement, meeting=query.meeting)),
+    }
+    return any(
+        tx.posted_at(make_key("agenda-asked", name_agenda(query.meeting, moment), person)) is not None
+        for moment in moments
+        if changed_at is None or moment >= changed_at
+        for person in setters(tx, meeting)
+    )
+
+
+def _is_already_asked(tx: Transaction, meeting: MeetingFacts, person: str) -> bool:
+    """Until an agenda is first agreed, a request about a late item does not say that the rest is ready."""
+    return meeting.sitting.agenda_agreed_at is not None and has_late_request(tx, meeting, person)
+
+
+def _send_update(tx: Transaction, meeting: MeetingFacts) -> AgendaSent | Refusal:
+    if meeting.sitting.agenda_edited_at is None:
+        return refuse_at(tx, EDIT, not_met(meeting.terms, "agenda-unchanged", "meeting"), meeting)
+    post_agenda(tx, meeting, tx.now(), is_update=True)
+    tx.log(meeting.body.id, "slack:agenda:update-sent", {"meeting": meeting.meeting.id})
+    return AgendaSent(meeting=meeting.meeting.id, sent=Sent.UPDATE)
+
+
+def _ask_for_agreement(tx: Transaction, meeting: MeetingFacts, missing: tuple[str, ...]) -> None:
+    """Ask each person whose agreement is needed. They are asked again only if an item has been added or renamed."""
+    changed_at = max(map(get_change_time, tx.items(meeting.meeting.id)))
+    for person in setters(tx, meeting):
+        is_awaited = not missing or not set(missing).isdisjoint(list_agreeing_seats(tx, meeting, person))
+        if is_awaited and not _is_already_asked(tx, meeting, person):
+            tell_at(tx, "agenda-asked", meeting, person, name_agenda(meeting.meeting.id, changed_at))
+    tx.log(meeting.body.id, "slack:agenda:agreement-asked", {"meeting": meeting.meeting.id})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BringForward:
+    act: Act
+    meeting: str
+    """The meeting that is to take it."""
+    task: str
+
+
+def bring_forward(tx: Transaction, command: BringForward) -> AgendaEdited | Refusal:
+    """Put a task's business on an earlier agenda as the acting user's own item. Removing that item undoes this."""
+    meeting = load_editable(tx, command.meeting)
+    if isinstance(meeting, Refusal):
+        return meeting
+    year = plan_year(tx, Schedule(tx, meeting.body))
+    business = next((business for business in year if business.due.key == command.task), None)
+    if business is None or business.earlier is None or business.earlier.id != command.meeting:
+        return refuse_at(tx, EDIT, not_met(meeting.terms, "business-moved", "meeting"), meeting)
+    if business.source is not None and is_item_hidden(tx, business.source.id, tx.act.person):
+        return refuse_at(tx, EDIT, not_met(meeting.terms, "item-hidden", "meeting"), meeting)
+    is_late = is_late_from(tx, meeting, tx.act.person)
+    move = Move(
+        remove=business.pending,
+        to=command.meeting,
+        source=business.source,
+        task=business.due,
+        is_proposed=True,
+        is_late=is_late,
+    )
+    if (item := apply_move(tx, move)) is not None:
+        data = {"item": item.id, "late": is_late, "title": tx.text(item.title)}
+        tx.log(meeting.body.id, "slack:agenda:item-added", data)
+        if is_late:
+            ask_setters(tx, meeting, item.id)
+    return AgendaEdited(meeting=command.meeting, needs_agreement=is_late)

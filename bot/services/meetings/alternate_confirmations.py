@@ -3,37 +3,30 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.services.alternates.at_meetings import only_to_attend, put_out
-from bot.services.common.messages import refresh_result, update_result
-from bot.services.common.outside_copies import list_outside, select_outside
-from bot.services.common.permissions import check_role, not_met
-from bot.services.common.refusals import refuse_unknown
-from bot.services.common.roles import Role
+from bot.services.checks.permissions import Role, check_role, not_met
 from bot.services.decisions.closing import find_result_recipients
 from bot.services.decisions.ratification import ask_for_outcome
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.meetings.attendance import note, noted
 from bot.services.meetings.ratification import find_pending_ratifications
-from bot.services.people.at_meeting import after_votes, load_meeting
-from bot.services.people.meeting_messages import announce_at, retell_at, tell_at
-from bot.services.people.meeting_refusals import refuse_at
-from bot.services.people.unconfirmed_alternates import latest, without_withdrawn
-from bot.services.record.confirmation_requests import request_confirmations
-from bot.services.record.outcomes import outcome_now
-from bot.services.record.rules_input import load_facts
-from bot.services.record.status_facts import read_status
-from storage.facts import Act, DecisionState, PresenceState
+from bot.services.participants.attendance import latest, without_withdrawn
+from bot.services.participants.contacts import list_outside, select_outside
+from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.meeting_roles import after_votes, load_meeting
+from bot.services.results.outcomes import outcome_now
+from bot.services.results.rules_input import load_facts
+from bot.services.results.status import DecisionStatus, read_status
+from bot.services.shared_writes.confirmations import request_confirmations
+from bot.services.shared_writes.meeting_messages import announce_at, retell_at, tell_at
+from bot.services.shared_writes.messages import refresh_result, update_result
+from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
+from storage.facts import Act, Decision, DecisionState, PresenceState
+from storage.facts.around_meetings import Sending
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from bot.services.people.meeting_facts import MeetingFacts
-    from bot.services.record.decision_status import DecisionStatus
-    from storage.facts import Decision
-    from storage.facts.around_meetings import Sending
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -2,41 +2,34 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+from datetime import datetime
 
 from bot.rules.conduct.meetings import sets_agenda
-from bot.rules.decision.in_person import find_needed_in_person
+from bot.rules.decision.quorum import Quorum
+from bot.rules.decision.quorum_questions import find_needed_in_person
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.items import too_late
-from bot.services.common.cover import lasts, list_current_cover, list_meeting_cover
-from bot.services.common.fields import FieldErrors, check_words, clean_text
-from bot.services.common.messages import retire_request
-from bot.services.common.refusals import refuse_unknown
+from bot.services.checks.fields import FieldErrors, check_words, clean_text
 from bot.services.meetings.quorum import quorum_at
-from bot.services.people.at_meeting import load_meeting, unfit_at
-from bot.services.people.attendance import load_attendance_list
-from bot.services.people.chair_order import find_absentees
-from bot.services.people.coming_vacancies import list_vacated_seats
-from bot.services.people.looking_at_meetings import find_expected_chair
-from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_messages import retell_at, tell_at
-from bot.services.people.meeting_refusals import refuse_at
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.proxy_instructions import add_unheld, apply_instructions, has_lodged_votes
-from bot.services.people.proxy_vote_receipts import has_apologies_message, will_confirm_apologies
-from bot.services.record.roll import assemble_roll
-from storage.facts import Act, MandateKind, OfferState, SittingState
+from bot.services.participants.attendance import load_attendance_list
+from bot.services.participants.cover import lasts, list_current_cover, list_meeting_cover
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.meeting_roles import load_meeting, unfit_at
+from bot.services.participants.presiding import find_absentees, find_expected_chair
+from bot.services.participants.proxy_instructions import add_unheld, apply_instructions, has_lodged_votes
+from bot.services.participants.seats import list_vacated_seats
+from bot.services.results.roll import assemble_roll
+from bot.services.shared_writes.meeting_messages import retell_at, tell_at
+from bot.services.shared_writes.messages import retire_request
+from bot.services.shared_writes.proxy_messages import has_apologies_message, will_confirm_apologies
+from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
+from storage.facts import Act, Mandate, MandateKind, OfferState, SittingState
 from storage.facts.around_meetings import ViewShared
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-    from datetime import datetime
-
-    from bot.rules.decision.quorum import Quorum
-    from storage.facts import Mandate
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 WORDS_LIMIT = 1500
 

@@ -1,73 +1,229 @@
-"""Record attendance at a meeting: who is present, has sent apologies, has left or is acting as an alternate."""
+"""Record who is present at a meeting, has sent apologies, has left, is acting as an alternate or is a guest.
+
+Hands that were recorded by mistake are set aside here, and those present are asked to vote in Slack.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections import Counter
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from datetime import datetime, timedelta
 from zlib import crc32
 
-from bot.rules.conduct.acting import get_deputy_limit
+from bot.rules.conduct.actors import get_deputy_limit
+from bot.rules.decision.franchise import build_roll
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.terms.counting_seats import map_second_seats
-from bot.services.alternates.absence_messages import set_apologies_sent
-from bot.services.alternates.at_meetings import gives_way, may_act_here, named_since, put_out, take_seat, vouch
-from bot.services.alternates.cover_choices import record_choice
-from bot.services.alternates.seat_returns import (
+from bot.rules.facts.record import Choice
+from bot.rules.terms.offices import map_second_seats
+from bot.services.agenda.guests import BELONGING, check_may_invite, name_inviter
+from bot.services.alternates.address_checks import request_address_checks
+from bot.services.alternates.at_meetings import (
+    ask_for_vote,
     follow_rulings,
+    gives_way,
     is_replaced,
     map_displaced_members,
+    may_act_here,
+    named_since,
+    put_out,
     return_vacated_seats,
+    take_seat,
+    vouch,
 )
-from bot.services.alternates.settling_cover import settle_cover
-from bot.services.common.cover import list_meeting_cover
-from bot.services.common.messages import refresh_card
-from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse_unknown
-from bot.services.common.roles import Phase
-from bot.services.common.write_ups import has_card
+from bot.services.alternates.cover import settle_cover
+from bot.services.alternates.mandates import record_choice
+from bot.services.alternates.messages import set_apologies_sent
+from bot.services.checks.fields import FieldErrors, check_words, clean_text
+from bot.services.checks.permissions import Phase, not_met
 from bot.services.decisions.casting_vote import review_ties
-from bot.services.decisions.meeting_denials import list_business
-from bot.services.decisions.presence_denied import dispute_attendance
+from bot.services.decisions.objections import dispute_attendance, void_recorded_vote
+from bot.services.decisions.recorded_attendance import list_business_ids
 from bot.services.meetings.apologies import ask_absent, sent_apologies, welcome_back
-from bot.services.meetings.mistaken_hands import has_voted_personally, set_aside_hands
-from bot.services.meetings.vote_requests import ask_members_present
-from bot.services.people.address_checks import request_address_checks
-from bot.services.people.at_meeting import list_notified_seats, load_meeting, named_for, open_at, out_of_phase, unfit_at
-from bot.services.people.attendance import load_attendance_list
-from bot.services.people.away import list_absences
-from bot.services.people.chair_order import find_absentees
-from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_hours import dispersed
-from bot.services.people.meeting_messages import limit_to_own_messages, refresh_panel
-from bot.services.people.meeting_refusals import refuse_at
-from bot.services.people.proxy_notices import update_proxy_notices
-from bot.services.people.proxy_vote_receipts import has_apologies_message
-from bot.services.people.ruling_requests import forward_meeting_requests
-from bot.services.people.secretaries import map_secretary_lines
-from bot.services.people.sitting_changes import change, store_presence
-from bot.services.people.stays import NOT_THERE, find_attenders, list_doubtful_stays
-from bot.services.record.displaced_votes import ask_freed_deputies, void_displaced_votes
-from bot.services.record.roll import list_mandates
-from bot.services.record.rules_input import load_facts
-from bot.services.record.second_votes import would_displace_vote
-from bot.services.record.set_aside_votes import NEVER_THERE
-from bot.services.record.voteless import find_seats_over_limit
-from storage.facts import Act, MandateKind, PresenceState, SittingState
+from bot.services.participants.attendance import NOT_THERE, find_attenders, list_doubtful_stays, load_attendance_list
+from bot.services.participants.contacts import is_crowd, list_outside
+from bot.services.participants.cover import list_absences, list_meeting_cover
+from bot.services.participants.meeting_facts import MeetingFacts, dispersed
+from bot.services.participants.meeting_roles import (
+    list_notified_seats,
+    load_meeting,
+    map_secretary_lines,
+    members,
+    named_for,
+    open_at,
+    out_of_phase,
+    roles_at,
+    unfit_at,
+)
+from bot.services.participants.presiding import find_absentees
+from bot.services.participants.recusals import find_replaced_at
+from bot.services.results.facts import would_displace_vote
+from bot.services.results.roll import list_mandates
+from bot.services.results.rules_input import build_record, load_facts
+from bot.services.results.voters import find_seats_over_limit, owing
+from bot.services.results.write_ups import find_held_batch, has_card
+from bot.services.shared_writes.meeting_messages import limit_to_own_messages, refresh_panel, tell_at
+from bot.services.shared_writes.messages import notify, notify_each_time, post_card, refresh_card
+from bot.services.shared_writes.proxy_messages import has_apologies_message, update_proxy_notices
+from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
+from bot.services.shared_writes.ruling_requests import forward_meeting_requests
+from bot.services.shared_writes.set_aside_votes import (
+    NEVER_THERE,
+    ask_freed_deputies,
+    restore_votes,
+    void_displaced_votes,
+)
+from bot.services.shared_writes.sittings import change, store_presence
+from bot.services.votes.show_of_hands import check_recorder, store_count
+from storage.facts import (
+    Act,
+    CastBallotFact,
+    Decision,
+    DecisionState,
+    MandateKind,
+    OfferState,
+    PersonKind,
+    PresenceState,
+    ProxyVote,
+    RecordedVote,
+    SittingState,
+)
 from storage.facts.absences import CoverAnswer
 from storage.queries.inbox import service_result
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from storage.transaction import Transaction
+MISCOUNTED = "miscounted"
+"""The reason that is stored with each hand of a count that is entered again."""
 
 GUEST = "guest."
 """The prefix of a guest's form key. Members and attendees are keyed by their seat or place."""
 SILENT = timedelta(minutes=15)
 """How long the chair must be inactive during a vote before others can record that they have left."""
+
+NO_ONE = "none"
+"""In place of a seat, the answer that someone is not there as a deputy."""
+
+NAME_LIMIT = 90
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClearHands:
+    act: Act
+    decision: str
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HandsCleared:
+    decision: str
+
+
+def set_aside_hands(tx: Transaction, meeting: str, person: str) -> None:
+    """Void the hands that others recorded for a person on open motions, including as a proxy, and tell that person."""
+    for motion in open_at(tx, meeting):
+        decision = tx.lock_decision(motion.id, exclusive=True)
+        if decision is None or decision.state is not DecisionState.OPEN:
+            continue
+        for vote in _list_hands(tx, decision, person):
+            _set_aside(tx, decision, vote, NEVER_THERE, is_told=True)
+
+
+def restore_hands(tx: Transaction, meeting: str, person: str) -> None:
+    """Count again the votes on open motions that were set aside while a person was recorded as never there."""
+    for motion in open_at(tx, meeting):
+        cast: list[CastBallotFact | ProxyVote] = [
+            *tx.ballots(motion.id, live_only=False),
+            *tx.proxy_votes_ever(motion.id),
+        ]
+        seats = {vote.seat for vote in cast if vote.cast_by == person and vote.ended == NEVER_THERE}
+        decision = tx.lock_decision(motion.id, exclusive=True) if seats else None
+        if decision is not None and decision.state is DecisionState.OPEN:
+            restore_votes(tx, decision, seats)
+
+
+def _set_aside(tx: Transaction, decision: Decision, vote: RecordedVote, why: str, *, is_told: bool) -> None:
+    if not void_recorded_vote(tx, decision, vote, why):
+        return
+    data = {"ballot": vote.ballot, "why": why}
+    tx.log(decision.body, "slack:hands:set-aside", {**data, "of_seat": vote.seat}, decision=decision.id)
+    if is_told:
+        notify_each_time(tx, "ballot-void", decision, vote.person, f"{decision.id}:{vote.ballot}", data=data)
+
+
+def count_hands(tx: Transaction, meeting: MeetingFacts, decision: Decision) -> Counter[Choice] | None:
+    """Return the count of an open vote that the actor can enter again, or None.
+
+    Every vote must be a recorded hand, so that no hidden vote is revealed and no one's own vote is changed. A count
+    without names is separate from any such votes, and can always be entered again.
+    """
+    facts = load_facts(tx, decision)
+    hands = {vote.ballot for vote in tx.recorded_votes(decision.id) if vote.by_show_of_hands}
+    has_only_hands = bool(facts.live_votes) and facts.live_votes.keys() <= hands
+    if decision.state is not DecisionState.OPEN or not (has_only_hands or facts.unnamed):
+        return None
+    if unfit_at(tx, "show-of-hands", meeting, tx.act.person) or check_recorder(tx, meeting, decision):
+        return None
+    if facts.unnamed is not None:
+        return Counter(dict(zip(Choice, facts.unnamed.figures, strict=True)))
+    terms = tx.terms_on(decision)
+    seats = {vote.seat for vote in tx.recorded_votes(decision.id) if vote.ballot in facts.live_votes}
+    voters = seats | {terms.seat(seat).organisation for seat in seats}  # An instructed proxy stays hidden.
+    return Counter(choice for voter, choice in build_roll(terms, build_record(facts)).votes.items() if voter in voters)
+
+
+def clear_hands(tx: Transaction, command: ClearHands) -> HandsCleared | Refusal:
+    """Set aside a show of hands whose vote is still open, so that it can be entered again."""
+    tabled = tx.tabled(command.decision)
+    meeting = load_meeting(tx, tabled.meeting) if tabled else None
+    decision = tx.lock_decision(command.decision, exclusive=True)
+    if tabled is None or meeting is None or decision is None:
+        return refuse_unknown("no-such-decision")
+    if count_hands(tx, meeting, decision) is None:
+        return refuse_unknown("step-changed")
+    if tx.unnamed_count(decision.id) is not None:
+        store_count(tx, decision, None)
+    else:
+        has_receipts = find_held_batch(tx, decision) is None
+        for vote in tx.recorded_votes(decision.id):
+            _set_aside(tx, decision, vote, MISCOUNTED, is_told=has_receipts and vote.can_be_disputed_by(vote.person))
+    tx.update_item(tabled.item, progress="hands")
+    return HandsCleared(decision=decision.id)
+
+
+def has_voted_personally(tx: Transaction, decision: Decision, person: str) -> bool:
+    """Return whether a person has a live ballot that is not a hand recorded by someone else."""
+    hands = {vote.ballot for vote in _list_hands(tx, decision, person)}
+    return any(ballot.cast_by == person and ballot.id not in hands for ballot in tx.ballots(decision.id))
+
+
+def _list_hands(tx: Transaction, decision: Decision, person: str) -> list[RecordedVote]:
+    return [
+        vote for vote in tx.recorded_votes(decision.id) if vote.by_show_of_hands and vote.can_be_disputed_by(person)
+    ]
+
+
+def open_in_slack(tx: Transaction, meeting: MeetingFacts, motion: Decision) -> None:
+    """Post a motion's card, and ask each member and deputy who is present to vote."""
+    post_card(tx, motion)
+    ask_members_present(tx, meeting, motion)
+    for nomination in tx.nominations(decision=motion.id):
+        if nomination.state is OfferState.ACCEPTED and meeting.there.get(nomination.seat) == nomination.person:
+            ask_for_vote(tx, meeting, motion, nomination.seat, nomination.person)
+
+
+def ask_members_present(tx: Transaction, meeting: MeetingFacts, motion: Decision) -> None:
+    """Ask each member who owes a vote and has not been asked. A very large committee uses the channel."""
+    if motion.confidential is not None:
+        return  # Each member's own copy of the motion asks them.
+    reached = set(members(meeting))
+    if is_crowd(reached):
+        reached.intersection_update(list_outside(tx, motion.body))
+    if not reached:
+        return
+    for seat, person in owing(tx.terms_on(motion), load_facts(tx, motion)):
+        if person in reached and meeting.holders.get(seat) == person:
+            notify(tx, "reminder", motion, person, f"{motion.id}:{seat}", data={"seat": seat})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -321,7 +477,7 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
 
     now = tx.now()
     places = _find_places(tx, meeting)
-    attenders = find_attenders(tx, meeting.meeting.id) if list_business(tx, meeting.meeting.id) else set()
+    attenders = find_attenders(tx, meeting.meeting.id) if list_business_ids(tx, meeting.meeting.id) else set()
     for seat, state_name in changes.items():
         state = PresenceState(state_name)
         if seat in places:
@@ -525,3 +681,107 @@ def noted(tx: Transaction, house: MeetingFacts, *, is_attendance_taken: bool = F
     if len(seats) > 1:  # Until attendance is taken, the Chair is not known to be absent.
         forward_meeting_requests(tx, house.meeting.id)
     return Noted(meeting=house.meeting.id, there=len(seats), presiding=house.sitting.presiding)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Cover:
+    """A seat in which a person can deputise at a meeting without the member's confirmation."""
+
+    seat: str
+    person: str
+    is_arranged: bool = False
+    """The member is known to be away, and this deputy covers that absence."""
+    has_ruling: bool = False
+    """A ruling lets a deputy vote instead of the member on an item of this meeting."""
+
+    @property
+    def key(self) -> str:
+        return f"{self.seat}:{self.person}"
+
+
+def list_covers(tx: Transaction, meeting: MeetingFacts) -> list[Cover]:
+    mandates = list_mandates(tx, meeting)
+    deputies = [mandate for mandate in mandates if mandate.kind is MandateKind.ALTERNATE]
+    if not deputies:
+        return []
+    away = load_attendance_list(tx, meeting.meeting.id, meeting.holders).apologies
+    arranged = {
+        (row.seat, row.person) for row in deputies if row.is_for_absence or (row.is_standing and row.seat in away)
+    }
+    replaced = find_replaced_at(tx, meeting.meeting.id)
+    return [
+        Cover(
+            seat=seat,
+            person=person,
+            is_arranged=(seat, person) in arranged,
+            has_ruling=meeting.holders.get(seat) in replaced,
+        )
+        for seat, person in dict.fromkeys((row.seat, row.person) for row in deputies)
+        if seat in list_notified_seats(tx, meeting, person)
+    ]
+
+
+def find_plain_cover(covers: Sequence[Cover], *, has_own_role: bool) -> Cover | None:
+    """Return the one of a person's `covers` that a tick means, or None if the form must ask.
+
+    Someone with a role of their own would attend anyway, so their tick implies only cover that was arranged.
+    """
+    likely = [cover for cover in covers if cover.is_arranged] or ([] if has_own_role else covers)
+    return likely[0] if len(likely) == 1 else None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class InviteGuest:
+    """`person` is a Slack user. For an outside guest, `name` gives their name and organisation instead."""
+
+    act: Act
+    meeting: str
+    person: str = ""
+    name: str = ""
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GuestInvited:
+    meeting: str
+    person: str
+
+
+def invite_guest(tx: Transaction, command: InviteGuest) -> GuestInvited | Refusal | FieldErrors:
+    """Invite a guest to the whole meeting. An outside guest who is added during it is recorded as attending.
+
+    That gives them no access to anything, so anyone who records attendance can do it.
+    """
+    meeting = load_meeting(tx, command.meeting)
+    if meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    is_attendance = not command.person and unfit_at(tx, "attendance", meeting, command.act.person) is None
+    finding = None if is_attendance else check_may_invite(tx, meeting, command.act.person)
+    if finding is None and command.person:
+        finding = _check_invitee(tx, meeting, command.person)
+    if finding is not None:
+        return refuse_at(tx, "invitation", finding, meeting)
+    name = clean_text(command.name)
+    if not command.person and (error := check_words(name, name="name", limit=NAME_LIMIT)) is not None:
+        return FieldErrors(errors={"name": error})
+
+    now, who = tx.now(), command.person or name
+    if not meeting.stored:
+        meeting = change(tx, meeting, called_at=now)
+    note(tx, meeting, "", who, PresenceState.EXPECTED, now)
+    if command.person:
+        tell_at(tx, "invited-to-all", meeting, command.person, by=name_inviter(tx, meeting, command.person))
+    elif meeting.sitting.state is SittingState.SITTING:
+        note(tx, meeting, "", who, PresenceState.ATTENDING, now)
+    noted(tx, meeting)
+    return GuestInvited(meeting=meeting.meeting.id, person=who)
+
+
+def _check_invitee(tx: Transaction, meeting: MeetingFacts, person: str) -> Finding | None:
+    """Return why this person cannot be invited to the whole meeting, or None."""
+    user = tx.person(person)
+    if user is None or user.kind in (PersonKind.BOT, PersonKind.DEACTIVATED):
+        return not_met(meeting.terms, "invitee-unknown", "invitation", person=person)
+    if not BELONGING.isdisjoint(roles_at(tx, meeting, person)):
+        return not_met(meeting.terms, "needs-no-invitation", "invitation", person=person)
+    return None

@@ -1,66 +1,127 @@
-"""Call a meeting, with the notice that the terms of reference require, or enter one that has been held."""
+"""Suggest dates for a meeting, draft it, and call it with the notice that the terms require."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import date, datetime
 from itertools import chain
-from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
 
+from bot.rules.calendar.frequency import Diary, ProposedDay, latest_next, proposals, usual_day, usual_words
 from bot.rules.calendar.notice import check_notice, earliest
 from bot.rules.conduct.meetings import may_call_meeting
+from bot.rules.days.dates import day_of
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.agendas import read_agenda
-from bot.rules.parsing.links import PLACE_LIMIT, links_typed
-from bot.services.agenda.coming import prepared
+from bot.rules.parsing.text import PLACE_LIMIT, beginning, links_typed
+from bot.rules.schema.calendar import DutyForm, RhythmForm
+from bot.rules.terms.parts import Terms
+from bot.services.agenda.automatic_items import prepared
 from bot.services.agenda.items import matters_of
-from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
-from bot.services.agenda.pasted import check_lines, clean_agenda
-from bot.services.common.fields import (
+from bot.services.agenda.pasting import LastAgendaQuery, check_lines, clean_agenda, find_last_agenda
+from bot.services.checks.fields import (
     CLOCKS_CHANGE,
+    TITLE_LIMIT,
     Deadline,
     FieldErrors,
     check_words,
     clean_text,
     parse_deadline,
 )
-from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.meetings.agenda_check import AgendaCheck, LineAnswers, apply_answers, build_check, check_answers
-from bot.services.meetings.consent import announce_consent, check_reported_consent, list_who_can_consent
-from bot.services.meetings.missing_reports import MissingReport, missing_reports
-from bot.services.meetings.past_meetings import (
+from bot.services.checks.permissions import not_met
+from bot.services.decisions.outdated_notices import name_next_meeting
+from bot.services.meetings.agenda_check import (
+    PART_TWO_REASON,
+    AgendaCheck,
+    LineAnswers,
+    apply_answers,
+    build_check,
+    check_answers,
+)
+from bot.services.meetings.notice import (
     JudgedNotice,
     PastMeeting,
     PastNotice,
+    announce_consent,
     check_past_date,
+    check_reported_consent,
     judge_notice,
+    list_who_can_consent,
     preview_notice,
 )
-from bot.services.people.at_meeting import days_off, first_met, load_meeting
-from bot.services.people.chairs_deputy import find_covered_officer, list_arranging_actors
-from bot.services.people.in_body import bodies_for
-from bot.services.people.meeting_messages import announce_at, tell_at
-from bot.services.people.meeting_notices import noticed, send_notices_to_appointee
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.short_notice import map_members
-from bot.services.people.sitting_changes import change
-from bot.services.petitions.meeting_requests import answer_with, asked_for, list_callers
-from bot.services.petitions.single_requests import grant_requests, lock_requests
-from bot.services.record.outdated_notices import name_next_meeting
-from storage.facts import Act, Meeting
+from bot.services.participants.body_roles import bodies_for, body_asked
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.meeting_roles import (
+    days_off,
+    find_covered_officer,
+    first_met,
+    list_arranging_actors,
+    load_meeting,
+)
+from bot.services.participants.short_notice import map_members
+from bot.services.petitions.meeting_requests import (
+    MeetingAsked,
+    RequestQuery,
+    answer_with,
+    asked_for,
+    find_request,
+    grant_requests,
+    list_callers,
+    lock_requests,
+    store_request,
+)
+from bot.services.shared_writes.meeting_messages import announce_at, noticed, send_notices_to_appointee, tell_at
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from bot.services.shared_writes.sittings import change
+from storage.facts import Act, Body, Meeting, SittingState
+from storage.facts.proposals import PART_TWO, PUBLIC, Proposal
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from datetime import date, datetime
-
-    from bot.rules.terms.parts import Terms
-    from bot.services.people.meeting_facts import MeetingFacts
-    from storage.facts import Body
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 MATTERS_LIMIT = 1500
 """How much of a drafted agenda a message quotes."""
 LENGTHS = (30, 45, 60, 75, 90, 105, 120, 150, 180, 210, 240, 300, 360, 420, 480)
 """The allowed lengths of a meeting, in minutes."""
+
+_FIELDS = ("kind", "date", "time", "which", "place", "matters", "lasts")
+
+ANY_MATTERS = "?"
+"""A placeholder for permission checks. The meeting's real matters are entered later, in the form."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MissingReport:
+    """`duty` is the report's task in the terms. `since` is the local date of the last report, or None if none."""
+
+    duty: DutyForm
+    clause: str
+    since: date | None
+
+
+def missing_reports(tx: Transaction, body: str, terms: Terms) -> tuple[MissingReport, ...]:
+    """Return the reports that are required before every meeting and have not been given since the last one held."""
+    required = [duty for duty in terms.duties if duty.met_by is not None and duty.due.follows_a_meeting]
+    if not required:
+        return ()
+    begun = [
+        sitting.began_at for sitting in tx.sittings(body) if sitting.state is SittingState.CLOSED and sitting.began_at
+    ]
+    last_met, zone = max(begun, default=None), ZoneInfo(terms.time_zone)
+    completed = tx.duties_done(body, date.min)
+    missing = []
+    for requirement in required:
+        given_at = [
+            done.at
+            for done in completed
+            if done.needed and done.key.partition(":")[0] in (requirement.name, requirement.met_by)
+        ]
+        last = max(given_at, default=None)
+        if last is None or (last_met is not None and last <= last_met):
+            duty = next((other for other in terms.duties if other.name == requirement.met_by), requirement)
+            since = None if last is None else day_of(last, zone)
+            missing.append(MissingReport(duty=duty, clause=requirement.clause, since=since))
+    return tuple(missing)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -437,3 +498,167 @@ def _give_notice(
         tell_at(tx, "meeting-notice", facts, person)
     name_next_meeting(tx, facts.body.id)
     return facts
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DraftMeeting(CallMeeting):
+    """The form for calling a meeting, submitted by a secretary who may not call it."""
+
+
+def draft_meeting(tx: Transaction, command: DraftMeeting) -> MeetingAsked | FieldErrors | Refusal:
+    """Check the form as if the meeting were called now, and send it to those who may call it. No notice is given."""
+    body = tx.lock_body(command.body)
+    if body is None:
+        return refuse_unknown("no-such-body")
+    terms = tx.terms(body.terms)
+    if not list_draft_recipients(tx, body, command.kind):
+        finding = may_call(tx, body, terms, command.kind, "?")
+        finding = not_met(terms, "not-asked-for-meeting", "meeting") if finding.met else finding
+        return refuse_in(tx, "meeting", finding, body=body.id)
+    errors, consent = check_calling_form(tx, body, command)
+    matters, rule = clean_agenda(command.matters), terms.meetings.kinds[command.kind]
+    if rule.names_matters and not matters_of(matters):
+        errors["matters"] = Finding(code="matters-needed", clause=rule.clause, met=False, facts={"kind": command.kind})
+    start = chosen_moment(terms, command.date, command.time, command.which)
+    if errors or isinstance(start, Finding):
+        return FieldErrors(errors=errors)
+    form = {name: getattr(command, name) for name in _FIELDS} | {
+        "matters": matters,
+        "place": clean_text(links_typed(command.place)),
+        "consent": ",".join(command.consent) if consent else "",
+        "starts_at": start.instant.isoformat(),
+        "zone": terms.time_zone,
+    }
+    title = next(iter(matters_of(matters)), body.name)
+    if (answers := command.line_answers) is not None:
+        form["line_answers"] = answers.encode()
+        form |= {PART_TWO: " ".join(answers.part_two), PART_TWO_REASON: clean_text(answers.part_two_reason)}
+        if answers.part_two != (PUBLIC,):
+            title = body.name  # The first line may be confidential.
+    store_request(tx, body, beginning(title, TITLE_LIMIT), form)
+    return MeetingAsked(petition="")
+
+
+def get_drafted_values(request: Proposal) -> dict[str, str]:
+    """Return the values of the form that calls the drafted meeting."""
+    return {name: request.get_answer(name) for name in _FIELDS}
+
+
+def get_drafted_answers(request: Proposal) -> LineAnswers:
+    """Return the secretary's answers to the check of the agenda. A draft from an earlier release may lack some."""
+    return replace(
+        LineAnswers.decode(request.get_answer("line_answers")),
+        is_from_draft=True,
+        part_two=tuple(request.get_answer(PART_TWO).split()),
+        part_two_reason=request.get_answer(PART_TWO_REASON),
+    )
+
+
+def call_drafted_meeting(tx: Transaction, command: RequestQuery) -> MeetingCalled | FieldErrors | Refusal:
+    """Call a meeting exactly as it was drafted. Field errors say why that is no longer possible."""
+    request = find_request(tx, command)
+    if isinstance(request, Finding):
+        return Refusal(finding=request)
+    consent = tuple(filter(None, request.get_answer("consent").split(",")))
+    values = get_drafted_values(request)
+    answers = get_drafted_answers(request)
+    return call_meeting(
+        tx,
+        CallMeeting(
+            act=command.act, body=request.body, proposal=request.id, consent=consent, line_answers=answers, **values
+        ),
+    )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DatesQuery:
+    """Ask for dates for `body`, the body in `channel`, or the user's first body whose meetings they may call."""
+
+    act: Act
+    channel: str = ""
+    body: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DatesBrief:
+    """Proposed meeting dates, and the facts that they are based on.
+
+    `last` is the local date of the latest meeting held or called, and `time` is its start time ("17:00") or "".
+    `refusal` says why the user cannot call a meeting. `rhythm` is None if the terms set no frequency for this type.
+    """
+
+    body: Body
+    terms: Terms
+    kind: str
+    refusal: Finding | None
+    rhythm: RhythmForm | None
+    last: date | None
+    latest: date | None
+    time: str
+    usual: str
+    """The terms' wording for the body's usual meeting day, or "" if they give none."""
+    usual_read: bool
+    """Whether `usual` names a day of the week."""
+    proposals: tuple[ProposedDay, ...]
+
+
+def dates_of(tx: Transaction, query: DatesQuery) -> DatesBrief | None:
+    """Propose the next meeting dates at the frequency that the terms set. Return None if the user has no committee."""
+    bodies = _list_candidate_bodies(tx, query)
+    briefs = [_brief(tx, body) for body in bodies]
+    return next((brief for brief in briefs if brief.refusal is None), briefs[0] if briefs else None)
+
+
+def may_call_in(tx: Transaction, body: Body) -> bool:
+    """Return whether the acting user may call any type of meeting of the body."""
+    terms = tx.terms(body.terms)
+    return any(may_call(tx, body, terms, kind, ANY_MATTERS).met for kind in terms.meetings.kinds)
+
+
+def where_to_call(tx: Transaction, query: DatesQuery) -> str:
+    """Return the ID of the first body in which the user may call a meeting, or "" if there is none."""
+    return next((body.id for body in _list_candidate_bodies(tx, query) if may_call_in(tx, body)), "")
+
+
+def find_where_to_enter(tx: Transaction, query: DatesQuery) -> str:
+    """Return the ID of the first body whose past meetings the user may enter as its secretary, or ""."""
+    bodies = _list_candidate_bodies(tx, query)
+    return next((body.id for body in bodies if query.act.person in tx.officers(body.id, SECRETARIAT)), "")
+
+
+def _list_candidate_bodies(tx: Transaction, query: DatesQuery) -> tuple[Body, ...]:
+    named = body_asked(tx, query.body, query.channel)
+    return (named,) if named is not None else bodies_for(tx, query.act.person)
+
+
+def _brief(tx: Transaction, body: Body) -> DatesBrief:
+    terms, now = tx.terms(body.terms), tx.now()
+    zone, rhythm = ZoneInfo(terms.time_zone), terms.meetings.rhythm
+    findings = {kind: may_call(tx, body, terms, kind, ANY_MATTERS) for kind in terms.meetings.kinds}
+    meetings = tx.meetings(body.id)
+    usual = [*([rhythm.kind] if rhythm else []), *(meeting.kind for meeting in reversed(meetings)), *findings]
+    kinds = [
+        kind for kind in usual if kind in findings and (findings[kind].met or list_draft_recipients(tx, body, kind))
+    ]
+    kind = next(iter(kinds), "")
+    regular = [meeting for meeting in meetings if meeting.kind == kind] or list(meetings)
+    last = day_of(regular[-1].held_at, zone) if regular else None
+    taken = frozenset(day_of(meeting.held_at, zone) for meeting in meetings)
+    held = [day_of(meeting.held_at, zone) for meeting in meetings if meeting.kind == kind]
+    adopted = tx.adopted_at(body.id)
+    since = None if adopted is None else day_of(adopted, zone)
+    diary = Diary(last=last, given=now, taken=taken, holidays=days_off(terms, now), held=held, since=since)
+    kind_rhythm = rhythm if rhythm is not None and rhythm.kind == kind else None
+    return DatesBrief(
+        body=body,
+        terms=terms,
+        kind=kind,
+        refusal=None if kinds else choose_refusal(terms, findings),
+        rhythm=kind_rhythm,
+        last=last,
+        latest=latest_next(kind_rhythm, last, held=held, since=since),
+        time=f"{regular[-1].held_at.astimezone(zone):%H:%M}" if regular else "",
+        usual=usual_words(terms),
+        usual_read=usual_day(terms) is not None,
+        proposals=proposals(terms, kind, diary) if kind else (),
+    )

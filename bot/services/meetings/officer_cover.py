@@ -1,4 +1,7 @@
-"""Let an officer start or end a member's cover. They give a reason, and the member and a second officer are told."""
+"""Let an officer record a member's apologies, or start or end their cover.
+
+The member is always told. A change of cover needs a reason, and a second officer is told too.
+"""
 
 from __future__ import annotations
 
@@ -7,33 +10,44 @@ from dataclasses import dataclass, replace
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.parts import Terms
-from bot.services.alternates.absence_messages import describe_deputy, find_deputy, list_left_out
-from bot.services.alternates.absent_holders import warn_of_absence
-from bot.services.alternates.cover_answers import record_ending
-from bot.services.alternates.cover_choices import record_choice
-from bot.services.alternates.ending_mandates import end, list_ending_with
+from bot.services.alternates.chairs_deputy import can_propose_deputy
+from bot.services.alternates.cover import record_ending, settle_cover
+from bot.services.alternates.cover_list import list_officer_roles
 from bot.services.alternates.mandate_answers import MandateEnded
-from bot.services.alternates.mandate_spans import PERIOD, UNTIL_BACK, Span, meet, read_span
-from bot.services.alternates.mandates import seat_in
-from bot.services.alternates.members_choice import can_propose_deputy
-from bot.services.alternates.offers import end_nomination
-from bot.services.alternates.overview import list_officer_roles
-from bot.services.alternates.settling_cover import settle_cover
-from bot.services.common.cover import ENDED_ON_REQUEST, has_expired, lasts
-from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify_about_body
-from bot.services.common.permissions import check_role, check_timing, not_met
-from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.meetings.absences import AbsenceRecorded, build_absence, describe_period, store_absence
+from bot.services.alternates.mandate_periods import PERIOD, UNTIL_BACK, Span, meet, read_span
+from bot.services.alternates.mandates import end, list_ending_with, record_choice, seat_in
+from bot.services.alternates.messages import describe_deputy, find_deputy, list_left_out, warn_of_absence
+from bot.services.alternates.vote_cover import end_nomination
+from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.checks.permissions import check_role, check_timing, not_met
+from bot.services.meetings.absences import (
+    AbsenceRecorded,
+    ask_for_returned_votes,
+    build_absence,
+    describe_period,
+    lock_meetings_ahead,
+    lock_running_meeting,
+    store_absence,
+)
 from bot.services.meetings.apologies import ask_absent, sent_apologies
-from bot.services.meetings.attendance import note, noted
-from bot.services.meetings.coming_back import ask_for_returned_votes, lock_meetings_ahead, lock_running_meeting
-from bot.services.people.away import describe_missed_meetings
-from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.on_decision import acting_for, seats_of
-from bot.services.people.places import in_charge
-from bot.services.people.sitting_changes import change
+from bot.services.meetings.attendance import Noted, has_attended, note, note_reply, noted, own_place
+from bot.services.participants.attendance import load_attendance_list
+from bot.services.participants.body_roles import in_charge
+from bot.services.participants.cover import (
+    ENDED_ON_REQUEST,
+    describe_missed_meetings,
+    has_expired,
+    lasts,
+    list_meeting_cover,
+)
+from bot.services.participants.decision_roles import acting_for, seats_of
+from bot.services.participants.meeting_facts import MeetingFacts, MeetingQuery
+from bot.services.participants.meeting_roles import load_meeting, unfit_at
+from bot.services.participants.viewers import LIVE_OFFER_STATES
+from bot.services.shared_writes.meeting_messages import tell_at
+from bot.services.shared_writes.messages import notify_about_body
+from bot.services.shared_writes.refusals import refuse_at, refuse_in, refuse_unknown
+from bot.services.shared_writes.sittings import change
 from storage.facts import (
     Act,
     Body,
@@ -44,6 +58,7 @@ from storage.facts import (
     Nomination,
     OfferState,
     PresenceState,
+    SittingState,
 )
 from storage.facts.absences import CoverAnswer
 from storage.transaction import Transaction
@@ -264,3 +279,81 @@ def _tell(
     data = {**facts, **names, "by": tx.act.person, "body": body.name, "body_id": body.id, "zone": terms.time_zone}
     for person in filter(None, (facts["given_by"], second)):
         notify_about_body(tx, kind, body, person, about, data={**data, **(cover or {}), "to": person, "report": about})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordApologies:
+    """`people` are members, and may include the secretary."""
+
+    act: Act
+    meeting: str
+    people: tuple[str, ...]
+    removed: tuple[str, ...] = ()
+    """The members whose apologies the secretary entered in error."""
+
+
+def list_possible_absentees(tx: Transaction, query: MeetingQuery) -> tuple[tuple[str, str], ...]:
+    """Return the ID and name of each other member whose apologies the user can record."""
+    meeting, reader = load_meeting(tx, query.meeting, lock=False), query.act.person
+    if meeting is None or unfit_at(tx, "apologies", meeting, reader) is not None:
+        return ()
+    members = {person for person in meeting.holders.values() if person and not sent_apologies(tx, meeting, person)}
+    return _add_names(tx, members - {reader})
+
+
+def list_removable_apologies(tx: Transaction, query: MeetingQuery) -> tuple[tuple[str, str], ...]:
+    """Return the ID and name of each member whose apologies the user can remove."""
+    meeting = load_meeting(tx, query.meeting, lock=False)
+    if meeting is None or unfit_at(tx, "apologies", meeting, query.act.person) is not None:
+        return ()
+    return _add_names(tx, _find_removable(tx, meeting))
+
+
+def _find_removable(tx: Transaction, meeting: MeetingFacts) -> set[str]:
+    """Only apologies that someone else entered can be removed, and not those that came with an absence or a proxy."""
+    if meeting.sitting.state is not SittingState.CALLED:
+        return set()
+    entries = load_attendance_list(tx, meeting.meeting.id, meeting.holders).entries
+    recorded = {e.person for e in entries if e.state is PresenceState.APOLOGIES and e.recorded_by != e.person}
+    on_leave = {absence.person for absence in tx.absences(meeting.body.id) if meeting.meeting.id in absence.meeting_ids}
+    givers = {proxy.given_by for proxy in list_meeting_cover(tx, meeting.meeting, MandateKind.PROXY)}
+    return recorded.intersection(meeting.holders.values()) - on_leave - givers
+
+
+def _add_names(tx: Transaction, people: set[str]) -> tuple[tuple[str, str], ...]:
+    profiles = tx.people(people)
+    named = ((person, profiles[person].name if person in profiles else "") for person in people)
+    return tuple(sorted(named, key=lambda entry: (entry[1].casefold(), entry[0])))
+
+
+def record_apologies(tx: Transaction, command: RecordApologies) -> Noted | Refusal | FieldErrors:
+    meeting = load_meeting(tx, command.meeting)
+    if meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    if (finding := unfit_at(tx, "apologies", meeting, command.act.person)) is not None:
+        return refuse_at(tx, "apologies", finding, meeting)
+    if (problem := _check_people(meeting, command)) is not None:
+        return FieldErrors(errors={"people": problem})
+    if not meeting.stored:
+        meeting = change(tx, meeting, called_at=tx.now())
+    for person in sorted(_find_removable(tx, meeting).intersection(command.removed)):
+        seat, state = own_place(tx, meeting, person, PresenceState.EXPECTED)
+        note_reply(tx, meeting, seat, person, state, tx.now())
+        tell_at(tx, "absent-asked", meeting, person, tx.new_id(), seat=seat)
+    for person in dict.fromkeys(command.people):
+        if not (sent_apologies(tx, meeting, person) or has_attended(tx, meeting, person)):
+            _record(tx, meeting, person)
+    return noted(tx, meeting)
+
+
+def _check_people(meeting: MeetingFacts, command: RecordApologies) -> Finding | None:
+    is_valid = (command.people or command.removed) and {*meeting.holders.values(), command.act.person}.issuperset(
+        command.people
+    )
+    return None if is_valid else not_met(meeting.terms, "apologies-for-members", "membership")
+
+
+def _record(tx: Transaction, meeting: MeetingFacts, person: str) -> None:
+    seat, state = own_place(tx, meeting, person, PresenceState.APOLOGIES)
+    note_reply(tx, meeting, seat, person, state, tx.now())
+    ask_absent(tx, meeting, seat, person)

@@ -2,34 +2,26 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 
 from bot.rules.decision.franchise import build_roll, build_sets
-from bot.rules.decision.lodged import can_cast_free_proxy
 from bot.rules.decision.quorum import Quorum
-from bot.rules.decision.quorum_of_votes import count_attendance
+from bot.rules.decision.quorum_questions import count_attendance
+from bot.rules.decision.rights import can_cast_free_proxy
 from bot.rules.engine.decide import judge_votes
-from bot.rules.facts.findings import Finding
+from bot.rules.facts.findings import Fact, Finding
 from bot.rules.facts.record import Ballot, Capacity, Choice, Record, Ruling
-from bot.rules.terms.by_class import as_for
-from bot.services.agenda.next_attempts import attempt_now
-from bot.services.people.at_meeting import without_unconfirmed_nominee
-from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.stays import load_attendance
-from bot.services.people.unconfirmed_alternates import unsent
-from bot.services.record.ratification_roll import list_named_deputies, load_as_held
-from bot.services.record.roll import assemble_roll, take_roll
-from bot.services.record.rules_input import build_record, load_facts
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from bot.rules.facts.findings import Fact
-    from bot.rules.terms.parts import Terms
-    from bot.services.matters.interests import MatterInterest
-    from storage.facts import AgendaItem, Decision, ItemConflict, Meeting
-    from storage.transaction import Transaction
+from bot.rules.terms.parts import Terms, as_for
+from bot.services.agenda.unfinished_business import attempt_now
+from bot.services.matters.interests import MatterInterest
+from bot.services.participants.attendance import load_attendance, unsent
+from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.meeting_roles import without_unconfirmed_nominee
+from bot.services.results.roll import assemble_roll, list_named_deputies, load_as_held, take_roll
+from bot.services.results.rules_input import build_record, load_facts
+from storage.facts import AgendaItem, Decision, ItemConflict, Meeting
+from storage.transaction import Transaction
 
 
 def quorum_at(terms: Terms, house: MeetingFacts, *, decision_class: str = "", record: Record | None = None) -> Quorum:

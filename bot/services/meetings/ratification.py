@@ -1,66 +1,106 @@
-"""Ask the next meeting to ratify a decision taken between meetings, and record its answer."""
+"""Ask the next meeting to ratify a decision that was taken between meetings, and record its answer.
+
+If the meeting was not run in Quorate, the attendance that the form gives is kept as the meeting's own.
+"""
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import astuple, dataclass, replace
+from datetime import datetime, timedelta
+from hashlib import sha256
+from zoneinfo import ZoneInfo
 
+from bot.rules.conduct.actors import find_casting_only
 from bot.rules.conduct.meetings import may_ratify
+from bot.rules.days.reminders import morning, working_day
 from bot.rules.facts.findings import Finding, Refusal, Waiting
-from bot.rules.facts.record import CastingReply, CastingVote, Choice, MeetingVote
-from bot.rules.forecast.ratified import RULING_NEEDED, count_proxy_votes
+from bot.rules.facts.record import Capacity, CastingReply, CastingVote, Choice, MeetingVote
+from bot.rules.forecast.ratification import RULING_NEEDED, count_proxy_votes, find_voteless_in
+from bot.rules.terms.parts import Terms
 from bot.services.agenda.declarations import declarations_first
-from bot.services.alternates.seat_returns import return_seats
-from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.permissions import check_permission, not_met
-from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.common.roles import Role
-from bot.services.decisions.ratification import ask_to_record, hold_answer, needs_confirming, record_answer
-from bot.services.matters.interests import list_interests, list_ruled_out
-from bot.services.meetings.earlier_lists import check_list_is_known
-from bot.services.meetings.hand_over import check_chair_is_free
-from bot.services.meetings.ratification_notices import has_notices_due, send_notices
-from bot.services.meetings.reported_attendance import (
-    change_seats,
-    list_reported_seats,
-    map_ruled_seats,
-    record_reported_attendance,
+from bot.services.alternates.at_meetings import (
+    choose_deputies,
+    list_emptied_seats,
+    map_seat_changes,
+    return_seats,
+    unseat_deputy,
 )
-from bot.services.people.at_meeting import has_changed_hands, load_meeting
-from bot.services.people.on_decision import ROLE_SECRETARIAT, SECRETARIAT, actors, offices
-from bot.services.people.presiding import in_the_chair
-from bot.services.record.disputes import disputed, list_successors
-from bot.services.record.meeting_entries import find_entry
-from bot.services.record.outcomes import outcome_now
-from bot.services.record.presence_denials import denials, is_undermined, ratified_since
-from bot.services.record.ratification_casting import CASTING_FIELD, apply_casting_reply, ask_how_used, find_casting_vote
-from bot.services.record.ratification_meetings import days, find_acting_chair, may_be_asked, meeting_since, no_meeting
-from bot.services.record.ratification_roll import asked_at, cast_free_proxies, find_awaited_nominee
-from bot.services.record.ratification_votes import (
+from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.checks.permissions import Role, check_permission, not_met
+from bot.services.decisions.outdated_notices import NOTICE, list_current_notices, retire_outdated_notices
+from bot.services.decisions.ratification import ask_to_record, hold_answer, needs_confirming, record_answer
+from bot.services.matters.headings import label_items
+from bot.services.matters.interests import list_interests, list_ruled_out
+from bot.services.meetings.attendance import note
+from bot.services.meetings.chairing import check_chair_is_free
+from bot.services.meetings.write_up_attendance import check_list_is_known
+from bot.services.participants.attendance import load_attendance_list
+from bot.services.participants.decision_roles import ROLE_SECRETARIAT, SECRETARIAT, actors, offices
+from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.meeting_roles import JUST_AFTER, days_off, has_changed_hands, load_meeting, open_at
+from bot.services.participants.presiding import in_the_chair
+from bot.services.participants.recusals import list_deputy_rulings
+from bot.services.results.denials import denials, is_undermined, ratified_since
+from bot.services.results.disputes import disputed, list_successors
+from bot.services.results.facts import DecisionFacts
+from bot.services.results.meeting_records import find_entry
+from bot.services.results.outcomes import outcome_now
+from bot.services.results.ratification_meetings import (
+    days,
+    find_acting_chair,
+    list_prompted,
+    may_be_asked,
+    meeting_since,
+    no_meeting,
+)
+from bot.services.results.ratification_votes import (
     EVERYBODY,
+    MeetingAsked,
     find_question,
     find_ratification_item,
     hangs,
     judged_there,
+    list_free_proxies,
     needs_secret_vote,
     said_present,
     too_few,
     unruled_there,
 )
-from bot.services.record.roll import take_roll
-from bot.services.record.rules_input import load_facts
-from bot.services.votes.show_of_hands import CONSENSUS_FIELD, ConsensusReply
-from storage.facts import Act, DecisionState, Ratification, SittingState
+from bot.services.results.roll import asked_at, cast_free_proxies, find_awaited_nominee, load_as_held, take_roll
+from bot.services.results.rules_input import load_facts
+from bot.services.results.ties import CASTING_FIELD, apply_casting_reply, ask_how_used, find_casting_vote
+from bot.services.shared_writes.messages import notify
+from bot.services.shared_writes.refusals import refuse, refuse_unknown
+from bot.services.shared_writes.sittings import change
+from bot.services.votes.show_of_hands import (
+    CONSENSUS_FIELD,
+    NO_VOTE,
+    ConsensusReply,
+    HandsEntered,
+    ShowOfHands,
+    Voter,
+    build_hands,
+    resolve_answers,
+)
+from storage.facts import (
+    Act,
+    Decision,
+    DecisionState,
+    ItemKind,
+    ItemState,
+    Meeting,
+    PresenceState,
+    Ratification,
+    SittingState,
+)
 from storage.queries.inbox import service_result
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-    from datetime import datetime
-
-    from bot.services.record.facts import DecisionFacts
-    from bot.services.record.ratification_votes import MeetingAsked
-    from storage.facts import Decision, Meeting
-    from storage.transaction import Transaction
+AHEAD = timedelta(days=3)
+LOOK_AHEAD = timedelta(days=14)
+"""Longer than `AHEAD` and any run of days off."""
 
 STILL_OPEN = frozenset(
     {Waiting.RATIFICATION, Waiting.CASTING_VOTE, Waiting.RULING, Waiting.MEMBER, Waiting.CONFIRMATION}
@@ -68,6 +108,177 @@ STILL_OPEN = frozenset(
 """A decision announced as waiting for any of these may need ratification, either now or once that wait ends."""
 WAITING_LIMIT = 200
 """How many of a committee's latest closed decisions are searched for those that await ratification."""
+
+
+def compute_notice_time(terms: Terms, meeting: Meeting) -> datetime:
+    """Return the morning three days before a meeting, or the last working morning before that."""
+    zone = ZoneInfo(terms.time_zone)
+    day = meeting.held_at.astimezone(zone).date() - AHEAD
+    return morning(working_day(day, days_off(terms, meeting.held_at), back=True), zone)
+
+
+def list_coming_meetings(tx: Transaction, body: str) -> list[Meeting]:
+    now = tx.now()
+    return [meeting for meeting in tx.meetings(body, after=now) if now < meeting.held_at <= now + LOOK_AHEAD]
+
+
+def has_notices_due(tx: Transaction, body: str) -> bool:
+    return any(True for _ in _list_unsent(tx, body))
+
+
+def send_notices(tx: Transaction, body: str) -> None:
+    for decision, person, about, data in list(_list_unsent(tx, body)):
+        retire_outdated_notices(tx, decision)  # The meeting may have moved under an earlier release.
+        notify(tx, NOTICE, decision, person, about, data=data)
+
+
+def _list_unsent(tx: Transaction, body: str) -> Iterator[tuple[Decision, str, str, dict[str, object]]]:
+    """Yield each notice that is due. A person gets one for a meeting, and another only if the meeting is moved."""
+    for meeting in list_coming_meetings(tx, body):
+        told = {notice.to for _, notice in list_current_notices(tx, meeting)}
+        for person, number, decision in _list_due(tx, meeting):
+            if person in told:
+                continue
+            told.add(person)
+            data: dict[str, object] = {"meeting": meeting.id, "held_at": meeting.held_at.isoformat(), "item": number}
+            earlier = sum(notice.to == person for notice in tx.status_messages(decision.id, NOTICE))
+            yield decision, person, f"{decision.id}:{earlier}" if earlier else decision.id, data
+
+
+def _list_due(tx: Transaction, meeting: Meeting) -> Iterator[tuple[str, str, Decision]]:
+    """Yield each person who is due to hear of a decision, with its item's number if that has one."""
+    items = tx.items(meeting.id)
+    labels = label_items(items)
+    for item in items:
+        is_due = item.kind is ItemKind.RATIFICATION and item.state is ItemState.ACCEPTED and item.id in labels
+        decision = tx.decision(item.decision) if is_due else None
+        if decision is not None and tx.now() >= compute_notice_time(tx.terms_on(decision), meeting):
+            for person in list_prompted(tx, decision, meeting):
+                yield person, labels[item.id].cited if labels[item.id].is_numbered else "", decision
+
+
+def list_reported_seats(tx: Transaction, asked: MeetingAsked) -> tuple[str, ...]:
+    """Return the seats that count on this ratification and are already on the meeting's attendance list."""
+    present = tx.present_seats(asked.meeting.id)
+    return tuple(seat for seat in asked.people if seat in present)
+
+
+def map_ruled_seats(
+    tx: Transaction,
+    decision: Decision,
+    meeting: Meeting,
+    present: Collection[str] = (),
+    *,
+    deputies: Iterable[tuple[str, str]] | None = None,
+    beside: Collection[tuple[str, str]] = (),
+) -> dict[str, str]:
+    """Return who takes each seat because of the rulings on a ratification, if the meeting has not moved to its item.
+
+    A seat that is left empty has "".
+    The form's attendance, which is as for `Ratify`, is used if the meeting was not run in Quorate. The form doesn't
+    ask who chaired, so unless that is on record, it was the most senior officer present.
+    """
+    sitting = tx.sitting(meeting.id)
+    if sitting is not None and sitting.began_at is not None:
+        item = find_ratification_item(tx, decision, meeting) if sitting.state is SittingState.SITTING else None
+        if (
+            item is None
+            or item.id == sitting.item
+            or not list_deputy_rulings(tx, meeting.id)
+            or open_at(tx, meeting.id)
+        ):
+            return {}
+        held = load_as_held(tx, meeting)
+        return map_seat_changes(tx, held, item, None) | dict.fromkeys(list_emptied_seats(tx, held, item), "")
+    if not beside:
+        return {}
+    held, item = load_as_held(tx, meeting), find_ratification_item(tx, decision, meeting)
+    there = {seat: person for seat in present if (person := held.holders.get(seat))} | dict(deputies or ())
+    chair = next((seat for seat in (held.sitting.presiding, *held.officers.values()) if seat in there), "")
+    held = replace(held, there=there, sitting=replace(held.sitting, item=item.id if item else "", presiding=chair))
+    return choose_deputies(tx, held, list_interests(tx, decision.matter), {person for _, person in beside})
+
+
+@contextmanager
+def change_seats(tx: Transaction, asked: MeetingAsked, at: datetime) -> Iterator[None]:
+    """Put people in the seats that they take for the answer given at this time, and then put the others back.
+
+    A seat that is emptied stays empty, because the item that its deputy was finishing is over.
+    """
+    meeting = load_meeting(tx, asked.meeting.id) if asked.seat_changes else None
+    if meeting is None:
+        yield
+        return
+    there = tx.present_seats(asked.meeting.id, until=at)
+    changes = {seat: person for seat, person in asked.seat_changes.items() if there.get(seat, person) != person}
+    for seat in [seat for seat, person in changes.items() if not person]:
+        unseat_deputy(tx, meeting, seat, at)
+        del changes[seat]
+    _seat_people(tx, meeting, changes, at)
+    yield
+    _seat_people(tx, meeting, {seat: there[seat] for seat in changes}, at + JUST_AFTER)
+
+
+def _seat_people(tx: Transaction, meeting: MeetingFacts, people: Mapping[str, str], at: datetime) -> None:
+    for seat, person in people.items():
+        state = PresenceState.PRESENT if meeting.holders.get(seat) == person else PresenceState.ACTING
+        note(tx, meeting, seat, person, state, at)
+
+
+def record_reported_attendance(
+    tx: Transaction,
+    asked: MeetingAsked,
+    vote: MeetingVote,
+    *,
+    everyone: bool,
+    reported: Collection[str] = (),
+    at: datetime | None = None,
+) -> None:
+    """Update the attendance list from the form. Someone who was listed for an earlier item, and is not now, has left.
+
+    Recused members are not in `vote.present`, so they are added if `reported` lists them or `everyone` was present.
+    """
+    meeting = None if asked.noted else load_meeting(tx, asked.meeting.id)
+    if meeting is None:
+        return
+    now = at or tx.now()
+    if not meeting.stored:
+        meeting = change(tx, meeting, called_at=now)
+    for seat, person in {**asked.people, **asked.deputies}.items():
+        if seat in asked.seat_changes:
+            _record_member_and_deputy(tx, meeting, asked.holders[seat], seat, person, now)
+        elif seat not in vote.present:
+            if seat in meeting.there:
+                note(tx, meeting, seat, meeting.there[seat], PresenceState.LEFT, now)
+        elif meeting.there.get(seat) != person:
+            note(
+                tx,
+                meeting,
+                seat,
+                person,
+                PresenceState.ACTING if seat in asked.deputies else PresenceState.PRESENT,
+                now,
+            )
+    absent = load_attendance_list(tx, meeting.meeting.id, meeting.holders).apologies
+    for seat in vote.recused:
+        was_present = seat in reported or (everyone and seat not in absent)
+        if (
+            was_present
+            and seat not in {*meeting.there, *vote.present, *asked.seat_changes}
+            and (holder := meeting.holders.get(seat))
+        ):
+            note(tx, meeting, seat, holder, PresenceState.PRESENT, now)
+
+
+def _record_member_and_deputy(  # noqa: PLR0917 - as for `note`
+    tx: Transaction, meeting: MeetingFacts, member: str, seat: str, deputy: str, now: datetime
+) -> None:
+    if meeting.there.get(seat) != member:
+        note(tx, meeting, seat, member, PresenceState.PRESENT, now)
+    listed = load_attendance_list(tx, meeting.meeting.id).present.values()
+    if deputy not in {*listed, *meeting.holders.values()}:
+        place = next((place for place, person in tx.attendees(meeting.body.id).items() if person == deputy), "")
+        note(tx, meeting, place, deputy, PresenceState.ATTENDING, now)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -459,3 +670,54 @@ def _list_unclear(vote: MeetingVote) -> tuple[str, ...]:
     """List the seats that have two answers, or an answer although they are not counted."""
     listed = [*{*vote.against}, *{*vote.abstained}, *{*vote.not_voting}]
     return tuple(sorted({seat for seat in listed if seat not in vote.counted or listed.count(seat) > 1}))
+
+
+def list_hands(decision: str, asked: MeetingAsked) -> ShowOfHands:
+    """List everyone present who may vote on the ratification, and each free proxy that they hold."""
+    voted = [seat for seat, choice in count_proxy_votes(asked.terms, asked.vote).items() if choice is not None]
+    hands = build_hands(asked.terms, tuple(_list_voters(asked)), voted)
+    listed = {voter.person for hand in hands for voter in hand.voters}
+    return ShowOfHands(
+        decision=decision,
+        terms=asked.terms,
+        hands=hands,
+        fingerprint=sha256(repr((decision, [astuple(hand) for hand in hands])).encode()).hexdigest()[:16],
+        names={person: name for person, name in asked.names.items() if person in listed},
+        members={seat: asked.names.get(person, "") for seat, person in asked.holders.items()},
+        votes_in=len(voted),
+    )
+
+
+def add_hands(command: Ratify, asked: MeetingAsked, entered: HandsEntered) -> Ratify:
+    """Return the command with these answers, which must be complete. Anyone who was not listed did not vote."""
+    hands = list_hands(command.decision, asked).hands
+    answers = resolve_answers(hands, entered)
+    votes = [(voter, answers[hand.key][0]) for hand in hands for voter in hand.voters]
+    in_person = {voter.seat: answer for voter, answer in votes if not voter.proxy}
+    cast = {voter.seat: Choice(answer) for voter, answer in votes if voter.proxy and answer != NO_VOTE}
+    # A chair with no ordinary vote has not withheld one, so the others can still be unanimous.
+    seats = [seat for seat in asked.vote.counted if seat != find_casting_only(asked.terms, asked.vote.presiding)]
+
+    def list_seats(answer: str) -> tuple[str, ...]:
+        return tuple(seat for seat in seats if in_person.get(seat, NO_VOTE) == answer)
+
+    return replace(
+        command,
+        voted=True,
+        against=list_seats(Choice.AGAINST),
+        abstained=list_seats(Choice.ABSTAIN),
+        not_voting=list_seats(NO_VOTE),
+        proxy_votes=tuple(cast.items()),
+        unused_proxies=tuple(proxy.grantor for proxy in asked.vote.proxies if proxy.grantor not in cast),
+    )
+
+
+def _list_voters(asked: MeetingAsked) -> Iterator[Voter]:
+    vote, people = asked.vote, asked.people
+    voteless = find_voteless_in(asked.terms, vote)
+    for seat in vote.counted:
+        if seat in people and seat in asked.terms.voters and seat not in voteless:
+            capacity = Capacity.ALTERNATE if seat in vote.acting else Capacity.SELF
+            yield Voter(seat=seat, person=people[seat], capacity=capacity)
+    for proxy in list_free_proxies(asked, vote.present):
+        yield Voter(seat=proxy.grantor, person=people[proxy.holder], proxy=proxy.grantor)

@@ -2,20 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import CastingReply, Choice
+from bot.rules.terms.parts import Terms
 from bot.services.agenda.items import enter_item, note_outcome
-from bot.services.common.fields import FieldErrors
-from bot.services.common.looking import list_visible_bodies
-from bot.services.common.messages import refresh_result
-from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.common.visibility import Shown
+from bot.services.checks.fields import FieldErrors
+from bot.services.checks.permissions import not_met
+from bot.services.checks.visibility import Shown
 from bot.services.meetings.ratification import (
     Checked,
     Ratify,
@@ -23,29 +21,26 @@ from bot.services.meetings.ratification import (
     check_recorder,
     find_as_reported,
     find_pending_ratifications,
+    map_ruled_seats,
+    record_reported_attendance,
     store_answer,
 )
-from bot.services.meetings.reported_attendance import map_ruled_seats, record_reported_attendance
-from bot.services.people.at_meeting import JUST_AFTER, load_meeting
-from bot.services.people.confidence import decision_told
-from bot.services.people.sitting_changes import change
-from bot.services.record.awaited_rulings import unanswered
-from bot.services.record.disputes import disputed
-from bot.services.record.ratification_meetings import may_be_asked, meeting_since, no_meeting
-from bot.services.record.ratification_roll import asked_at
-from bot.services.record.ratification_votes import find_ratification_item
-from bot.services.record.rules_input import load_facts
+from bot.services.participants.confidentiality import decision_told
+from bot.services.participants.meeting_roles import JUST_AFTER, load_meeting
+from bot.services.participants.viewers import list_visible_bodies
+from bot.services.results.disputes import disputed
+from bot.services.results.ratification_meetings import may_be_asked, meeting_since, no_meeting
+from bot.services.results.ratification_votes import MeetingAsked, find_ratification_item
+from bot.services.results.roll import asked_at
+from bot.services.results.rules_input import load_facts
+from bot.services.shared_writes.messages import refresh_result
+from bot.services.shared_writes.refusals import refuse, refuse_unknown
+from bot.services.shared_writes.ruling_requests import unanswered
+from bot.services.shared_writes.sittings import change
 from bot.services.votes.show_of_hands import ConsensusReply
-from storage.facts import Act, ItemKind, ItemState
+from storage.facts import Act, Decision, ItemKind, ItemState, Meeting
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from bot.rules.terms.parts import Terms
-    from bot.services.record.ratification_votes import MeetingAsked
-    from storage.facts import Decision, Meeting
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 MAX_DECISIONS = 10
 """The most that one form holds. The rest are offered once those are recorded."""

@@ -1,51 +1,52 @@
-"""Take a meeting through its agenda item by item, and close it."""
+"""Take a meeting through its agenda item by item, finish or defer what is left, and close it."""
 
 from __future__ import annotations
 
+import hashlib
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
-from datetime import date
-from typing import TYPE_CHECKING
+from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
 from bot.rules.conduct.meetings import may_close_meeting
 from bot.rules.decision.outcome import is_referred_to_parent
-from bot.rules.facts.findings import Finding, Refusal, Waiting
-from bot.services.agenda.coming import prepared, update_agendas
-from bot.services.agenda.deferred_parts import pass_on_deferral
-from bot.services.agenda.drafts import save_meeting_drafts
-from bot.services.agenda.from_below import answer_below
-from bot.services.agenda.item_interests import announce_carried_rulings
-from bot.services.agenda.items import AFTER_A_VOTE, find_imposed_state, is_held_ratification, note_outcome
-from bot.services.agenda.leftovers import next_agenda
-from bot.services.agenda.notes import NOTE_LIMIT, is_joined, merge_notes
-from bot.services.agenda.unfinished import is_unfinished
-from bot.services.alternates.mandate_messages import retire_past_cover
-from bot.services.alternates.seat_returns import return_seats
-from bot.services.common.fields import FieldErrors, check_words, clean_text
-from bot.services.common.interest_receipts import release_receipts
-from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse_unknown
-from bot.services.common.roles import Phase
-from bot.services.common.write_up_messages import release_batches, reuse_summary
+from bot.rules.facts.findings import Finding, Outcome, Refusal, Result, Waiting
+from bot.services.agenda.automatic_items import prepared, update_agendas
+from bot.services.agenda.declarations import declarations_item, silent_seats
+from bot.services.agenda.items import (
+    AFTER_A_VOTE,
+    announce_carried_rulings,
+    find_imposed_state,
+    is_automatic,
+    is_held_ratification,
+    note_outcome,
+    pass_on_deferral,
+)
+from bot.services.agenda.notes import NOTE_LIMIT, is_joined, merge_notes, save_meeting_drafts
+from bot.services.agenda.order import is_listed
+from bot.services.agenda.sub_committees import answer_below
+from bot.services.agenda.unfinished_business import CARRIED, is_only_passed_on, is_unfinished, next_agenda
+from bot.services.alternates.at_meetings import return_seats
+from bot.services.alternates.messages import retire_past_cover
+from bot.services.checks.fields import FieldErrors, check_words, clean_text
+from bot.services.checks.permissions import Phase, not_met
 from bot.services.decisions.casting_vote import review_ties
-from bot.services.decisions.late_interests import release_warnings_at_close
+from bot.services.decisions.interests import release_warnings_at_close
+from bot.services.decisions.outdated_notices import name_next_meeting
+from bot.services.decisions.recorded_attendance import tell_unused
+from bot.services.decisions.reminders import tell_missed
 from bot.services.decisions.signature import bring_vetoes_forward
-from bot.services.decisions.unused_proxy_votes import tell_unused
-from bot.services.matters.headings import list_parts
+from bot.services.matters.headings import find_followed_heading, label_items, list_headings, list_parts
 from bot.services.matters.interests import list_interests
 from bot.services.meetings.attendance import note
-from bot.services.meetings.lack_of_authority import check_named, record_named, tell_named
 from bot.services.meetings.quorum import find_lost_quorum
-from bot.services.meetings.untouched import (
-    LEAVE_PARTS,
-    WriteUpAnswers,
-    fingerprint,
-    finish_untouched,
-    finish_write_up,
-    has_list_changed,
-    list_closing_parts,
-)
-from bot.services.people.at_meeting import (
+from bot.services.meetings.write_up_attendance import restore_list
+from bot.services.participants.attendance import load_attendance_list
+from bot.services.participants.confidentiality import is_item_hidden, item_told
+from bot.services.participants.cover import find_away_since_start
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.meeting_facts import MeetingFacts, before_its_time
+from bot.services.participants.meeting_roles import (
     actors_at,
     first_met,
     load_meeting,
@@ -54,38 +55,233 @@ from bot.services.people.at_meeting import (
     unfit_at,
     unsettled,
 )
-from bot.services.people.attendance import load_attendance_list
-from bot.services.people.away import find_away_since_start
-from bot.services.people.confidence import item_told
-from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_hours import before_its_time
-from bot.services.people.meeting_messages import announce_at, refresh_panel, retell_at, tell_at
-from bot.services.people.meeting_refusals import refuse_at
-from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, check_times, record_times
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.sitting_changes import change
-from bot.services.record.confirmation_requests import request_confirmations
-from bot.services.record.decided_parts import find_deciding_motion
-from bot.services.record.missed_told import tell_missed
-from bot.services.record.outcomes import A_WORD, decided_under, ended, list_motions
-from bot.services.record.outdated_notices import name_next_meeting
-from bot.services.record.referrals import led_to
-from storage.facts import Act, ItemKind, ItemState, PresenceState, SittingState
+from bot.services.results.outcomes import A_WORD, decided_under, ended, is_unconfirmed, list_motions, put_before
+from bot.services.results.referrals import find_deciding_motion, led_to, list_referrals
+from bot.services.results.roll import take_roll
+from bot.services.shared_writes.confirmations import request_confirmations
+from bot.services.shared_writes.meeting_messages import (
+    announce_at,
+    refresh_panel,
+    release_batches,
+    retell_at,
+    reuse_summary,
+    tell_at,
+)
+from bot.services.shared_writes.messages import release_receipts
+from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
+from bot.services.shared_writes.sittings import NO_TIMES, EnteredTimes, change, check_times, record_times
+from storage.facts import Act, AgendaItem, ItemKind, ItemState, PresenceState, SittingState, StandingItem
+from storage.facts.around_meetings import NothingDeclared
 from storage.message_keys import make_key
 from storage.queries.inbox import service_result
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-    from datetime import datetime
+LEAVE_PARTS = "leave"
+"""The answer that leaves a heading's untouched parts open. Their fingerprint finishes them."""
+_STATE_AFTER = AFTER_A_VOTE | {Result.INQUORATE: ItemState.DEFERRED}
 
-    from bot.rules.facts.findings import Outcome
-    from storage.facts import AgendaItem
-    from storage.transaction import Transaction
+LACKS_AUTHORITY = "lacks-authority"
+"""The name of the form's field."""
 
 OUTCOMES = (ItemState.DONE, ItemState.DEFERRED, ItemState.REFERRED)
 
 LOG_LIMIT = 1500
 """The most that can be added to the financial log when a meeting is closed."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WriteUpAnswers:
+    dealt_with: str = ""
+    """The fingerprint of the untouched items, if they were dealt with. Empty if they were not reached."""
+    in_agenda_order: bool = False
+    """The meeting followed its agenda, although the items were entered in another order."""
+    is_item_by_item: bool = False
+    """It is closed from an item's screen, as a live meeting is, so the current item has a question of its own."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Unfinished:
+    """The IDs of the items that are still open, by what closing the meeting does with them."""
+
+    entered: tuple[str, ...] = ()
+    """What was entered under them shows that they were dealt with."""
+    untouched: tuple[str, ...] = ()
+    """Ordinary items with nothing entered. One question covers them all."""
+    formal: tuple[str, ...] = ()
+    """These are never presumed to have been dealt with. A heading is left out if one of its parts was reached."""
+
+
+def fingerprint(items: Iterable[str]) -> str:
+    return hashlib.sha256(" ".join(sorted(items)).encode()).hexdigest()[:16]
+
+
+def sort_unfinished(tx: Transaction, meeting: MeetingFacts, person: str) -> Unfinished:
+    """Sort the open items for the person who is closing. They can't answer for an item that they may not read."""
+    ident = meeting.meeting.id
+    with_actions = {action.item for action in tx.actions(meeting.body.id) if action.meeting == ident}
+    from_below = {sent.item for sent in tx.sent_here(meeting.body.id)}
+    entered, untouched, formal = [], [], []
+    for item in unsettled(tx.items(ident)):
+        if find_deciding_motion(tx, item) is not None:
+            continue  # It stays open, so that it comes back if that motion does not stand.
+        if led_to(tx, item) is not None or item.first_settled_at is not None:
+            entered.append(item.id)
+        elif item.id in from_below or not _is_ordinary(tx, item) or is_item_hidden(tx, item.id, person):
+            formal.append(item.id)
+        elif item.note or item.id in with_actions or item.standing == StandingItem.WELCOME:
+            entered.append(item.id)
+        else:
+            untouched.append(item.id)
+    reached = _list_reached_headings(tx, ident, {*untouched, *formal})
+    return Unfinished(
+        entered=(*entered, *(item for item in untouched if item in reached)),
+        untouched=tuple(item for item in untouched if item not in reached),
+        formal=tuple(item for item in formal if item not in reached),
+    )
+
+
+def sort_for_closing(
+    tx: Transaction, meeting: MeetingFacts, parts: Collection[str], *, is_item_by_item: bool
+) -> Unfinished:
+    """Leave out the items whose outcome is settled separately.
+
+    Those are the `parts` that follow their heading and, going item by item, the current item and any with a motion.
+    No one is asked about an untouched part that has no number.
+    """
+    separate = set(parts)
+    if is_item_by_item:
+        separate.add(meeting.sitting.item)
+        separate.update(item.id for item in unsettled(tx.items(meeting.meeting.id)) if list_motions(tx, item))
+    unfinished = sort_unfinished(tx, meeting, tx.act.person)
+    items = tx.items(meeting.meeting.id)
+    separate.update(item.id for item in items if item.id in unfinished.untouched and find_followed_heading(item, items))
+    return Unfinished(
+        entered=tuple(item for item in unfinished.entered if item not in separate),
+        untouched=tuple(item for item in unfinished.untouched if item not in separate),
+        formal=tuple(item for item in unfinished.formal if item not in separate),
+    )
+
+
+def _list_reached_headings(tx: Transaction, meeting: str, blank: set[str]) -> set[str]:
+    """Return the items that have something entered under one of their sub-items."""
+    headings = {item: label.heading for item, label in label_items(tx.items(meeting)).items()}
+    return {heading for item in headings if item not in blank for heading in list_headings(item, headings)}
+
+
+def _is_ordinary(tx: Transaction, item: AgendaItem) -> bool:
+    """An item is not ordinary if it needs a formal step, or an earlier vote referred it to this meeting."""
+    if item.kind is ItemKind.STANDING:
+        return item.standing != StandingItem.CONFIRMATION
+    return item.kind is ItemKind.MATTER and not item.decision and not (is_automatic(item) and put_before(tx, item))
+
+
+def list_untouched_parts(tx: Transaction, meeting: MeetingFacts, heading: AgendaItem) -> tuple[str, ...]:
+    """Return the IDs of the parts that the acting user finishes with this heading.
+
+    A part in Part II waits for Part II. If a motion was said to cover some parts, the rest are still to be taken.
+    """
+    parts = list_parts(tx.items(heading.meeting), heading.id)
+    if not parts or heading.state is not ItemState.ACCEPTED:
+        return ()
+    if any(tabled.item == heading.id and tabled.covers_chosen for tabled in tx.tabled_at(heading.meeting)):
+        return ()
+    untouched = sort_unfinished(tx, meeting, tx.act.person).untouched
+    beside = (part for part in parts if (part.confidential is None) == (heading.confidential is None))
+    return tuple(part.id for part in beside if part.id in untouched and not part.motion_text)
+
+
+def list_closing_parts(tx: Transaction, meeting: MeetingFacts, *, with_current: bool = False) -> tuple[str, ...]:
+    """Return the untouched parts of the headings that have a decision and, if asked, of the current item.
+
+    Those with no number are left out, because no answer would carry them over without their heading.
+    """
+    items = tx.items(meeting.meeting.id)
+    with_parts = {item.heading for item in items}
+    current = meeting.sitting.item if with_current else ""
+    headings = (item for item in unsettled(items) if item.id in with_parts and find_imposed_state(tx, item) is None)
+    finished = (item for item in headings if item.id == current or decided_under(tx, item))
+    parts = (part for item in finished for part in list_untouched_parts(tx, meeting, item))
+    following = {item.id for item in items if find_followed_heading(item, items)}
+    return tuple(dict.fromkeys(part for part in parts if part != current and part not in following))
+
+
+def finish_untouched(tx: Transaction, meeting: MeetingFacts, ids: Collection[str]) -> None:
+    """Complete items that were not taken by themselves. With a time, each would be minuted as the last one taken."""
+    for item in unsettled(tx.items(meeting.meeting.id)):
+        if item.id in ids:
+            note_outcome(tx, meeting, item, ItemState.DONE, item.note)
+            tx.update_item(item.id, settled_at=None)
+
+
+def has_list_changed(
+    tx: Transaction, meeting: MeetingFacts, answers: WriteUpAnswers, parts: Collection[str] = ()
+) -> bool:
+    """Return whether the untouched items are no longer those that were said to have been dealt with."""
+    untouched = sort_for_closing(tx, meeting, parts, is_item_by_item=answers.is_item_by_item).untouched
+    return answers.dealt_with not in ("", fingerprint(untouched))
+
+
+def finish_write_up(
+    tx: Transaction, meeting: MeetingFacts, answers: WriteUpAnswers, parts: Collection[str] = ()
+) -> MeetingFacts:
+    """Complete the items that were dealt with, other than `parts`. The rest stay open, and so were not reached."""
+    unfinished = sort_for_closing(tx, meeting, parts, is_item_by_item=answers.is_item_by_item)
+    dealt_with = {*unfinished.entered, *(unfinished.untouched if answers.dealt_with else ())}
+    items = tx.items(meeting.meeting.id)
+    for item in (item for item in items if item.id in dealt_with):
+        if (result := led_to(tx, item)) is not None:
+            note_outcome(tx, meeting, item, _STATE_AFTER.get(result, ItemState.DONE), item.note)
+    finish_untouched(tx, meeting, dealt_with)
+    if answers.in_agenda_order:
+        order = [item.id for item in items if is_listed(item)]
+        tx.log(meeting.body.id, "slack:meeting:order-recorded", {"meeting": meeting.meeting.id, "items": order})
+        meeting = change(tx, meeting, taken_order=" ".join(order))
+    return meeting if answers.is_item_by_item else change(tx, restore_list(tx, meeting), item="")
+
+
+def list_nameable(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> tuple[str, ...]:
+    """Return the seats in which the person present could say for themselves that they need authority first."""
+    terms = meeting.terms
+    if terms.deferral is None or item.kind is not ItemKind.MATTER:
+        return ()
+    if any(motion.outcome for motion in list_motions(tx, item)):
+        return ()
+    roll = take_roll(tx, meeting, item)
+    able = (meeting.there.keys() & terms.voters) - roll.ruled_out - roll.unconfirmed_seats
+    return tuple(seat.id for seat in terms.seats if seat.id in able)
+
+
+def check_named(
+    tx: Transaction, meeting: MeetingFacts, item: AgendaItem, seat: str, *, outcome: ItemState, until: str
+) -> dict[str, Finding]:
+    """Return the errors, by field, in giving this seat's lack of authority as the reason for an item's outcome."""
+    if is_item_hidden(tx, item.id, tx.act.person) or seat not in list_nameable(tx, meeting, item):
+        return {LACKS_AUTHORITY: Finding(code="authority-not-nameable", met=False, reading="entry")}
+    if outcome is not ItemState.DEFERRED:
+        return {LACKS_AUTHORITY: not_met(meeting.terms, "authority-defers", "deferral")}
+    return {"until": not_met(meeting.terms, "authority-next-meeting", "deferral")} if until else {}
+
+
+def record_named(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, seat: str) -> None:
+    """Store and log who lacks authority for a deferred item. An empty `seat` names no one."""
+    person = meeting.there.get(seat)
+    if (seat or None, person) == (item.authority_seat, item.authority_person):
+        return
+    recorder = tx.act.person if seat else None
+    tx.update_item(item.id, authority_seat=seat or None, authority_person=person, authority_recorded_by=recorder)
+    tx.log(item.body, "slack:agenda:authority-lacking", {"item": item.id, "of_seat": seat})
+
+
+def tell_named(tx: Transaction, meeting: MeetingFacts) -> None:
+    """Tell those whom someone else named, and a named deputy's member, who has the task of seeking approval.
+
+    This waits for the close, when slips are over and corrections can start.
+    """
+    for item in tx.items(meeting.meeting.id):
+        named, recorder = item.authority_person, item.authority_recorded_by
+        readers = {named, meeting.holders.get(item.authority_seat or "")} - {recorder} if named else set()
+        for person in sorted(filter(None, readers)):
+            tell_at(tx, "authority-recorded", meeting, person, item.id, item=item.id, member=named, by=recorder)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -422,3 +618,72 @@ def _defer_unfinished(tx: Transaction, meeting: MeetingFacts, now: datetime) -> 
         prepared(tx, following, now)
     update_agendas(tx, meeting.body.id)  # The rulings that go with the business are announced next.
     name_next_meeting(tx, meeting.body.id)
+
+
+def list_moving(tx: Transaction, meeting: str) -> frozenset[str]:
+    """Return their IDs. An item that was deferred until a date is left out, because it may skip the next meeting."""
+    return frozenset(item.id for item in tx.items(meeting) if not item.deferred_until and _will_move(tx, item))
+
+
+def _will_move(tx: Transaction, item: AgendaItem) -> bool:
+    if item.kind in (ItemKind.STANDING, ItemKind.DECLARATIONS) or item.state is ItemState.NOT_TAKEN:
+        return False
+    if item.kind is not ItemKind.MATTER:
+        return item.state in CARRIED
+    if item.state is ItemState.ACCEPTED and decided_under(tx, item):
+        item = replace(item, state=find_imposed_state(tx, item) or ItemState.DONE)
+    if item.state is ItemState.DONE and any(is_unconfirmed(tx, motion) for motion in list_motions(tx, item)):
+        return bool(list_referrals(tx, item.matter))  # Otherwise it moves only if no one confirms it in time.
+    return is_only_passed_on(tx, item) or is_unfinished(tx, item, is_over=True)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NobodyDeclares:
+    """Command to record that everyone present was asked, and has nothing to declare unless already declared."""
+
+    act: Act
+    meeting: str
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NobodyDeclared:
+    """`seats` is the number of seats that had not answered before."""
+
+    meeting: str
+    seats: int
+
+
+def nobody_declares(tx: Transaction, command: NobodyDeclares) -> NobodyDeclared | Refusal | FieldErrors:
+    """Record nothing to declare for each member present who has not answered, and complete the declarations item.
+
+    A member can still declare an interest later, on the item concerned. If the agenda has declarations after the
+    current item, as after an election of officers, they are still taken there.
+    """
+    meeting = load_meeting(tx, command.meeting)
+    if meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    finding: Finding | None = unfit_at(tx, "item", meeting, command.act.person) or not_yet(tx, meeting)
+    if finding is not None:
+        return refuse_at(tx, "item", finding, meeting)
+
+    silent = [seat for seat in silent_seats(tx, meeting) if seat in meeting.there]
+    for seat in silent:
+        fact = NothingDeclared(
+            team=tx.team, id=tx.new_id(), meeting=meeting.meeting.id, seat=seat, person=meeting.there[seat], at=tx.now()
+        )
+        tx.add(fact)
+    tx.log(meeting.body.id, "slack:meeting:nobody-declares", {"meeting": meeting.meeting.id, "of_seats": silent})
+    item = declarations_item(tx, meeting)
+    if item is not None and item.id == meeting.sitting.item:
+        settled = settle_item(tx, SettleItem(act=command.act, item=item.id, outcome=ItemState.DONE, note=item.note))
+        if not isinstance(settled, ItemSettled):
+            return settled
+    elif item is not None and item.state is ItemState.ACCEPTED and not _is_still_to_come(tx, meeting, item):
+        note_outcome(tx, meeting, item, ItemState.DONE, item.note)
+    return NobodyDeclared(meeting=meeting.meeting.id, seats=len(silent))
+
+
+def _is_still_to_come(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> bool:
+    current = tx.item(meeting.sitting.item) if meeting.sitting.item else None
+    return current is not None and current.kind is ItemKind.MATTER and current.place < item.place

@@ -3,25 +3,17 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.services.common.looking import can_see_in_body
-from bot.services.common.visibility import Shown
-from bot.services.minutes.action_history import has_moved_on
-from bot.services.minutes.action_numbers import number_actions
-from bot.services.minutes.actions import can_keep
-from bot.services.minutes.arising import can_arise, list_arising
-from bot.services.people.at_meeting import load_meeting, unfit_at
-from bot.services.people.confidence import is_item_hidden
-from bot.services.people.current_meeting import find_current_meeting
-from bot.services.people.in_body import body_asked
-from storage.facts import Act, ActionPoint, SittingState
-
-if TYPE_CHECKING:
-    from bot.services.people.meeting_facts import ItemQuery, MeetingFacts
-    from storage.facts import Body, Meeting
-    from storage.transaction import Transaction
+from bot.services.checks.visibility import Shown
+from bot.services.minutes.actions import can_arise, can_keep, has_moved_on, list_arising, number_actions
+from bot.services.participants.body_roles import body_asked
+from bot.services.participants.confidentiality import is_item_hidden
+from bot.services.participants.meeting_facts import ItemQuery, MeetingFacts, find_current_meeting
+from bot.services.participants.meeting_roles import load_meeting, unfit_at
+from bot.services.participants.viewers import can_see_in_body
+from storage.facts import Act, ActionPoint, Body, Meeting, SittingState
+from storage.transaction import Transaction
 
 PAGE_SIZE = 20
 

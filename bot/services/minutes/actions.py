@@ -1,38 +1,294 @@
-"""Keep the action log: add, change, close, reopen and remove the actions agreed at meetings."""
+"""Add, number, change and close the actions agreed at meetings, and report them under matters arising.
+
+Changing an action corrects the draft minutes, until a later meeting has started and the log moves on.
+"""
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
-from datetime import date
+import json
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date, datetime
 from functools import partial
-from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.common.fields import FieldErrors, check_words, clean_text, wrong_fields
-from bot.services.common.messages import retire_request
-from bot.services.common.permissions import PERMISSIONS, not_met
-from bot.services.common.refusals import refuse_unknown
-from bot.services.minutes.action_drafts import correct_drafts
-from bot.services.minutes.action_history import CHANGED, DONE, ENTERED, REOPENED
-from bot.services.minutes.action_numbers import REMOVED, is_number_fixed
-from bot.services.minutes.arising import can_arise
-from bot.services.people.absent_partners import absent_partners, partner_of
-from bot.services.people.at_meeting import load_meeting, roles_at, unfit_at
-from bot.services.people.confidence import is_item_hidden
-from bot.services.people.meeting_messages import retell_at
-from bot.services.people.meeting_refusals import refuse_at
-from storage.facts import EVERYONE, Act, ActionPoint
+from bot.services.checks.fields import FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.checks.permissions import PERMISSIONS, not_met
+from bot.services.minutes.corrections import list_as_accepted
+from bot.services.minutes.stored import StoreCopies
+from bot.services.participants.confidentiality import is_item_hidden
+from bot.services.participants.meeting_facts import MeetingFacts, MeetingQuery
+from bot.services.participants.meeting_roles import absent_partners, load_meeting, partner_of, roles_at, unfit_at
+from bot.services.shared_writes.meeting_messages import retell_at
+from bot.services.shared_writes.messages import retire_request
+from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
+from storage.facts import EVERYONE, Act, ActionPoint, Meeting
 from storage.message_keys import make_key
 from storage.queries.inbox import service_result
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from bot.services.minutes.action_drafts import Redrafter
-    from bot.services.people.meeting_facts import MeetingFacts
-    from storage.transaction import Transaction
+MARKED, OPENED = "slack:agenda:item-confidential", "slack:agenda:item-open"
+REMOVED = "slack:action:removed"
+
+ENTERED, CHANGED = "slack:action:entered", "slack:action:changed"
+DONE, REOPENED = "slack:action:done", "slack:action:reopened"
 
 WORDS_LIMIT = 500
 _GIVEN = "action-given"
+
+
+def number_actions(tx: Transaction, body: str, zone: str) -> dict[str, str]:
+    """Return each action's number by its ID. Confidential ones have their own series, so no gap reveals them."""
+    actions = _list_numbered(tx, body)
+    confidential = _find_second_series(tx, body, actions) if actions else frozenset()
+    public = numbered(tuple(action for action in actions if action.id not in confidential), zone)
+    private = numbered(tuple(action for action in actions if action.id in confidential), zone)
+    return public | {action: number.replace("/", "/C") for action, number in private.items()}
+
+
+def is_number_fixed(tx: Transaction, action: ActionPoint) -> bool:
+    """Return whether minutes that were sent may cite this action's number, or a later one."""
+    return any(event.at >= action.entered_at for event in tx.stored_minutes_events(action.body))
+
+
+def _list_numbered(tx: Transaction, body: str) -> tuple[ActionPoint, ...]:
+    """A removed action leaves a gap only if its number was fixed by then."""
+    actions = tx.all_actions(body)
+    if all(action.removed_at is None for action in actions):
+        return actions
+    removals = (json.loads(entry.bytes)["data"] for entry in tx.entries_of(body, REMOVED))
+    freed = {removal["action"] for removal in removals if not removal["keeps_number"]}
+    return tuple(action for action in actions if action.id not in freed)
+
+
+def find_confidential(tx: Transaction, actions: Iterable[ActionPoint]) -> frozenset[str]:
+    """Return the IDs of the actions whose agenda items are confidential."""
+    items = {action.id: action.item for action in actions if action.item}
+    item_ids = set(items.values())
+    tx.together("agendaitems", item_ids)
+    private = {item.id for item in filter(None, map(tx.item, item_ids)) if item.confidential is not None}
+    return frozenset(action for action, item in items.items() if item in private)
+
+
+def _find_second_series(tx: Transaction, body: str, actions: tuple[ActionPoint, ...]) -> frozenset[str]:
+    """Return the IDs of the actions that are numbered as confidential.
+
+    Approval fixes the numbers, so an item that was marked or opened up afterwards counts as it did before.
+    """
+    confidential = {item.id for item in tx.confidential_items(body)}
+    changes = [*tx.entries_of(body, MARKED), *tx.entries_of(body, OPENED)]
+    for entry in sorted(changes, key=lambda entry: entry.seq, reverse=True):
+        data = json.loads(entry.bytes)["data"]
+        item = tx.item(data["item"])
+        sitting = tx.sitting(item.meeting) if item else None
+        if sitting is not None and sitting.minutes_approved_at is not None and entry.at > sitting.minutes_approved_at:
+            was_confidential = data.get("was_confidential", entry.type == OPENED)
+            (confidential.add if was_confidential else confidential.discard)(data["item"])
+    return frozenset(action.id for action in actions if action.item in confidential)
+
+
+def numbered(actions: tuple[ActionPoint, ...], zone: str) -> dict[str, str]:
+    """Return a permanent number, such as 27/4, for each action by its ID. The count restarts each year.
+
+    Actions imported from before the body used Quorate get no number.
+    """
+    numbers: dict[str, str] = {}
+    count: dict[int, int] = {}
+    for action in sorted(
+        (action for action in actions if not action.earlier), key=lambda action: (action.entered_at, action.id)
+    ):
+        year = action.entered_at.astimezone(ZoneInfo(zone)).year % 100
+        count[year] = count.get(year, 0) + 1
+        numbers[action.id] = f"{year:02}/{count[year]}"
+    return numbers
+
+
+def find_cutoff(tx: Transaction, meeting: Meeting) -> datetime | None:
+    """Return when a meeting's minutes stopped following the log: they had been sent, and a later meeting had begun."""
+    sitting = tx.sitting(meeting.id)
+    if sitting is None or sitting.minutes_sent_at is None:
+        return None
+    later = {row.id for row in tx.meetings(meeting.body) if row.held_at > meeting.held_at}
+    starts = [row.began_at for row in tx.sittings(meeting.body) if row.meeting in later and row.began_at]
+    return max(min(starts), sitting.minutes_sent_at) if starts else None
+
+
+def has_moved_on(tx: Transaction, action: ActionPoint, meeting: Meeting) -> bool:
+    """Return whether changing an action leaves a meeting's draft alone. One that was added since is still corrected."""
+    cutoff = find_cutoff(tx, meeting)
+    return cutoff is not None and action.entered_at < cutoff
+
+
+def list_as_minuted(tx: Transaction, meeting: Meeting) -> tuple[ActionPoint, ...]:
+    """Return the committee's actions as this meeting's minutes give them, so that a new draft has no later change."""
+    cutoff = find_cutoff(tx, meeting)
+    if cutoff is None:
+        return tx.actions(meeting.body)
+    current = {action.id: action for action in tx.all_actions(meeting.body)}
+    replayed, moved_on = dict(current), set()
+    events = (
+        event for kind in (ENTERED, CHANGED, DONE, REOPENED, REMOVED) for event in tx.entries_of(meeting.body, kind)
+    )
+    for event in sorted(events, key=lambda event: event.seq):
+        data = json.loads(event.bytes)["data"]
+        action = replayed.get(data["action"])
+        if action is None or action.entered_at >= cutoff:
+            continue
+        if event.at >= cutoff and data.get("meeting") != meeting.id:
+            moved_on.add(action.id)
+            action = replace(action, removed_at=None) if event.type == REMOVED else action
+        elif event.type in (ENTERED, CHANGED):
+            words = tx.text_of(data["words"]) or current[action.id].words  # An earlier wording may have been erased.
+            action = replace(action, words=words, owner=data["owner"], due=data["due"])
+        elif event.type == DONE:
+            action = replace(action, done_at=event.at, done_meeting=data.get("meeting"))
+        elif event.type == REOPENED:
+            action = replace(action, done_at=None, done_meeting=None)
+        replayed[action.id] = action
+    actions = (replayed[ident] if ident in moved_on else action for ident, action in current.items())
+    return tuple(action for action in actions if action.removed_at is None)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Arising:
+    """The earlier actions that one reader can tick off at a meeting. Confidential ones come last."""
+
+    actions: tuple[ActionPoint, ...] = ()
+    confidential: frozenset[str] = frozenset()
+    numbers: Mapping[str, str] = field(default_factory=dict)
+    names: Mapping[str, str] = field(default_factory=dict)
+    """The owners' names, because a tick box can't mention anyone."""
+
+    @property
+    def public(self) -> tuple[ActionPoint, ...]:
+        return tuple(action for action in self.actions if action.id not in self.confidential)
+
+
+def list_arising(tx: Transaction, meeting: Meeting, reader: str) -> tuple[ActionPoint, ...]:
+    """Return the earlier actions that were open when a meeting was held and that `reader` may read, oldest first."""
+    actions = (action for action in tx.actions(meeting.body) if can_arise(tx, action, meeting))
+    readable = (action for action in actions if not is_item_hidden(tx, action.item, reader))
+    return tuple(sorted(readable, key=lambda action: (action.entered_at, action.id)))
+
+
+def can_arise(tx: Transaction, action: ActionPoint, meeting: Meeting) -> bool:
+    """Return whether a meeting could close an action. It goes by when meetings were held, not entered."""
+    if action.done_meeting:
+        return action.done_meeting == meeting.id
+    if action.removed_at is not None or (action.done_at is not None and action.done_at <= meeting.held_at):
+        return False
+    agreed_at = tx.meeting(action.meeting)
+    if agreed_at is None or agreed_at.body != meeting.body or agreed_at.id == meeting.id:
+        return False
+    return bool(agreed_at.earlier) or agreed_at.held_at <= meeting.held_at
+
+
+def is_reported(tx: Transaction, action: ActionPoint, meeting: Meeting, closed_at: datetime) -> bool:
+    """Return whether a meeting's minutes list another meeting's action: it closed the action, or left it open."""
+    if action.meeting == meeting.id or action.removed_at is not None:
+        return False
+    if action.done_meeting == meeting.id:
+        return True
+    if action.entered_at >= closed_at:
+        return False
+    if action.done_meeting and (closing := tx.meeting(action.done_meeting)) is not None:
+        return closing.held_at > meeting.held_at
+    return action.done_at is None or action.done_at > closed_at
+
+
+def list_reported(
+    tx: Transaction, actions: Iterable[ActionPoint], meeting: Meeting, closed_at: datetime
+) -> tuple[ActionPoint, ...]:
+    """Return those of `actions` that a meeting's minutes report, by due date."""
+    reported = (action for action in actions if is_reported(tx, action, meeting, closed_at))
+    return tuple(sorted(reported, key=lambda action: (action.due or "9999", action.entered_at)))
+
+
+def load_arising(tx: Transaction, meeting: Meeting, reader: str) -> Arising:
+    actions, body = list_arising(tx, meeting, reader), tx.body(meeting.body)
+    if not actions or body is None:
+        return Arising()
+    confidential, owners = find_confidential(tx, actions), {action.owner for action in actions}
+    tx.together("people", owners)
+    return Arising(
+        actions=tuple(sorted(actions, key=lambda action: action.id in confidential)),
+        confidential=confidential,
+        numbers=number_actions(tx, body.id, tx.terms(body.terms).time_zone),
+        names={owner.id: owner.name for owner in filter(None, map(tx.person, owners))},
+    )
+
+
+def read_arising(tx: Transaction, query: MeetingQuery) -> Arising:
+    """Return a meeting's matters arising. There are none for someone who does not run it."""
+    meeting = load_meeting(tx, query.meeting, lock=False)
+    if meeting is None or unfit_at(tx, "action", meeting, query.act.person) is not None:
+        return Arising()
+    return load_arising(tx, meeting.meeting, query.act.person)
+
+
+@dataclass(frozen=True, slots=True)
+class Redrafter:
+    """What a correction needs that a service can't render."""
+
+    store_copies: StoreCopies
+    describe: Callable[[str, str, str], str]
+    """Words the correction, given the kind of change, the action's number or "", and a language."""
+    describe_answer: Callable[[str, str], str]
+    """Words the correction that follows from an answer about a deputy, given the kind of answer and a language."""
+
+
+def correct_drafts(
+    tx: Transaction,
+    kind: str,
+    changes: Sequence[tuple[ActionPoint | None, ActionPoint]],
+    redrafter: Redrafter | None,
+    *,
+    ticked_at: str = "",
+) -> bool:
+    """List one correction under each sent draft that these changes alter, and return whether there was any.
+
+    Each change is an action as it was, or None if it is new, and as it is now. Approved minutes are left alone. So
+    is a draft once a later meeting has started, unless the actions were ticked off at its own meeting, `ticked_at`.
+    The correction never quotes an action, because its item may be confidential, now or later.
+    """
+    if redrafter is None or not changes:
+        return False
+    action, is_corrected = changes[0][1], False
+    sent = [row for row in tx.sittings(action.body) if row.minutes_sent_at and not row.has_approved_minutes]
+    for sitting in sorted(sent, key=lambda sitting: (sitting.closed_at or tx.now(), sitting.meeting)):
+        held, closed_at = tx.meeting(sitting.meeting), sitting.closed_at or tx.now()
+        if held is None or all(
+            _as_minuted(tx, old, held, closed_at) == _as_minuted(tx, new, held, closed_at)
+            or (held.id != ticked_at and has_moved_on(tx, new, held))
+            for old, new in changes
+        ):
+            continue
+        meeting = load_meeting(tx, held.id)
+        if meeting is None or meeting.sitting.has_approved_minutes:  # They were approved before the lock was taken.
+            continue
+        is_cited = len(changes) == 1 and not is_item_hidden(tx, action.item, "")
+        number = number_actions(tx, action.body, meeting.terms.time_zone).get(action.id, "") if is_cited else ""
+        author = tx.person(tx.act.person)
+        reason = redrafter.describe(kind, number, author.language if author else "en")
+        list_as_accepted(tx, meeting, [(tx.act.person, reason)], redrafter.store_copies)
+        is_corrected = True
+    return is_corrected
+
+
+def _as_minuted(
+    tx: Transaction, action: ActionPoint | None, meeting: Meeting, closed_at: datetime
+) -> tuple[object, ...]:
+    """Return what a meeting's minutes say about an action. It is empty if they leave it out."""
+    if action is None or action.removed_at is not None:
+        return ()
+    if action.meeting == meeting.id:
+        is_done = not action.done_meeting and action.done_at is not None and action.done_at <= closed_at
+    elif is_reported(tx, action, meeting, closed_at):
+        is_done = action.done_meeting == meeting.id
+    else:
+        return ()
+    return action.words, action.owner, action.due, is_done
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,38 +1,36 @@
-"""Copy minutes to the non-members that the terms name, by their deadline, and release approved minutes."""
+"""Copy minutes to the non-members whom the terms name, follow each email, and release approved minutes."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from datetime import date, datetime
+from typing import Any
 from zoneinfo import ZoneInfo
 
 from bot.rules.calendar.duties import from_meeting
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.common.fields import FieldErrors
-from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse_unknown
-from bot.services.people.at_meeting import days_off, load_meeting, unfit_at
-from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_messages import announce_at, retell_at
-from bot.services.people.meeting_refusals import refuse_at
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.sitting_changes import change
-from storage.facts import Act, MinutesState
+from bot.rules.schema.calendar import DutyForm
+from bot.services.checks.fields import FieldErrors
+from bot.services.checks.permissions import not_met
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.meeting_roles import days_off, load_meeting, unfit_at
+from bot.services.shared_writes.meeting_messages import announce_at, retell_at
+from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
+from bot.services.shared_writes.sittings import change
+from storage.facts import Act, MinutesState, OutboxMessage
 from storage.facts.around_meetings import CopyWay, MinutesCopy
 from storage.message_keys import make_key
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from datetime import date, datetime
-
-    from bot.rules.schema.duty_slots import DutyForm
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 DUTY, COPIES, MEMBERS = "minutes", "minutes-copies", "members"
 SEND = "send"
 """A value for `way` that asks Quorate to email the copies now, instead of recording how they were sent."""
 LETTER = "minutes-copy"
 """The kind of outbox message that goes to an email address instead of Slack."""
+
+REFUSED = "copies-refused"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -244,3 +242,75 @@ def release_minutes(tx: Transaction, command: ReleaseMinutes) -> MinutesReleased
 
     announce_at(tx, "minutes-released", meeting)
     return MinutesReleased(meeting=meeting.meeting.id)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LetterTaken:
+    """The mail server accepted an email. `contact` is its recipient, and `by` is the person who sent it."""
+
+    act: Act
+    meeting: str
+    contact: str
+    by: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LetterRefused:
+    """An email failed. `why` is no-address, bad-address, full, login, sender, relay, refused, late or faulty.
+
+    `said` is the mail server's response, and `together` is the ID of the batch in which the email was sent.
+    """
+
+    act: Act
+    meeting: str
+    contact: str
+    by: str
+    together: str
+    why: str
+    said: str = ""
+    is_waiting: bool = False
+    """Whether Quorate will try again."""
+
+
+def letter_taken(tx: Transaction, command: LetterTaken) -> bool:
+    """Record an emailed copy as sent. Return False if the contact already has one or is no longer a recipient."""
+    meeting = load_meeting(tx, command.meeting)
+    copying = copying_of(tx, meeting) if meeting is not None else None
+    recipient = (
+        next((recipient for recipient in copying.missing if recipient.key == command.contact), None)
+        if copying
+        else None
+    )
+    if meeting is None or recipient is None:
+        return False
+    keep_copy(tx, meeting, recipient, CopyWay.EMAIL, command.by)
+    for person in tx.officers(meeting.body.id, SECRETARIAT):
+        retell_at(tx, "minutes-ready", meeting, person)
+    return True
+
+
+def letter_refused(tx: Transaction, command: LetterRefused) -> bool:
+    """Report a failed email to the secretariat, or else to its sender. Failures in one batch share a message."""
+    meeting = load_meeting(tx, command.meeting)
+    if meeting is None:
+        return False
+    is_news = False
+    for person in tx.officers(meeting.body.id, SECRETARIAT) or (command.by,):
+        message = tx.parcel(make_key(REFUSED, command.together, person))
+        before, waited = (_read_list(message, name) for name in ("refused", "waiting"))
+        is_known = any(line[:2] == [command.contact, command.why] for line in before)
+        if is_known and command.is_waiting and command.contact in waited:
+            continue
+        lines = [*(line for line in before if line[0] != command.contact), [command.contact, command.why, command.said]]
+        waiting = [contact for contact in waited if contact != command.contact] + [command.contact] * command.is_waiting
+        retell_at(tx, REFUSED, meeting, person, command.together, refused=lines, waiting=waiting)
+        is_news = True
+    if is_news:
+        data = {"meeting": meeting.meeting.id, "contact": command.contact, "why": command.why}
+        tx.log(meeting.body.id, "slack:minutes:copy-refused", {**data, "said": tx.text(command.said)})
+    return True
+
+
+def _read_list(message: OutboxMessage | None, name: str) -> list[Any]:
+    value = message.data.get(name) if message is not None else None
+    return value if isinstance(value, list) else []

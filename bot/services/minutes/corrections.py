@@ -1,41 +1,37 @@
-"""Correct draft minutes, answer members' requests for corrections, and send out the new draft."""
+"""Correct draft minutes, answer members' requests for corrections, and send out the new draft.
+
+Approved minutes list only some corrections. The drafts and the audit log have them all.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.titles import elsewhere_of
 from bot.services.agenda.notes import check_notes, is_joined, merge_notes, store_note
-from bot.services.common.fields import FieldErrors, check_words, clean_text
-from bot.services.common.files import ORIGINAL, Tongue, Wanted, send_file
-from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse_unknown
-from bot.services.common.visibility import Shown, can_see
-from bot.services.meetings.venue import amend_venue, check_minuted_venue
-from bot.services.minutes.minutes import approved_already, name_draft
-from bot.services.minutes.stored import find_stored
-from bot.services.people.at_meeting import load_meeting, members, roles_at, unfit_at
-from bot.services.people.confidence import is_item_hidden
-from bot.services.people.meeting_messages import retell_at, tell_at
-from bot.services.people.meeting_refusals import refuse_at
-from bot.services.people.meeting_times import NO_TIMES, EnteredTimes, amend_times, check_times
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.record.approved_drafts import refresh_approval_requests
+from bot.services.checks.fields import FieldErrors, check_words, clean_text
+from bot.services.checks.permissions import not_met
+from bot.services.checks.visibility import Shown, can_see
+from bot.services.meetings.rescheduling import amend_venue, check_minuted_venue
+from bot.services.minutes.minutes import approved_already, name_draft, refresh_approval_requests
+from bot.services.minutes.stored import StoreCopies, find_stored
+from bot.services.participants.confidentiality import is_item_hidden
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.meeting_roles import load_meeting, members, roles_at, unfit_at
+from bot.services.shared_writes.files import ORIGINAL, Tongue, Wanted, send_file
+from bot.services.shared_writes.meeting_messages import retell_at, tell_at
+from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
+from bot.services.shared_writes.sittings import NO_TIMES, EnteredTimes, amend_times, check_times
 from storage.facts import Act, Correction, MinutesState, SittingState
 from storage.facts.issued import Issued
-from storage.facts.record_corrections import CorrectionState
+from storage.facts.record_corrections import CorrectionState, InterestChange, RecordCorrection
 from storage.message_keys import make_key
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from bot.services.minutes.stored import StoreCopies
-    from bot.services.people.meeting_facts import MeetingFacts
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 WORDS_LIMIT = 1500
 REDRAFTED = "minutes-redrafted"
@@ -402,3 +398,38 @@ def _choose_languages(tx: Transaction, person: str, languages: set[str]) -> Tong
     if len(languages) > 1:
         return Tongue.BOTH
     return Tongue.MINE if own_language in languages else Tongue.OTHER
+
+
+def find_minor_corrections(tx: Transaction, meeting: str) -> frozenset[str]:
+    """Return the IDs of the accepted corrections that needed no second person and changed no interest."""
+    corrections = tx.corrections(meeting)
+    accepted = {answer.answers for answer in corrections if answer.taken}
+    requests = [request for request in corrections if request.id in accepted]
+    applied = tx.record_corrections(meeting, CorrectionState.APPLIED) if requests else ()
+    listed = {_find_line(change, requests) for change in _list_major(applied)}
+    return frozenset(request.id for request in requests if request.id not in listed)
+
+
+def _list_major(applied: Sequence[RecordCorrection]) -> list[RecordCorrection]:
+    """Return the changes to an interest, and those in a set that needed a second person."""
+    major: list[RecordCorrection] = []
+    unmatched = [row for row in applied if not row.is_slip]
+    # Only the last change in a set has its preview, and one person settles the whole set.
+    for last, preview in [(row, row.preview) for row in unmatched if row.preview is not None]:
+        earlier = unmatched[: unmatched.index(last) + 1]
+        together = [row for row in earlier if row.settled_by == last.settled_by and _is_settled_by_then(row, last)]
+        unmatched = [row for row in unmatched if row not in together]
+        authors = {row.author for row in together}
+        needed_others = preview.needs_second_person or preview.lifting or set(preview.set_aside) - authors
+        major += (row for row in together if needed_others or isinstance(row.change, InterestChange))
+    return major
+
+
+def _is_settled_by_then(change: RecordCorrection, last: RecordCorrection) -> bool:
+    return (change.settled_at or change.at) <= (last.settled_at or last.at)
+
+
+def _find_line(change: RecordCorrection, requests: Sequence[Correction]) -> str | None:
+    """Return the ID of the line that was added to the draft, with this author and reason, when a change was applied."""
+    later = (request for request in requests if request.at >= (change.settled_at or change.at))
+    return next((row.id for row in later if (row.person, row.words) == (change.author, change.reason)), None)

@@ -1,51 +1,118 @@
-"""Send a meeting's draft minutes to the members, and record their approval at the next meeting."""
+"""Send a meeting's draft minutes to the members, and record their approval at the next meeting.
+
+Someone can also record that they wrote down the audit log's verification code, which makes tampering detectable.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+from datetime import timedelta
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.agenda.coming import drop_minutes_items, takes_other_business
-from bot.services.agenda.drafts import save_meeting_drafts
-from bot.services.common.crowds import told_alone
-from bot.services.common.permissions import not_met
-from bot.services.common.refusals import refuse_unknown
-from bot.services.common.roles import Phase
-from bot.services.common.write_up_messages import add_to_batch, queue_receipts
-from bot.services.decisions.meeting_denials import list_business
-from bot.services.meetings.earlier_lists import check_list_is_known
+from bot.services.agenda.automatic_items import drop_minutes_items, takes_other_business
+from bot.services.agenda.notes import save_meeting_drafts
+from bot.services.checks.permissions import Phase, not_met
+from bot.services.decisions.recorded_attendance import list_business_ids
 from bot.services.meetings.quorum import inquorate_there, without_unsent, without_unsent_deputies
-from bot.services.minutes.confirmed import drop_held_news
-from bot.services.minutes.stored import find_stored
-from bot.services.people.at_meeting import load_meeting, members, out_of_phase, unfit_at, without_unconfirmed_nominee
-from bot.services.people.attendance import load_attendance_list
-from bot.services.people.covered_business import map_meeting_deputies
-from bot.services.people.items_done import tick
-from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.people.meeting_hours import before_its_time
-from bot.services.people.meeting_messages import announce_at, retell_at, tell_at
-from bot.services.people.meeting_notices import list_members_and_deputies
-from bot.services.people.meeting_refusals import refuse_at
-from bot.services.people.sitting_changes import change
-from bot.services.record.approved_drafts import refresh_approval_requests
-from bot.services.record.deputy_doubts import list_unconfirmed_seats
-from bot.services.record.entries import hold_entry
-from bot.services.record.meeting_entries import find_entry
-from bot.services.record.second_person import find_meeting_doubt, list_newcomer_seats, map_leavers
-from storage.facts import Act, ItemKind, MinutesState
-from storage.facts.meeting_entries import EntryKind
+from bot.services.meetings.write_up_attendance import check_list_is_known
+from bot.services.minutes.stored import StoreCopies, find_stored
+from bot.services.participants.attendance import load_attendance_list
+from bot.services.participants.contacts import told_alone
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.meeting_facts import MeetingFacts, before_its_time
+from bot.services.participants.meeting_roles import (
+    load_meeting,
+    map_meeting_deputies,
+    members,
+    out_of_phase,
+    unfit_at,
+    without_unconfirmed_nominee,
+)
+from bot.services.results.doubts import list_unconfirmed_seats
+from bot.services.results.meeting_records import find_entry, is_waiting, list_draft_updates, list_entries
+from bot.services.results.outcomes import awaits_second_person, ended
+from bot.services.results.second_person import find_meeting_doubt, list_newcomer_seats, map_leavers
+from bot.services.shared_writes.confirmations import hold_entry
+from bot.services.shared_writes.meeting_messages import (
+    add_to_batch,
+    announce_at,
+    list_members_and_deputies,
+    queue_receipts,
+    retell_at,
+    tell_at,
+)
+from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
+from bot.services.shared_writes.sittings import change, tick
+from storage.facts import Act, Checkpoint, ItemKind, Meeting, MinutesState, SittingState
+from storage.facts.meeting_entries import EntryKind, MeetingEntry
 from storage.facts.record_corrections import CorrectionState
-from storage.message_keys import name_draft_minutes
+from storage.message_keys import make_key, name_confirmed_minutes, name_draft_minutes
 from storage.queries.inbox import service_result
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from collections.abc import Callable
-
-    from bot.services.minutes.stored import StoreCopies
-    from storage.transaction import Transaction
+KIND = "minutes-ready"
+WAIT = timedelta(minutes=30)
+"""Until this long after the close, the secretary may still be working on the first request, and needs no second."""
 
 APPROVED_ALREADY = Finding(code="minutes-not-due", met=False, reading="state")
+
+
+def tell_if_all_confirmed(tx: Transaction, ident: str) -> None:
+    """Call this after a confirmation. Each secretary is told once for each time that the meeting is closed."""
+    meeting = load_meeting(tx, ident, lock=False)
+    if meeting is None or meeting.sitting.state is not SittingState.CLOSED:
+        return
+    if meeting.sitting.minutes is not MinutesState.NONE or meeting.sitting.has_approved_minutes:
+        return
+    decisions = filter(None, (tx.decision(row.decision) for row in tx.tabled_at(ident)))
+    motions = [motion for motion in decisions if awaits_second_person(motion.outcome)]
+    entries = list_entries(tx, meeting.meeting)
+    if not (motions or entries) or any(is_waiting(tx, entry) for entry in entries):
+        return
+    if any(awaits_second_person(ended(tx, motion)) for motion in motions):
+        return
+    due_at, data = (meeting.sitting.closed_at or tx.now()) + WAIT, {"meeting": ident, "is_confirmed": True}
+    held_until = due_at if due_at > tx.now() else None
+    for person in tx.officers(meeting.body.id, SECRETARIAT):
+        if person != tx.act.person:
+            key = _make_key(meeting, person)
+            tx.post(KIND, body=meeting.body.id, to=person, key=key, data=data, not_before=held_until)
+
+
+def drop_held_news(tx: Transaction, meeting: MeetingFacts) -> None:
+    """The draft has been sent, so no one needs to be prompted."""
+    tx.discard_held_messages([_make_key(meeting, person) for person in tx.officers(meeting.body.id, SECRETARIAT)])
+
+
+def _make_key(meeting: MeetingFacts, person: str) -> str:
+    return make_key(KIND, name_confirmed_minutes(meeting.meeting.id, meeting.sitting.reopened_at), person)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DraftToApprove:
+    number: int
+    amendment: str = ""
+    """Names the text, if it has changed since the approval was recorded. A confirmation must then include this name."""
+
+
+def find_draft_to_approve(tx: Transaction, entry: MeetingEntry) -> DraftToApprove | None:
+    """Return None unless the entry approves a draft that was written in Quorate."""
+    meeting = tx.meeting(entry.about) if entry.kind is EntryKind.MINUTES else None
+    if meeting is None or meeting.earlier or (sitting := tx.sitting(meeting.id)) is None:
+        return None
+    accepted = [correction.at for correction in tx.corrections(meeting.id) if correction.taken]
+    changed_at = max(filter(None, (*accepted, sitting.reopened_at, sitting.minutes_sent_at)), default=entry.at)
+    number = len(accepted) + 1
+    amendment = f"{entry.id}:{number}:{changed_at.timestamp():.0f}" if changed_at > entry.at else ""
+    return DraftToApprove(number=number + len(list_draft_updates(tx, sitting)), amendment=amendment)
+
+
+def refresh_approval_requests(tx: Transaction, amended: Meeting) -> None:
+    """Update any request to confirm the approval of these minutes. It belongs to the meeting that approved them."""
+    for later in tx.meetings(amended.body, after=amended.held_at):
+        if find_entry(tx, later, amended.id) is not None:
+            tx.changed(meeting=later.id)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -256,7 +323,7 @@ def record_approval(
             store_copies(tx, meeting.meeting.id)
         for person in _list_recipients(tx, meeting):
             retell_at(tx, "minutes-draft", meeting, person, name_draft(meeting))
-    for decision in list_business(tx, meeting.meeting.id):  # Their messages can no longer offer to object.
+    for decision in list_business_ids(tx, meeting.meeting.id):  # Their messages can no longer offer to object.
         tx.changed(decision=decision)
     drop_minutes_items(tx, meeting.body, meeting.meeting.id)
 
@@ -264,3 +331,60 @@ def record_approval(
 def _list_recipients(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:
     """Return who is sent the draft, including any deputy who was only recorded at the meeting."""
     return tuple(dict.fromkeys((*list_members_and_deputies(tx, meeting), *map_meeting_deputies(tx, meeting))))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WitnessRecord:
+    act: Act
+    meeting: str
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordWitnessed:
+    meeting: str
+    words: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CheckWords:
+    """The audit log's verification code when a meeting closed. `noted` means that the reader has written it down."""
+
+    words: str
+    noted: bool
+
+
+def witness_record(tx: Transaction, command: WitnessRecord) -> RecordWitnessed | Refusal:
+    """Record that the acting user has kept a meeting's verification code where no one else can change it."""
+    meeting = load_meeting(tx, command.meeting)
+    if meeting is None:
+        return refuse_unknown("no-such-meeting-here")
+    finding = unfit_at(tx, "witnessing", meeting, command.act.person)
+    if finding is not None:
+        return refuse_at(tx, "witnessing", finding, meeting)
+    checkpoint = _find_checkpoint(tx, meeting)
+    if checkpoint is None:
+        return refuse_unknown("no-such-meeting-here")
+
+    if not tx.witnessed(checkpoint, command.act.person):
+        tx.add_witness(checkpoint, command.act.person, tx.now())
+        tx.log(
+            meeting.body.id,
+            "slack:checkpoint:witnessed",
+            {"size": checkpoint.size, "root": checkpoint.root, "words": checkpoint.words},
+        )
+    retell_at(tx, "minutes-ready", meeting, command.act.person)
+    return RecordWitnessed(meeting=meeting.meeting.id, words=checkpoint.words)
+
+
+def check_words(tx: Transaction, house: MeetingFacts, reader: str | None) -> CheckWords | None:
+    """Return the verification code for a closed meeting, or None if it is not closed or has no checkpoint."""
+    checkpoint = _find_checkpoint(tx, house)
+    return (
+        None if checkpoint is None else CheckWords(words=checkpoint.words, noted=tx.witnessed(checkpoint, reader or ""))
+    )
+
+
+def _find_checkpoint(tx: Transaction, meeting: MeetingFacts) -> Checkpoint | None:
+    closed = meeting.sitting.closed_at
+    return None if closed is None else tx.checkpoint_after(meeting.body.id, closed)

@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding
-from bot.services.common.visibility import Shown
-from bot.services.people.confidence import can_read_decision, can_read_item
-
-if TYPE_CHECKING:
-    from bot.services.registers.asked import Asked
-    from storage.transaction import Transaction
+from bot.services.checks.visibility import Shown
+from bot.services.participants.confidentiality import can_read_decision, can_read_item
+from bot.services.registers.scope import Asked
+from storage.transaction import Transaction
 
 ALL = 1_000_000
 

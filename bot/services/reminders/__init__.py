@@ -1,5 +1,5 @@
 """Services that decide who is notified and when: reminders of duties, daily digests and calendars.
 
-Start with `reminders`. `next_check` works out when a body next needs checking, and `notices` applies each
+Start with `reminders`. `periodic_check` works out when a body next needs checking, and `preferences` applies each
 person's settings.
 """

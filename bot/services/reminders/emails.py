@@ -2,37 +2,29 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from bot.services.bodies.contacts import REPLIES
 from bot.services.bodies.holders import today
 from bot.services.bodies.languages import gets_both_languages
-from bot.services.common.messages import notify_about_body
-from bot.services.common.outside_copies import list_outside, select_outside
-from bot.services.common.write_ups import find_held_batch
-from bot.services.people.in_body import bodies_of, has_part
-from bot.services.people.officer_messages import tell_those_in_charge
-from bot.services.people.places import in_charge
-from bot.services.record.decision_status import SUPERSEDED
-from bot.services.record.outcomes import list_versions
-from bot.services.record.status_facts import read_status
-from bot.services.reminders.calendar_invitations import build_invitation
-from storage.facts import DecisionState
+from bot.services.bodies.members import REPLIES
+from bot.services.participants.body_roles import bodies_of, has_part, in_charge
+from bot.services.participants.contacts import list_outside, select_outside
+from bot.services.reminders.calendars import Entry, build_invitation
+from bot.services.results.outcomes import list_versions
+from bot.services.results.status import SUPERSEDED, read_status
+from bot.services.results.write_ups import find_held_batch
+from bot.services.shared_writes.messages import notify_about_body, tell_those_in_charge
+from storage.facts import Act, Body, DecisionState, OutboxMessage
 from storage.facts.addresses import Address
 from storage.message_keys import get_subject, is_key_of, make_key, remove_recipient
 from storage.message_kinds import has_trait
 from storage.message_traits import Mail, Sending, Spending
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from bot.services.reminders.calendar_entries import Entry
-    from storage.facts import Act, Body, OutboxMessage
-    from storage.queries.feeds import MessageSummary
-    from storage.transaction import Transaction
+from storage.queries.feeds import MessageSummary
+from storage.transaction import Transaction
 
 WELCOME = "welcome"
 INTRODUCTION = "body-joined"

@@ -1,48 +1,57 @@
-"""Enter tasks into each person's digest for a day. `schedule` says on which days."""
+"""Choose the days on which a task is in someone's digest, and decide when to send a reminder that was held up."""
 
 from __future__ import annotations
 
 from collections import defaultdict
+from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from bot.rules.calendar.yearly import duty_of
-from bot.rules.days.dates import DAY
-from bot.rules.days.hours import morning, next_morning, working_day
-from bot.rules.days.ladder import RungKind, rungs
-from bot.rules.days.local_times import day_of
-from bot.rules.terms.interests import Confirms
-from bot.services.duties.around_meetings import HELD
-from bot.services.duties.body_that_day import has_merged_reminders
-from bot.services.duties.duty import line_of
-from bot.services.duties.owed import all_missed, can_know_of, horizon, owed_by
-from bot.services.duties.owners import has_list_of, list_chasers
-from bot.services.people.at_meeting import days_off
-from bot.services.people.clocks import clocks_of
-from bot.services.people.in_body import bodies_of, those_presiding
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.reminders.own_messages import just_asked
-from bot.services.reminders.schedule import (
-    CHASED,
-    WEEK,
-    find_week_start,
-    list_chasing_days,
-    list_reminder_days,
+from bot.rules.calendar.duties import duty_of
+from bot.rules.days.dates import DAY, day_of
+from bot.rules.days.reminders import (
+    ASKED_APART,
+    URGENT_UNTIL,
+    Rung,
+    RungKind,
+    list_chasers,
+    morning,
+    next_morning,
+    rungs,
+    said_again,
+    woken,
+    working_day,
 )
-from storage.facts import Act, PersonKind
+from bot.rules.facts.findings import Waiting
+from bot.rules.terms.interests import Confirms
+from bot.rules.terms.parts import Terms
+from bot.services.decisions.reminders import DISCUSSION, OPENED, choose_send_time
+from bot.services.duties.duty import Duty, has_list_of, line_of, list_overdue_recipients
+from bot.services.duties.lists import TaskQuery, find_task
+from bot.services.duties.meeting_duties import HELD
+from bot.services.duties.snapshot import has_merged_reminders
+from bot.services.duties.tasks import all_missed, can_know_of, horizon, owed_by
+from bot.services.participants.body_roles import bodies_of, those_presiding
+from bot.services.participants.contacts import clocks_of, when_awake
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.meeting_roles import days_off, load_meeting
+from bot.services.reminders.repeated_requests import just_asked
+from bot.services.results.disputes import waits_for
+from bot.services.results.periods import is_urgent
+from bot.services.results.rules_input import load_facts
+from bot.services.shared_writes.meeting_messages import name_day_before
+from bot.services.shared_writes.ruling_requests import missing_rulings
+from storage.facts import Act, Body, Decision, DecisionState, OutboxMessage, PersonKind
 from storage.facts.digests import Reminder
+from storage.message_keys import is_key_of
+from storage.message_kinds import has_trait
+from storage.message_traits import Request
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from collections.abc import Container, Iterable, Iterator, Sequence
-    from datetime import date, datetime
-
-    from bot.rules.days.ladder import Rung
-    from bot.rules.terms.parts import Terms
-    from bot.services.duties.duty import Duty
-    from storage.facts import Body
-    from storage.transaction import Transaction
+WEEK = timedelta(days=7)
+CHASED = "signature"
+"""Nothing can be spent without it, so its owner is reminded until they sign or decline, whatever the ladder says."""
 
 LEAD = timedelta(minutes=30)
 """How long before a person's morning their reminders are collected from all of their bodies."""
@@ -61,6 +70,85 @@ LONG_LATE = 30 * DAY
 """Reminders of annual confirmations stop this long after the due date. The Chair has the list."""
 LONG_OVERDUE = 30 * DAY
 """After this long, an overdue task is repeated to officers half as often."""
+
+
+# The days on which a task causes a digest to be sent.
+# A task's owner is reminded on each day that the terms list. The Chair and the secretary get everything else in one
+# list, on the first working day of the week. The owner of an overdue action is reminded on that day too.
+
+
+def find_week_start(day: date, days_off: Container[date]) -> date:
+    """Return the first working day of the week that a day is in."""
+    return working_day(day - day.weekday() * DAY, days_off, back=False)
+
+
+def _list_week_starts(first: date, last: date, days_off: Container[date]) -> list[date]:
+    starts = (find_week_start(first + number * WEEK, days_off) for number in range((last - first) // WEEK + 2))
+    return [day for day in starts if first <= day <= last]
+
+
+def list_reminder_days(
+    duty: Duty, days_off: Container[date], period: tuple[date, date], *, is_officer: bool, is_merged: bool
+) -> list[tuple[date, Rung]]:
+    """Return the days in a period on which a task is raised, each with its step of the ladder, in order."""
+    first, last = period
+    days = _list_days_before(duty, days_off, is_officer=is_officer, is_merged=is_merged)
+    early = ((day, Rung(kind=RungKind.OWNER, on=day)) for day in days)
+    late = _list_days_after(duty, days_off, first - WEEK - WEEK, last, is_officer=is_officer)
+    return sorted((step for step in (*early, *late) if first <= step[0] <= last), key=lambda step: step[0])
+
+
+def list_chasing_days(
+    held_on: date, days_off: Container[date], first: date, last: date, *, upgraded_on: date | None
+) -> list[date]:
+    """Return the days from `first` to `last` on which officers are asked about a meeting that has no record.
+
+    These are the next working day and then the start of each week. A meeting that was already past at the upgrade is
+    raised once, at the start of the next week.
+    """
+    if upgraded_on is not None and held_on < upgraded_on:
+        days = {find_week_start(upgraded_on + WEEK, days_off)}
+    else:
+        weeks = _list_week_starts(first, last, days_off)
+        days = {working_day(held_on + DAY, days_off, back=False), *(day for day in weeks if day > held_on)}
+    return sorted(day for day in days if first <= day <= last)
+
+
+def _list_days_before(duty: Duty, days_off: Container[date], *, is_officer: bool, is_merged: bool) -> set[date]:
+    """Return the days on which to remind someone of a task before it is due. A day off gives way to the day before.
+
+    If `is_merged`, the steps of the last week become one, and an officer gets the others in that week's list.
+    """
+    if is_merged and duty.name in ASKED_APART:
+        return set()
+    steps = {duty.on - days * DAY for days in duty.ladder.before}
+    if not any(duty.ladder.before):
+        return {working_day(day, days_off, back=True) for day in steps}
+    listed = {duty.on} if is_officer else set()
+    if is_merged:
+        advance = {day for day in steps if day < duty.on - WEEK}
+        steps, listed = ({duty.on - DAY}, listed | advance) if is_officer else ({duty.on - DAY, *advance}, listed)
+    starts = {start for day in listed if (start := find_week_start(day, days_off)) <= duty.on}
+    return starts | {working_day(day, days_off, back=True) for day in steps}
+
+
+def _list_days_after(
+    duty: Duty, days_off: Container[date], first: date, last: date, *, is_officer: bool
+) -> Iterator[tuple[date, Rung]]:
+    if duty.on > last:
+        return
+    for rung in list_chasers(duty.on, first, last) if duty.name == CHASED else ():
+        yield working_day(rung.on, days_off, back=False), rung
+    for day in _list_week_starts(max(first, duty.on + DAY), last, days_off) if duty.is_chased_weekly else ():
+        yield day, Rung(kind=RungKind.OWNER, on=day)
+    escalations = (rung for rung in rungs(duty.on, duty.ladder) if rung.kind is not RungKind.OWNER and rung.on >= first)
+    for rung in (*escalations, *said_again(duty.on, duty.ladder, first, last)):
+        if not is_officer:
+            yield working_day(rung.on, days_off, back=False), rung
+        elif (start := find_week_start(rung.on, days_off)) >= rung.on:
+            yield start, rung
+        else:
+            yield find_week_start(rung.on + WEEK, days_off), rung
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -196,9 +284,9 @@ def recipients(tx: Transaction, body: Body, owed: Duty, kind: RungKind) -> tuple
         case RungKind.OWNER:
             return owed.owners
         case RungKind.CHAIR:
-            officers = list_chasers(tx, body)
+            officers = list_overdue_recipients(tx, body)
         case RungKind.SECRETARIAT:
-            officers = tx.officers(body.id, SECRETARIAT) or list_chasers(tx, body)
+            officers = tx.officers(body.id, SECRETARIAT) or list_overdue_recipients(tx, body)
     return tuple(person for person in officers if can_know_of(tx, owed, person))
 
 
@@ -210,7 +298,7 @@ def list_readers(tx: Transaction, body: Body, owed: Duty, kind: RungKind) -> tup
 
 def _list_excused(tx: Transaction, body: Body) -> set[str]:
     """Return the Chair if someone else has their lists, because then no one chases them for overdue tasks."""
-    return set(those_presiding(tx, body)).difference(list_chasers(tx, body))
+    return set(those_presiding(tx, body)).difference(list_overdue_recipients(tx, body))
 
 
 def digest_key(person: str, day: date) -> str:
@@ -265,7 +353,7 @@ def _list_scheduled(
     off = days_off(terms, now)
     zones = _Zones(tx, terms)
     first, last = since.date() - DAY, now.date() + AHEAD
-    officers = {*list_chasers(tx, body), *tx.officers(body.id, SECRETARIAT)}
+    officers = {*list_overdue_recipients(tx, body), *tx.officers(body.id, SECRETARIAT)}
     for duty in duties:
         if duty.name == HELD:
             yield from _list_unrecorded(tx, body, duty, zones, (first, last))
@@ -375,3 +463,92 @@ class _Zones(defaultdict[str, "ZoneInfo | None"]):
         is_deactivated = profile is not None and profile.kind is PersonKind.DEACTIVATED
         self[person] = None if is_deactivated else clocks_of(profile, self.terms)
         return self[person]
+
+
+# Decide whether a request or reminder that was held up is sent now, in the morning or not at all.
+# A view renders nothing for a vote that its reader no longer owes, and a late digest is carried over to the next.
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReminderQuery:
+    act: Act
+    message: OutboxMessage
+    is_retry: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReminderPlan:
+    is_stale: bool = False
+    wait_until: datetime | None = None
+
+
+def needs_plan(message: OutboxMessage, *, is_retry: bool) -> bool:
+    """A first request to sign, rule or cast a proxy always goes, because it later shows the answer."""
+    is_chaser = message.kind == "task-reminder" or bool(message.data.get("again"))
+    return (
+        has_trait(message.kind, Request.REPEATED_IN_FULL)
+        and not message.sent_ts
+        and (message.reminder or (is_chaser and is_retry))
+    )
+
+
+def plan_reminder(tx: Transaction, query: ReminderQuery) -> ReminderPlan:
+    """Check an unsent message. Only a retry waits here, because a first attempt was queued for the right time."""
+    message = query.message
+    is_replaced = query.is_retry and tx.has_newer_request(message)
+    send_at = None if is_replaced else _choose_time(tx, message)
+    if send_at is None:
+        return ReminderPlan(is_stale=True)
+    return ReminderPlan(wait_until=send_at if query.is_retry and send_at > tx.now() else None)
+
+
+def _choose_time(tx: Transaction, message: OutboxMessage) -> datetime | None:
+    """Return the first good time to send a message, or None if its reader can no longer act on it."""
+    if message.kind == "meeting-tomorrow":
+        return _choose_meeting_time(tx, message)
+    if message.kind == "task-reminder":  # An officer sends it by hand, at any hour.
+        key = str(message.data.get("task", "")).partition(":")[2]
+        task = find_task(tx, TaskQuery(act=replace(tx.act, person=message.to), body=message.body, key=key))
+        return tx.now() if task else None
+    if (decision := tx.decision(message.decision or "")) is None:
+        return None
+    if message.kind == "signature-request":
+        return _choose_signature_time(tx, message, decision)
+    return _choose_vote_time(tx, message, decision) if _can_still_act(tx, message, decision) else None
+
+
+def _choose_meeting_time(tx: Transaction, message: OutboxMessage) -> datetime | None:
+    facts = load_meeting(tx, str(message.data["meeting"]), lock=False)
+    if facts is None or facts.meeting.held_at <= tx.now():
+        return None
+    is_current = is_key_of(message.key, message.kind, name_day_before(tx, facts))
+    has_moved = not message.data.get("is_warning") and not is_current
+    return None if has_moved else when_awake(tx, message.to, facts.terms, tx.now(), facts.meeting.held_at)
+
+
+def _choose_signature_time(tx: Transaction, message: OutboxMessage, decision: Decision) -> datetime | None:
+    if Waiting.SIGNATURE not in waits_for(tx, load_facts(tx, decision)):
+        return None
+    return woken(tx.now(), clocks_of(tx.person(message.to), tx.terms_on(decision)), URGENT_UNTIL)
+
+
+def _can_still_act(tx: Transaction, message: OutboxMessage, decision: Decision) -> bool:
+    if message.kind == "conflict-ruling":  # A result can wait for a ruling after the deadline.
+        facts = load_facts(tx, decision)
+        is_awaited = decision.state is DecisionState.OPEN or Waiting.RULING in waits_for(tx, facts)
+        return is_awaited and message.data["conflict"] in {conflict.id for conflict in missing_rulings(facts)}
+    deadline = decision.votes_from if message.data.get("slot") == DISCUSSION else decision.closes_at
+    return decision.state is DecisionState.OPEN and (deadline is None or tx.now() < deadline)
+
+
+def _choose_vote_time(tx: Transaction, message: OutboxMessage, decision: Decision) -> datetime:
+    """Wait out quiet hours, except for the first news of an urgent vote or a reminder that was asked for tonight."""
+    now, terms, slot = tx.now(), tx.terms_on(decision), message.data.get("slot")
+    if is_urgent(terms, decision) and (slot == OPENED or not tx.sent_requests(decision.id, message.to)):
+        return now
+    if slot == DISCUSSION:
+        return when_awake(tx, message.to, terms, now, decision.votes_from or now)
+    asked_at = decision.reminded_at
+    if asked_at and when_awake(tx, message.to, terms, asked_at, decision.closes_at or now) > now:
+        return now
+    return choose_send_time(tx, decision, message.to)

@@ -1,39 +1,100 @@
-"""Compare a restored backup with the database that it replaces, and list the steps that reconcile them."""
+"""Compare a restored backup with the database that it replaces, and list the steps that reconcile them.
+
+References that were, or may have been, given out after the backup are skipped.
+"""
 
 from __future__ import annotations
 
 import json
 from collections import defaultdict
-from dataclasses import replace
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
 from itertools import chain
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from bot.services.bodies.erasure import erase
-from bot.services.bodies.paper_erasure import erase_paper
-from bot.services.restore.affected_people import map_lost_changes
-from bot.services.restore.doubts import KeepDoubts, keep_doubts
-from bot.services.restore.erasures import find_erasures, find_paper_erasures
-from bot.services.restore.history import History, compare_log
-from bot.services.restore.lost_events import list_changed_decisions
-from bot.services.restore.membership import list_lost_changes
-from bot.services.restore.notices import Entry, Loss, LostBody, hold_and_notify, notify_lost_body
-from bot.services.restore.protections import EndSignIns, end_sign_ins, keep_protections, read_protections
-from bot.services.restore.references import SkipReferences, read_used_references, skip_references
+from bot.services.bodies.erasure import erase, erase_paper
+from bot.services.restore.acceptance import KeepDoubts, keep_doubts
+from bot.services.restore.holds import Entry, Loss, LostBody, hold_and_notify, notify_lost_body
+from bot.services.restore.lost_changes import (
+    History,
+    compare_log,
+    list_changed_decisions,
+    list_lost_changes,
+    map_lost_changes,
+)
+from bot.services.restore.protections import (
+    EndSignIns,
+    end_sign_ins,
+    find_erasures,
+    find_paper_erasures,
+    keep_protections,
+    keep_stops,
+    read_protections,
+    read_stops,
+)
 from bot.services.restore.rulings import map_lost_rulings
 from bot.services.restore.sent_messages import CorrectMessages, compare_messages, correct_messages, name_decision
-from bot.services.restore.stops import keep_stops, read_stops
 from storage.facts import Act, DecisionState
+from storage.queries.decisions import ANY_KEY, WORKSPACE_RESTORED
+from storage.snapshot import Row, Snapshot
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-    from datetime import datetime
+_ZONE_MARGIN = timedelta(hours=14)
+MIN_GAP, GAP_PER_DAY = 100, 10
+"""How many references to skip when no one can tell how many were used, and how many more for each day of the loss."""
 
-    from storage.snapshot import Row, Snapshot
-    from storage.transaction import Transaction
-
-    Step = tuple[Callable[[Transaction, Any], object], Any]
+Step = tuple[Callable[[Transaction, Any], object], Any]
 
 _DECISION_COLUMNS = ("id", "body", "ref", "title", "confidential", "state", "closed_at", "is_removed", "again_of")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SkipReferences:
+    act: Act
+    since: datetime
+    """The time of the last event in the backup."""
+    used: tuple[tuple[str, int, int], ...]
+    """The `(body key, year, last number)` of each series of references in either database."""
+    uncertain: Collection[str]
+    """The keys of the bodies that may have used more."""
+
+
+def read_used_references(team: str, *databases: Snapshot) -> tuple[tuple[str, int, int], ...]:
+    used = []
+    for database in databases:
+        keys = {row["id"]: row["key"] for row in database.rows("bodies", "id", "key", team=team)}
+        used += [(keys[row["body"]], row["year"], row["last"]) for row in database.rows("counters", team=team)]
+    return tuple(used)
+
+
+def skip_references(tx: Transaction, command: SkipReferences) -> None:
+    """Advance the reference counters past every number that may have been used since the backup.
+
+    A body that the backup lacks has no counter, so its numbers are reserved in the workspace's log.
+    """
+    last: dict[tuple[str, int], int] = {}
+    for key, year, number in command.used:
+        last[key, year] = max(number, last.get((key, year), 0))
+    now = max(tx.now(), command.since)
+    gap = MIN_GAP + GAP_PER_DAY * (now - command.since).days
+    # References use the committee's local year, which near midnight on 31 December is not the year in UTC.
+    years = range((command.since - _ZONE_MARGIN).year, (now + _ZONE_MARGIN).year + 1)
+    for key in (*command.uncertain, ANY_KEY) if command.uncertain else ():
+        for year in years:
+            last[key, year] = last.get((key, year), 0) + gap
+    bodies = {body.key: body.id for body in tx.bodies()}
+    reserved = []
+    for (key, year), number in sorted(last.items()):
+        if key in bodies:
+            tx.skip_references(bodies[key], year, number)
+        else:
+            reserved.append({"key": key, "year": year, "last": number})
+    tx.log(
+        "",
+        WORKSPACE_RESTORED,
+        {"until": command.since.isoformat(), "reserved": reserved, "known": sorted(bodies.values())},
+    )
 
 
 def plan_restore(restored: Snapshot, replaced: Snapshot | None, *, is_damaged: bool = False) -> list[Step]:

@@ -2,21 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from typing import TYPE_CHECKING
 
+from bot.services.restore.lost_changes import History
 from storage.facts import Act
 from storage.message_keys import make_key
 from storage.message_kinds import has_trait, list_kinds
 from storage.message_traits import Edits, Request, Restore
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from bot.services.restore.history import History
-    from storage.snapshot import Row, Snapshot
-    from storage.transaction import Transaction
+from storage.snapshot import Row, Snapshot
+from storage.transaction import Transaction
 
 LOST_MESSAGE = "message-lost"
 _COLUMNS = ("key", "kind", "body", "to", "decision", "reminder", "state", "version", "sent_channel", "sent_ts")

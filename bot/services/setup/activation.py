@@ -1,63 +1,319 @@
-"""Submit and activate drafts. If the Chair submits a draft a secretary must approve it, and the reverse."""
+"""Check, submit, approve and activate a set-up draft.
+
+If the Chair submits a draft a secretary must approve it, and the reverse. Rules from an interview need the approver's
+own answers to the worked examples, and keep a running committee's role IDs.
+"""
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date
-from typing import TYPE_CHECKING, cast
+from typing import Any, cast
 
+from bot.rules.editing.edit import list_unset
 from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.terms.parts import Terms
 from bot.rules.terms.reading import TermsError, read_terms
-from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
+from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body, blank_errors, identity_errors
+from bot.services.bodies.appointments import welcome_members
 from bot.services.bodies.holders import today
-from bot.services.bodies.interviews import find_interview, keep_interview, list_cases
 from bot.services.bodies.languages import ENGLISH
-from bot.services.bodies.newcomers import welcome_members
-from bot.services.bodies.parent_naming import keep_parent
-from bot.services.bodies.terms_versions import NewVersion, add_version, check_currency
-from bot.services.common.fields import FieldErrors, clean_text
-from bot.services.common.messages import describe_body, notify_channel, retire_request
-from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.people.by_email import check_invitees, list_invitees
-from bot.services.people.parents import find_draft_parent
-from bot.services.people.places import as_written, list_needed_offices
-from bot.services.record.signatories import bar_in_draft
-from bot.services.setup.approval import (
-    Approval,
-    Difference,
-    check_approval,
-    check_stamp,
-    list_broken_cases,
-    list_leavers,
+from bot.services.bodies.parents import keep_parent
+from bot.services.bodies.terms import (
+    NewVersion,
+    add_version,
+    check_currency,
+    find_interview,
+    keep_filled_roles,
+    keep_interview,
+    list_cases,
+    list_lost_appointments,
 )
-from bot.services.setup.blanks import told_blanks
-from bot.services.setup.checks import others, parties, terms_of, wanting
-from bot.services.setup.counting_roles import save_counting_roles
+from bot.services.checks.fields import FieldErrors, check_words, clean_text
+from bot.services.participants.body_roles import as_written, in_charge, list_needed_offices
+from bot.services.participants.contacts import check_invitees, list_invitees
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.parents import find_draft_parent
+from bot.services.results.signatories import bar_in_draft
 from bot.services.setup.drafts import (
     ASKED,
+    COSTS,
     DraftSaved,
     DropDraft,
+    digest_of,
     draft_of,
     drop_draft,
     find_later_change,
     find_replaced_terms,
     forget_typed_people,
+    has_unfinished_interview,
     terms_finding,
+    told_blanks,
 )
-from bot.services.setup.offers import changes_of
-from bot.services.setup.people import ALL, first_days, posts, told_days
-from bot.services.setup.role_ids import rename_in_cases
-from bot.services.setup.signatories import invite_signatories
-from bot.services.setup.title_bands import COSTS
-from storage.facts import Act, Body, Draft, DraftState
+from bot.services.setup.people import ALL, first_days, invite_signatories, posts, save_counting_roles, told_days
+from bot.services.setup.terms_updates import changes_of
+from bot.services.shared_writes.messages import describe_body, notify_channel, retire_request
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from bot.terms.interview.example_steps import NO, UNSAID, YES
+from bot.terms.interview.roles import make_id, parse_role, read_committee
+from bot.terms.interview.state import Interview
+from bot.terms.interview.terms import find_broken_cases, list_outcomes, list_unsaid
+from storage.facts import Act, Body, Draft, DraftState, PlaceKind
 from storage.message_keys import make_key
 from storage.queries.inbox import service_result
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from collections.abc import Mapping
+ANSWERS = (YES, NO, UNSAID)
+MAX_REASON = 1000
 
-    from bot.rules.terms.parts import Terms
-    from storage.transaction import Transaction
+AGREED_LIMIT = 300
+
+_NUMBER = re.compile(r" \d+$")
+"""The number that an interview adds to each of several roles with one title."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Approval:
+    """The second person's answers to the worked examples."""
+
+    stamp: str
+    """The `stamp_of` the draft that they were shown."""
+    answers: Mapping[str, str] = field(default_factory=dict)
+    """One of `ANSWERS`, by the example's key."""
+    cases: Sequence[Mapping[str, Any]] = ()
+    """The cases to keep with the terms. The caller builds them, because they have names in the author's language."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Difference:
+    """An example that the second person answered differently from the draft. The answers are from `ANSWERS`."""
+
+    question: str
+    given: str
+    expected: str
+
+
+def stamp_of(draft: Draft) -> str:
+    """Identify one submission of a draft, so that a form left open cannot approve a later one."""
+    return digest_of({"at": str(draft.submitted_at), "interview": draft.interview_digest})[:16]
+
+
+def check_approval(draft: Draft, approval: Approval | None) -> Finding | None:
+    """Return why these answers do not activate the draft, or None. A draft without an interview needs none."""
+    finding = check_current(draft, approval.stamp if approval else None)
+    if finding is None and draft.is_interviewed and (approval is None or list_differing(draft, approval.answers)):
+        return Finding(code="approval-unchecked", met=False, reading="state")
+    return finding
+
+
+def check_stamp(draft: Draft, approval: Approval | None) -> Finding | None:
+    """Return a finding if the draft was submitted again after the approver's form was opened."""
+    if approval is not None and approval.stamp != stamp_of(draft):
+        return Finding(code="approval-outdated", met=False, reading="state")
+    return None
+
+
+def check_reason(reason: str) -> Finding | None:
+    """Return what is wrong with a reason for sending a draft back. It may be empty."""
+    return check_words(clean_text(reason, lines=True), name="reason", limit=MAX_REASON, required=False)
+
+
+def check_current(draft: Draft, stamp: str | None) -> Finding | None:
+    """Return a finding if the draft is not the one with this stamp, or its interview has an open step."""
+    if stamp is not None and (finding := check_stamp(draft, Approval(stamp=stamp))) is not None:
+        return finding
+    if has_unfinished_interview(draft):
+        return Finding(code="approval-unfinished", met=False, reading="state")
+    return None
+
+
+def list_differing(draft: Draft, answers: Mapping[str, str]) -> tuple[str, ...]:
+    """Return the keys of the examples that lack an agreeing answer.
+
+    An answer that the document doesn't say agrees only if the author found the same. Choosing the examples is slow the
+    first time, so a handler lists them in a thread before the transaction that approves the draft.
+    """
+    interview = Interview.model_validate(draft.interview)
+    unsaid = list_unsaid(interview)
+    return tuple(
+        key
+        for key, outcome in list_outcomes(interview).items()
+        if answers.get(key) != (YES if outcome else NO) and not (answers.get(key) == UNSAID and key in unsaid)
+    )
+
+
+def list_broken_cases(tx: Transaction, draft: Draft, terms: Terms | None) -> tuple[tuple[str, ...], tuple[str, ...]]:
+    """Name the committee's cases that the draft's terms answer differently, and those that no longer apply."""
+    cases = list_cases(tx, draft.body) if draft.body is not None else []
+    return find_broken_cases(terms, cases) if cases and terms is not None and not terms.open_blanks else ((), ())
+
+
+def list_leavers(tx: Transaction, draft: Draft, terms: Terms | None) -> list[tuple[str, str, str]]:
+    """Return the ID and title of each filled role that the draft removes, and its person. An office has no title."""
+    body = tx.body(draft.body) if draft.body is not None else None
+    if body is None or terms is None:
+        return []
+    before = tx.terms(body.terms)
+    titles = {(PlaceKind.SEAT, seat.id): str(seat.shown_title) for seat in before.seats}
+    titles |= {(PlaceKind.ATTENDEE, place.id): str(place.title) for place in before.attendees}
+    day = draft.holds_from or today(tx.now(), terms)
+    kept = keep_filled_roles(tx, body, draft.terms, draft.fill, day)
+    lost = list_lost_appointments(tx, body, terms if kept is draft.terms else read_terms(kept, draft.fill))
+    serving = (entry for entry in lost if not entry.until or entry.until >= day)
+    return [(entry.place, titles.get((entry.kind, entry.place), ""), entry.person) for entry in serving]
+
+
+def wanting(tx: Transaction, draft: Draft, terms: Terms | None) -> dict[str, Finding]:
+    """Return the errors that stop a draft from being activated, by field."""
+    if has_unfinished_interview(draft):
+        return {"source": Finding(code="interview-unfinished", met=False, reading="entry")}
+    if terms is None:
+        return {"source": Finding(code="terms-missing", met=False, reading="entry")}
+    errors = blank_errors(terms, is_set_up=draft.body is None)
+    if list_unset(draft.terms):
+        errors["source"] = Finding(code="rules-unset", met=False, reading="entry")
+    if draft.body is not None:
+        return errors | _check_change(tx, draft, terms)
+    draft = invite_signatories(draft, terms)
+    errors |= _check_pending(tx, draft)
+    errors |= identity_errors(tx, key=draft.key, name=draft.name, channel=draft.channel)
+    errors |= check_invitees(tx, ((post.name, post.person) for post in posts(draft, terms)))
+    chairs, secretariat = parties(tx, draft, terms)
+    if not chairs:
+        errors["seats"] = Finding(code="chair-missing", met=False, facts={"seats": terms.may_preside}, reading="entry")
+    if not secretariat:
+        errors["officers"] = Finding(code="secretariat-missing", met=False, reading="entry")
+    elif chairs and len(chairs | secretariat) == 1:
+        errors["officers"] = Finding(code="second-person-missing", met=False, reading="entry")
+    elif chairs and any(len(list_invitees(party)) == len(party) for party in (chairs, secretariat)):
+        errors["officers"] = Finding(code="approver-not-in-slack", met=False, reading="entry")
+    elif (bar := bar_in_draft(tx, draft, terms)) is not None:
+        errors["officers"] = bar
+    return errors
+
+
+def _check_pending(tx: Transaction, draft: Draft) -> dict[str, Finding]:
+    """Refuse a channel or key that another new committee will take once it is approved."""
+    errors: dict[str, Finding] = {}
+    for other in tx.drafts():
+        if other.id == draft.id or other.body is not None or other.state is not DraftState.SUBMITTED:
+            continue
+        facts = {"person": other.submitted_by or other.started_by}
+        if other.channel == draft.channel:
+            errors["channel"] = Finding(code="channel-pending", met=False, facts=facts, reading="state")
+        if other.key == draft.key:
+            errors["key"] = Finding(code="key-pending", met=False, facts=facts, reading="state")
+    return errors
+
+
+def _check_change(tx: Transaction, draft: Draft, terms: Terms) -> dict[str, Finding]:
+    errors: dict[str, Finding] = {}
+    if not draft.holds_from:
+        errors["holds_from"] = Finding(code="day-missing", met=False, reading="entry")
+    elif draft.holds_from < today(tx.now(), terms):
+        errors["holds_from"] = Finding(code="day-past", met=False, facts={"day": draft.holds_from}, reading="entry")
+    if (error := check_words(draft.agreed, name="agreed", limit=AGREED_LIMIT)) is not None:
+        errors["agreed"] = error
+    if (body := tx.body(draft.body or "")) is not None and (error := check_currency(tx, body, terms, draft.holds_from)):
+        errors["source"] = error
+    return errors
+
+
+def parties(tx: Transaction, draft: Draft, terms: Terms) -> tuple[frozenset[str], frozenset[str]]:
+    """Return the people who may chair and the secretaries: the existing body's, or those named in the draft."""
+    if draft.body is not None and (body := tx.body(draft.body)) is not None:
+        return in_charge(tx, body.id, tx.terms(body.terms))
+    held = (draft.seats.get(seat) for seat in terms.may_preside)
+    secretariat: Any = draft.officers.get(SECRETARIAT) or ()
+    return frozenset(str(holder) for holder in held if holder), frozenset(map(str, secretariat))
+
+
+def others(tx: Transaction, draft: Draft, terms: Terms, person: str) -> tuple[str, ...]:
+    """Return who may activate a draft that this person submits.
+
+    They are the secretaries if the person may chair, the chairs if the person is a secretary, and otherwise no one.
+    """
+    chairs, secretariat = parties(tx, draft, terms)
+    approvers: frozenset[str] = frozenset()
+    if person in secretariat:
+        approvers |= chairs
+    if person in chairs:
+        approvers |= secretariat
+    return tuple(sorted(approvers - {person, *list_invitees(approvers)}))
+
+
+def terms_of(draft: Draft) -> Terms | None:
+    """Return the draft's parsed terms with their filled blanks, or None if they are missing or invalid."""
+    try:
+        return read_terms(draft.terms, draft.fill) if draft.terms else None
+    except TermsError:
+        return None
+
+
+def keep_role_ids(data: Mapping[str, Any], current: Terms) -> dict[str, Any]:
+    """Return terms data in which each role has the ID of the current role with the same title."""
+    ids = _match_roles(_list_roles(data), current)
+    renamed: dict[str, Any] = {
+        key: [{**entry, field: ids[entry[field]]} for entry in data[key]]
+        for key, field in (("seats", "id"), ("attendees", "id"), ("offices", "seat"))
+        if key in data
+    }
+    return {key: renamed.get(key) or _rename_in_rules(value, ids) for key, value in data.items()}
+
+
+def rename_in_cases(cases: Sequence[Mapping[str, Any]], draft: Draft) -> list[dict[str, Any]]:
+    """Return the interview's cases with the role IDs of the draft's terms."""
+    roles = read_committee(Interview.model_validate(draft.interview).answers).roles
+    members_first = sorted(roles, key=lambda role: not role.is_member)
+    ids = {role.id: entry["id"] for role, entry in zip(members_first, _list_roles(draft.terms), strict=True)}
+    return [
+        {
+            **case,
+            **{key: [ids[role] for role in case[key]] for key in ("present", "vacant") if key in case},
+            **{
+                key: {ids[role]: case[key][role] for role in case[key]}
+                for key in ("ballots", "alternates")
+                if key in case
+            },
+        }
+        for case in cases
+    ]
+
+
+def _list_roles(data: Mapping[str, Any]) -> list[Mapping[str, Any]]:
+    return [*data["seats"], *data.get("attendees", ())]
+
+
+def _match_roles(roles: Sequence[Mapping[str, Any]], current: Terms) -> dict[str, str]:
+    """Map each role's ID to the one that it should have. Exact titles are matched first."""
+    titles = {seat.id: seat.title for seat in current.seats} | {place.id: place.title for place in current.attendees}
+    unmatched = {old: parse_role(title).title.casefold() for old, title in titles.items()}
+    ids: dict[str, str] = {}
+    for ignores_number in (False, True):
+        for role in roles:
+            title = (_NUMBER.sub("", role["title"]) if ignores_number else role["title"]).casefold()
+            old = next((old for old, known in unmatched.items() if known == title), None)
+            if old is not None and role["id"] not in ids:
+                ids[role["id"]] = old
+                del unmatched[old]
+    for role in roles:
+        if role["id"] not in ids:
+            taken = {*ids.values(), *titles, *(other["id"] for other in roles)}
+            ids[role["id"]] = make_id(role["title"], taken) if role["id"] in ids.values() else role["id"]
+    return ids
+
+
+def _rename_in_rules(value: object, ids: Mapping[str, str]) -> object:
+    if isinstance(value, list):
+        return [_rename_in_rules(entry, ids) for entry in value]
+    if not isinstance(value, dict):
+        return value
+    return {
+        key: [ids[seat] for seat in entry] if key == "seats" else _rename_in_rules(entry, ids)
+        for key, entry in value.items()
+    }
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -334,3 +590,32 @@ def _add_terms_version(tx: Transaction, draft: Draft) -> str | Finding:
     if interview:  # Its answers now give the same bands, so they can still be edited.
         keep_interview(tx, body.id, interview, cases)
     return body.id
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecordAttempt:
+    """Command to record that the approver has answered every example of the submission with this `stamp`."""
+
+    act: Act
+    draft: str
+    stamp: str
+    differences: tuple[Difference, ...]
+
+
+def record_attempt(tx: Transaction, command: RecordAttempt) -> DraftSaved | Refusal:
+    """Keep this person's first attempt with the draft, and log any answers that differed. Later ones are ignored."""
+    draft, person = tx.lock_draft(command.draft), command.act.person
+    if draft is None:
+        return refuse_unknown("no-such-draft")
+    terms = check_answerer(tx, draft, person, activates=True)
+    if (finding := terms if isinstance(terms, Finding) else check_current(draft, command.stamp)) is not None:
+        return refuse_in(tx, "activation", finding, body=draft.body or "")
+    if person not in draft.first_attempts:
+        examples = [
+            {"question": tx.text(example.question), "given": example.given, "expected": example.expected}
+            for example in command.differences
+        ]
+        tx.update(Draft, draft.id, first_attempts={**draft.first_attempts, person: examples})
+        if examples:
+            tx.log(draft.body or "", "setup:draft:examples-differed", {"draft": draft.id, "examples": examples})
+    return DraftSaved(draft=draft.id)

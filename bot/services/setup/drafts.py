@@ -1,39 +1,40 @@
-"""Start, edit and discard the resumable draft in which a body is set up or its terms are changed."""
+"""Start, edit and discard the draft in which a committee is set up or its terms are changed, and fill its blanks."""
 
 from __future__ import annotations
 
 import hashlib
 import json
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any, cast
 
-from bot.rules.editing.edit import start_from_nothing
-from bot.rules.editing.head_counts import correct_head_counts
-from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.parsing.letters import beginning
-from bot.rules.terms.following import fitting, following, proposed
-from bot.rules.terms.reading import TermsError, read_terms
-from bot.services.bodies.adoption import NAME_LIMIT, identity_errors
+from bot.rules.editing.edit import Written, start_from_nothing
+from bot.rules.editing.history import History, choose_again, list_settled, load_history
+from bot.rules.editing.tidying import correct_head_counts
+from bot.rules.facts.findings import Fact, Finding, Refusal
+from bot.rules.facts.problems import Problem
+from bot.rules.parsing.money import STERLING, read_cost_line
+from bot.rules.parsing.text import beginning
+from bot.rules.schema.basics import is_no_answer
+from bot.rules.terms.blanks import filled_with
+from bot.rules.terms.parts import Blank, Terms
+from bot.rules.terms.reading import TermsError, fitting, following, proposed, read_terms
+from bot.services.bodies.adoption import KEY_LIMIT, NAME_LIMIT, blank_errors, identity_errors, key_for
 from bot.services.bodies.holders import today
 from bot.services.bodies.languages import ChannelLanguage
-from bot.services.bodies.short_names import KEY_LIMIT, key_for
-from bot.services.common.fields import FieldErrors, clean_text
-from bot.services.common.permissions import check_role
-from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.people.by_email import parse_invitee
-from bot.services.people.places import as_written, in_charge, roles_in
-from bot.services.setup.title_bands import COSTS, add_title_bands
-from storage.facts import Act, Draft, DraftState
+from bot.services.checks.fields import FieldErrors, clean_text
+from bot.services.checks.permissions import check_role
+from bot.services.participants.body_roles import as_written, get_officer_roles, in_charge
+from bot.services.participants.contacts import parse_invitee
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from storage.facts import Act, Body, Draft, DraftState
 from storage.facts.bodies import INTERVIEWED
 from storage.queries.inbox import service_result
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from bot.rules.facts.findings import Fact
-    from bot.rules.facts.problems import Problem
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Body
-    from storage.transaction import Transaction
+COSTS = "costs"
+"""The source of a draft whose terms are the current ones with these bands added."""
 
 OWN, ASKED, KEPT = "own", "questions", "kept"
 """Sources of terms that aren't shipped: pasted, from an earlier release's ten questions, or the current terms."""
@@ -49,6 +50,26 @@ DOCUMENT, INTERVIEW = INTERVIEWED
 
 TOLD_AT_ONCE = 5
 """The maximum number of problems in pasted terms that are shown on the field."""
+
+_DETAILS_OF = "details_of"
+"""The key in a draft's history for the terms whose details were saved with no answer changed."""
+
+
+def add_title_bands(data: Mapping[str, Any]) -> dict[str, Any] | None:
+    """Return written terms with a band for each such title, or None unless the amounts alone tell the classes apart."""
+    classes = data.get("classes", ())
+    voted = (kind for kind in classes if not (kind.get("ratification_only") or kind.get("needs_plan_line")))
+    lines = {
+        kind["id"]: read_cost_line(kind["title"], data.get("currency", STERLING)) for kind in voted if kind["financial"]
+    }
+    bands = {name: line for name, line in lines.items() if line is not None}
+    is_distinct = len({tuple(line.items()) for line in bands.values()}) == len(bands)
+    if not bands or len(lines) != len(bands) + 1 or not is_distinct or any(kind.get("cost") for kind in classes):
+        return None
+    return {
+        **data,
+        "classes": [{**kind, "cost": bands[kind["id"]]} if kind["id"] in bands else kind for kind in classes],
+    }
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -127,7 +148,9 @@ def _start_change(tx: Transaction, command: StartDraft, empty: Draft) -> Draft |
     if body is None:
         return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    if (bar := check_role("terms-change", roles_in(tx, body.id, terms, command.act.person), terms)) is not None:
+    if (
+        bar := check_role("terms-change", get_officer_roles(tx, body.id, terms, command.act.person), terms)
+    ) is not None:
         return refuse_in(tx, "terms-change", bar, body=body.id)
     existing = next((draft for draft in tx.drafts() if draft.body == body.id), None)
     if existing is not None and existing.state is DraftState.OPEN:
@@ -203,7 +226,7 @@ def can_edit(tx: Transaction, draft: Draft, person: str) -> bool:
     if body is None:
         return False
     terms = tx.terms(body.terms)
-    return check_role("terms-change", roles_in(tx, body.id, terms, person), terms) is None
+    return check_role("terms-change", get_officer_roles(tx, body.id, terms, person), terms) is None
 
 
 def choose_terms(tx: Transaction, command: ChooseTerms) -> DraftSaved | FieldErrors | Refusal:
@@ -350,3 +373,119 @@ def saved(tx: Transaction, draft: Draft, **changes: Any) -> DraftSaved:
     tx.update(Draft, draft.id, **changes)
     tx.log(draft.body or "", "setup:draft:changed", {"draft": draft.id, "parts": sorted(changes)})
     return DraftSaved(draft=draft.id)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FillBlanks:
+    """Command to fill blanks. `values` holds the typed text by blank name, and empty text clears a blank."""
+
+    act: Act
+    draft: str
+    values: Mapping[str, str]
+
+
+def fill_blanks(tx: Transaction, command: FillBlanks) -> DraftSaved | FieldErrors | Refusal:
+    """Save values for a draft's blanks, after checking each against its type and the rest of the terms."""
+    draft = draft_of(tx, command.draft, command.act.person)
+    if isinstance(draft, Refusal):
+        return draft
+    revised = _revise_settled(draft, command.values)
+    if isinstance(revised, FieldErrors):
+        return revised
+    changes = {} if revised is draft else {"terms": revised.terms, "history": revised.history}
+    draft = revised
+
+    blanks = {blank["name"]: blank for blank in _blanks(draft)}
+    typed = {name: clean_text(value, lines=True) for name, value in command.values.items() if name in blanks}
+    fill: dict[str, object] = {name: value for name, value in draft.fill.items() if name not in typed}
+    for name, value in typed.items():
+        if blanks[name].get("optional") and blanks[name].get("kind", "text") == "text" and is_no_answer(value):
+            continue
+        number = blanks[name].get("kind") == "number" and re.fullmatch(r"\d{1,6}", value)
+        if value and value != _get_default(blanks[name]):
+            fill[name] = int(value) if number else value
+    fill = following(proposed(draft.terms, draft.fill), proposed(draft.terms, fill), fill)
+    result = read_draft(draft.terms, fill)
+    if not isinstance(result, dict):
+        result = {field: error for field, error in blank_errors(result).items() if error.facts["blank"] in fill}
+    if result:
+        return FieldErrors(errors=result)
+    if draft.body is None and not fill and draft.terms:  # Default answers aren't stored.
+        changes["history"] = {**draft.history, _DETAILS_OF: draft.terms["id"]}
+    return saved(tx, draft, fill=fill, **changes)
+
+
+def list_details(draft: Draft, terms: Terms) -> list[Blank]:
+    """Return the blanks that a draft can answer, with the choices that its forms have written into the terms."""
+    return [*terms.blanks, *list_settled(_load_history(draft))]
+
+
+def _load_history(draft: Draft) -> History:
+    return load_history(draft.history, Written(data=draft.terms, fill=draft.fill))
+
+
+def _revise_settled(draft: Draft, values: Mapping[str, str]) -> Draft | FieldErrors:
+    history = _load_history(draft)
+    for blank in list_settled(history):
+        default, answer = next(iter(blank.answers)), values.get(blank.name, "")
+        if answer not in blank.answers or answer == (blank.value or default):
+            continue
+        revised = choose_again(history, blank.name, answer if blank.no_preset or answer != default else "")
+        if revised is None:
+            finding = Finding(code="blank-overruled", met=False, reading="entry")
+            return FieldErrors(errors={f"fill.{blank.name}": finding})
+        history = revised
+        draft = replace(draft, terms=history.current.data, fill=history.current.fill, history=history.dump())
+    return draft
+
+
+def has_given_details(draft: Draft) -> bool:
+    """Return whether a draft has got past the details that its terms ask for."""
+    return bool(draft.fill or draft.terms.get("varied")) or draft.history.get(_DETAILS_OF) == draft.terms["id"]
+
+
+def list_defaults(draft: Draft, terms: Terms) -> dict[str, str]:
+    """Return answers for the open blanks that need not be asked: calculated numbers, and the name in the title."""
+    defaults = {blank.name: str(blank.proposed) for blank in terms.open_blanks if blank.proposed is not None}
+    titles = [blank.name for blank in terms.open_blanks if blank.clause == "title" and blank.kind == "text"]
+    return defaults | ({titles[0]: draft.name} if len(titles) == 1 and draft.name else {})
+
+
+def _blanks(draft: Draft) -> list[dict[str, Any]]:
+    blanks: Any = draft.terms.get("blanks") or []
+    return list(blanks)
+
+
+def _get_default(blank: Mapping[str, Any]) -> str:
+    """Return the default answer that set-up presets for a multiple-choice blank, or "" if there is none."""
+    answers = blank.get("answers") or ()
+    return str(answers[0]["name"]) if answers and not blank.get("no_preset") else ""
+
+
+def read_draft(data: Mapping[str, Any], fill: Mapping[str, object]) -> Terms | dict[str, Finding]:
+    """Parse the terms with these blank values, or return the errors keyed by `fill.<blank>`."""
+    try:
+        return read_terms(data, fill)
+    except TermsError as error:
+        return {
+            ".".join(("fill", *map(str, problem.path[1:2]))): Finding(
+                code="blank-unfit", met=False, facts={"problem": problem.message}, reading="entry"
+            )
+            for problem in error.problems
+        }
+
+
+def told_blanks(terms: Terms) -> list[list[object]]:
+    """Return [question, answer, calculated number] for each blank that is filled or required.
+
+    The calculated number is None unless the body chose a different one.
+    """
+    return [
+        [
+            blank.question,
+            filled_with(blank, terms.seats, terms.organisations),
+            blank.proposed if blank.value not in {None, blank.proposed} and blank.kind == "number" else None,
+        ]
+        for blank in terms.blanks
+        if blank.value is not None or not blank.optional
+    ]

@@ -1,33 +1,31 @@
-"""The people in a set-up draft: seat holders, attendees, officers and their start dates."""
+"""Place the people in a set-up draft: seat holders, attendees, officers and signatories, with their start dates.
+
+A signatory who is named by address takes part by email, because a contact can't sign.
+"""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any, cast
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.addresses import NoAddressError, people_typed
+from bot.rules.terms.offices import map_rival_seats
+from bot.rules.terms.parts import Terms
 from bot.rules.terms.reading import read_terms
 from bot.services.bodies.holders import today
-from bot.services.bodies.parent_naming import read_parent
-from bot.services.common.fields import FieldErrors, clean_text, explain_bad_email
-from bot.services.people.by_email import check_invitees, parse_invitee
-from bot.services.people.in_body import may_sit
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.seats import signing_office
+from bot.services.bodies.parents import read_parent
+from bot.services.checks.fields import FieldErrors, clean_text, explain_bad_email
+from bot.services.participants.body_roles import list_needed_offices, may_sit
+from bot.services.participants.contacts import check_invitees, format_invitee, parse_invitee
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.seats import signing_office
 from bot.services.setup.drafts import DraftSaved, draft_of, saved
-from bot.services.setup.signatories import list_typed_signatories
-from storage.facts import Act
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator
-
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Draft
-    from storage.transaction import Transaction
+from storage.facts import Act, Draft
+from storage.transaction import Transaction
 
 ALL = "all"
 """The key of the default start date, for everyone who has no date of their own."""
@@ -37,6 +35,24 @@ _SECRETARY = re.compile(
     re.IGNORECASE,
 )
 """The titles of a committee's own secretary. A Membership Secretary, for example, is someone else."""
+
+
+def list_typed_signatories(draft: Draft, terms: Terms) -> list[str]:
+    """Return the signatories who were typed in as people outside Slack, each as `Name <address>`."""
+    typed = cast("list[list[str]]", draft.outside.get(signing_office(terms), []))
+    return [format_invitee(name, email) for name, email in typed]
+
+
+def invite_signatories(draft: Draft, terms: Terms) -> Draft:
+    """Return the draft with its typed signatories as officers. This is not saved, so they can still be edited."""
+    office, typed = signing_office(terms), list_typed_signatories(draft, terms)
+    if not typed:
+        return draft
+    outside = {other: contacts for other, contacts in draft.outside.items() if other != office}
+    if office not in list_needed_offices(terms):
+        return replace(draft, outside=outside)
+    chosen = cast("list[str]", draft.officers.get(office, []))
+    return replace(draft, officers={**draft.officers, office: list(dict.fromkeys([*chosen, *typed]))}, outside=outside)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -249,3 +265,71 @@ def first_days(draft: Draft, terms: Terms, live: str) -> dict[str, str]:
     """Return the start date of each post in a draft. The default is the shared date, or else `live` (ISO)."""
     default = draft.since.get(ALL) or live
     return {post.name: str(draft.since.get(post.name) or default) for post in posts(draft, terms)}
+
+
+def reseat(draft: Draft, before: Terms, after: Terms) -> dict[str, Any]:
+    """Return a draft's people and start dates under new roles. Anyone whose seat has gone takes a vacancy in its role.
+
+    If there is none, they stay in the draft without a place, so that `list_unplaced` names them.
+    """
+    held = {"seats": dict(draft.seats), "attendees": dict(draft.attendees)}
+    since, placed = dict(draft.since), _list_placed(draft, before)
+    roles = {seat.id: seat.role for seat in before.seats}
+    places = [("seats", seat.id, seat.role) for seat in after.seats]
+    places += [("attendees", place.id, place.id) for place in after.attendees]
+    for kind, old, new in (
+        ("seats", before.seat_ids, after.seat_ids),
+        ("attendees", before.attendee_ids, after.attendee_ids),
+    ):
+        for place, person in getattr(draft, kind).items():
+            if place not in old and person in placed:
+                del held[kind][place]
+            elif place in old and place not in new:
+                free = ((to, at) for to, at, role in places if role == roles.get(place, place) and at not in held[to])
+                to, at = next(free, (kind, place))
+                held[to][at] = held[kind].pop(place)
+                if day := since.pop(f"{kind}.{place}", None):
+                    since[f"{to}.{at}"] = day
+    return {**held, "since": since}
+
+
+def _list_placed(draft: Draft, terms: Terms) -> set[object]:
+    seated = {person for place, person in draft.seats.items() if place in terms.seat_ids}
+    return seated | {person for place, person in draft.attendees.items() if place in terms.attendee_ids}
+
+
+def list_unplaced(draft: Draft, terms: Terms) -> list[str]:
+    """Return the people whose role was removed after they were given it."""
+    placed = _list_placed(draft, terms)
+    people = dict.fromkeys((*draft.seats.values(), *draft.attendees.values()))
+    return [str(person) for person in people if person and person not in placed]
+
+
+def vacate_earlier(held: Mapping[str, object], listed: Mapping[str, str], terms: Terms) -> dict[str, str]:
+    """Return as vacant the earlier places of a list's people. Only roles with a vote can be combined."""
+    voting = {seat.id for seat in terms.seats if seat.votes}
+    people, without_vote = set(listed.values()), {person for place, person in listed.items() if place not in voting}
+    return {place: "" for place, person in held.items() if person in (without_vote if place in voting else people)}
+
+
+def map_draft_rivals(tx: Transaction, draft: Draft, terms: Terms | None) -> dict[str, tuple[str, ...]]:
+    """Return `map_rival_seats` for a new committee's people or, for a change of rules, today's members."""
+    if terms is None:
+        return {}
+    named = {seat: str(person) for seat, person in draft.seats.items() if person}
+    return map_rival_seats(terms, tx.holders(draft.body) if draft.body else named)
+
+
+def is_each_chosen(rivals: Mapping[str, tuple[str, ...]], chosen: tuple[str, ...]) -> bool:
+    return all(len(set(seats).intersection(chosen)) == 1 for seats in rivals.values())
+
+
+def save_counting_roles(tx: Transaction, draft: Draft, terms: Terms, chosen: tuple[str, ...]) -> tuple[Draft, Terms]:
+    """Write the choices into the draft's terms, so that they are approved with them and each vote keeps its own."""
+    rivals = map_draft_rivals(tx, draft, terms)
+    seats = sorted(seat for own in rivals.values() for seat in own if seat in chosen)
+    if not seats:
+        return draft, terms
+    written = {**draft.terms, "counts_first": seats}
+    saved(tx, draft, terms=written)
+    return replace(draft, terms=written), read_terms(written, draft.fill)

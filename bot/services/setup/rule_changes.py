@@ -1,31 +1,107 @@
-"""Change one rule in a draft, and keep the committee's document beside it."""
+"""Change one rule in a draft from "Your rules", including its country, time zone and currency.
+
+The currency follows the country, until a cost or a budget fixes it.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
-from bot.interview.summary import list_left_to_people
 from bot.rules.editing.edit import TOPICS, Written
 from bot.rules.editing.history import History, load_history, save_answers
-from bot.rules.editing.questions import UnfitAnswerError
+from bot.rules.editing.procedure import CURRENCY, find_zone
+from bot.rules.editing.questions import KEEP, UnfitAnswerError, list_unanswered
 from bot.rules.facts.findings import Finding, Refusal
+from bot.rules.facts.problems import near
+from bot.rules.parsing.money import STERLING, find_country_currency, find_currency
+from bot.rules.terms.parts import Terms
 from bot.rules.terms.reading import read_terms
-from bot.services.common.fields import clean_text
-from bot.services.common.refusals import refuse_in
-from bot.services.setup.checks import terms_of
-from bot.services.setup.currency import settle_currency
+from bot.services.checks.fields import clean_text, get_currency
+from bot.services.setup.activation import terms_of
 from bot.services.setup.drafts import DraftSaved, draft_of, saved
-from bot.services.setup.place import read_place
-from bot.services.setup.reseating import reseat
-from storage.facts import Act
+from bot.services.setup.people import reseat
+from bot.services.shared_writes.refusals import refuse_in
+from bot.terms.countries import (
+    find_country,
+    find_country_code,
+    find_only_zone,
+    list_regions,
+    list_zones,
+    name_calendar,
+    split_calendar,
+    suggest_zone,
+    why_unknown,
+)
+from bot.terms.interview.terms import list_left_to_people
+from storage.facts import Act, Draft
 from storage.queries.inbox import service_result
+from storage.transaction import Transaction
 
-if TYPE_CHECKING:
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Draft
-    from storage.transaction import Transaction
+REGION = "region"
+
+
+def settle_currency(tx: Transaction, draft: Draft, values: Mapping[str, str]) -> dict[str, str]:
+    """Return the answers of `read_place` with the currency to save. Raise UnfitAnswerError if it can't be changed."""
+    old = str(draft.terms.get(CURRENCY, STERLING))
+    typed = values.get(CURRENCY, old)
+    if draft.body is not None and tx.has_amounts(draft.body):
+        if find_currency(typed) != (fixed := get_currency(tx, draft.body)):
+            raise UnfitAnswerError(CURRENCY, "currency-fixed", code=fixed)
+        return dict(values)
+    before, after = _find_country(draft.terms), _find_country({**draft.terms, **values})
+    was_chosen = typed != old or old not in (STERLING, find_country_currency(before))
+    if was_chosen or after == before:
+        return dict(values)
+    return {**values, CURRENCY: find_country_currency(after) or old}
+
+
+def _find_country(place: Mapping[str, object]) -> str:
+    """Return the code of the country whose holidays apply, or else of the time zone's, or ""."""
+    return find_country_code(str(place["holidays"])) or find_country(str(place["time_zone"])) or ""
+
+
+def read_place(written: Written, values: Mapping[str, str]) -> dict[str, str]:
+    """Return the form's answers with the names of one calendar and one zone. Raise UnfitAnswerError if there is none.
+
+    The stored calendar and zone are always accepted, whatever they are.
+    """
+    is_unset = "place" in list_unanswered(written.data)
+    old_calendar, old_zone = ("", "") if is_unset else (written.data["holidays"], written.data["time_zone"])
+    calendar = _read_calendar(values, old_calendar)
+    country, typed = find_country_code(calendar), values.get("time_zone", old_zone)
+    if typed != old_zone or not typed:
+        return {**values, "holidays": calendar, "time_zone": _read_zone(typed, country)}
+    zones = list_zones(country)
+    if zones and country != find_country_code(old_calendar) == find_country(old_zone):
+        city = old_zone.rpartition("/")[2].replace("_", " ").lower()
+        raise UnfitAnswerError("time_zone", "zone-abroad", zone=zones[0], old=old_zone, city=city.title())
+    return {**values, "holidays": calendar}
+
+
+def _read_calendar(values: Mapping[str, str], old: str) -> str:
+    old_country, old_region = split_calendar(old) if old else ("", "")
+    country = values.get("holidays", KEEP)
+    country = old_country if country == KEEP else country
+    region = values.get(REGION, old_region if country == old_country else "")
+    if not country or why_unknown(country):
+        raise UnfitAnswerError("holidays", "unanswered")
+    if (country, region) == (old_country, old_region):
+        return old
+    if (calendar := name_calendar(country, region)) is not None:
+        return calendar
+    if not (regions := list_regions(country)):
+        raise UnfitAnswerError(REGION, "no-regions")
+    raise UnfitAnswerError(REGION, "region", region=near(region, regions) or regions[0])
+
+
+def _read_zone(typed: str, country: str | None) -> str:
+    if meant := suggest_zone(typed, country):
+        raise UnfitAnswerError("time_zone", "zone-fixed", zone=meant, typed=typed[:30])
+    if zone := find_zone(typed) if typed else find_only_zone(country):
+        return zone
+    raise UnfitAnswerError("time_zone", "zone-unknown", zone=(list_zones(country) or list_zones("GB"))[0])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

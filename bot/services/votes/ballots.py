@@ -3,40 +3,35 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from bot.rules.conduct.votes import may_cast
 from bot.rules.decision.rights import needs_reason
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Channel, Choice
-from bot.services.alternates.offers import end_proxies_by, list_cover_parties
-from bot.services.common.crowds import is_crowd
-from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import (
-    notify,
-    notify_each_time,
-    refresh_card,
+from bot.rules.terms.parts import Terms
+from bot.services.alternates.vote_cover import end_proxies_by, list_cover_parties
+from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.checks.permissions import check_timing, not_met
+from bot.services.participants.attendance_history import vote_lost
+from bot.services.participants.contacts import is_crowd
+from bot.services.participants.decision_roles import (
+    Right,
+    check_alternate_authority,
+    check_voter_present,
+    right_to_vote,
 )
-from bot.services.common.permissions import check_timing, not_met
-from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.people.missed import vote_lost
-from bot.services.people.on_decision import Right, check_alternate_authority, right_to_vote
-from bot.services.people.recusals import recusals_on
-from bot.services.people.room import check_voter_present
-from bot.services.record.consensus_sought import at_consensus
-from bot.services.record.deputy_votes import can_replace_deputy_vote
-from bot.services.record.displaced_votes import apply_deputy_limit, ask_freed_deputies, tell_member_covered
-from bot.services.record.periods import still_discussed
-from bot.services.record.voteless import check_deputy_limit, check_instructed, check_second_vote
-from bot.services.votes.calling import call_vote_if_opposed
-from storage.facts import Act, CastBallotFact
+from bot.services.participants.recusals import recusals_on
+from bot.services.results.facts import at_consensus
+from bot.services.results.periods import still_discussed
+from bot.services.results.voters import can_replace_deputy_vote, check_deputy_limit, check_instructed, check_second_vote
+from bot.services.shared_writes.messages import notify, notify_each_time, refresh_card
+from bot.services.shared_writes.refusals import refuse, refuse_unknown
+from bot.services.shared_writes.set_aside_votes import apply_deputy_limit, ask_freed_deputies, tell_member_covered
+from bot.services.votes.full_votes import call_vote_if_opposed
+from storage.facts import Act, CastBallotFact, Decision
 from storage.message_keys import make_key, name_ballot
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Decision
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -3,41 +3,32 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from datetime import datetime
 
-from bot.rules.conduct.periods import earliest_close, open_for
-from bot.rules.conduct.votes import may_cast
+from bot.rules.conduct.votes import earliest_close, may_cast, open_for
 from bot.rules.decision.stages import can_block
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity
-from bot.services.alternates.offers import list_cover_parties
-from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, notify, refresh_card, refresh_notification
-from bot.services.common.permissions import check_permission, check_timing, not_met
-from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.common.roles import Role
-from bot.services.people.missed import vote_lost
-from bot.services.people.on_decision import Right, check_alternate_authority, right_to_vote
-from bot.services.people.presiding import presider
-from bot.services.people.recusals import recusals_on
-from bot.services.record.consensus_sought import at_consensus
-from bot.services.record.deputy_votes import can_replace_deputy_vote
-from bot.services.record.displaced_votes import apply_deputy_limit, tell_member_covered
-from bot.services.record.owing_votes import list_asked
-from bot.services.record.periods import still_discussed
-from bot.services.record.rules_input import load_facts
-from bot.services.record.voteless import check_deputy_limit, check_instructed
-from bot.terms.bank_holidays import bank_holidays
-from storage.facts import Act, Said, Statement, Step, StepKind
+from bot.rules.terms.parts import Terms
+from bot.services.alternates.vote_cover import list_cover_parties
+from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.checks.permissions import Role, check_permission, check_timing, not_met
+from bot.services.participants.attendance_history import vote_lost
+from bot.services.participants.decision_roles import Right, check_alternate_authority, right_to_vote
+from bot.services.participants.presiding import presider
+from bot.services.participants.recusals import recusals_on
+from bot.services.results.facts import at_consensus
+from bot.services.results.periods import still_discussed
+from bot.services.results.rules_input import load_facts
+from bot.services.results.voters import can_replace_deputy_vote, check_deputy_limit, check_instructed, list_asked
+from bot.services.shared_writes.messages import announce, notify, refresh_card, refresh_notification
+from bot.services.shared_writes.refusals import refuse, refuse_unknown
+from bot.services.shared_writes.set_aside_votes import apply_deputy_limit, tell_member_covered
+from bot.terms.countries import bank_holidays
+from storage.facts import Act, Decision, Said, Statement, Step, StepKind
 from storage.facts.stating import CONSENSUS_ANSWERS
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Decision
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

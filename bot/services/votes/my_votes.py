@@ -3,31 +3,24 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from datetime import datetime
 from difflib import get_close_matches
-from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Refusal
+from bot.rules.facts.findings import Finding, Refusal, Waiting
 from bot.rules.facts.record import Capacity, Choice
-from bot.rules.parsing.references import Named, decision_typed
-from bot.services.common.looking import find_visible_decision, list_visible_bodies
-from bot.services.common.permissions import check_permission
-from bot.services.common.refusals import refuse_unknown
-from bot.services.common.visibility import Shown
-from bot.services.people.confidence import decision_told
-from bot.services.people.on_decision import offices
-from bot.services.record.named_votes import was_agreed_without_count
-from bot.services.record.rules_input import load_facts
-from bot.services.record.withdrawals import check_withdrawal
-from bot.services.record.withdrawn_actions import check_still_withdrawable, is_chairs_action
+from bot.rules.parsing.commands import Named, decision_typed
+from bot.services.checks.permissions import check_permission
+from bot.services.checks.visibility import Shown
+from bot.services.participants.confidentiality import decision_told
+from bot.services.participants.decision_roles import offices
+from bot.services.participants.viewers import find_visible_decision, list_visible_bodies
+from bot.services.results.how_reached import was_agreed_without_count
+from bot.services.results.rules_input import load_facts
+from bot.services.results.withdrawals import check_still_withdrawable, check_withdrawal, is_chairs_action
+from bot.services.shared_writes.refusals import refuse_unknown
 from bot.services.votes.typed_votes import is_like_a_vote
-from storage.facts import Act, DecisionState, OfferState, RecordedVote
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from bot.rules.facts.findings import Finding, Waiting
-    from storage.facts import CastBallotFact, Decision, LodgedProxy
-    from storage.transaction import Transaction
+from storage.facts import Act, CastBallotFact, Decision, DecisionState, LodgedProxy, OfferState, RecordedVote
+from storage.transaction import Transaction
 
 LIMIT = 100
 """The number of a body's most recent decisions that are searched."""

@@ -1,29 +1,22 @@
-"""Store petitions, count their supporters, and show their progress in the channel."""
+"""Store petitions, count their supporters, and hold a new decision until it has its seconder or sponsors."""
 
 from __future__ import annotations
 
-from dataclasses import replace
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
 
-from bot.rules.conduct.support import enough_ask, seconders
+from bot.rules.conduct.meetings import enough_ask, seconders
+from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
-from bot.rules.terms.by_class import as_for
-from bot.services.common.copying_outside import copy_outside
-from bot.services.common.messages import list_members, notify_about_body
-from bot.services.people.confidence import can_read_decision
-from bot.services.people.moves import find_first_seats, find_seat, list_moves, undo_moves
-from storage.facts import DecisionState
+from bot.rules.terms.parts import Rule, Terms, as_for
+from bot.services.participants.confidentiality import can_read_decision
+from bot.services.participants.seats import find_first_seats, find_seat, list_moves, undo_moves
+from bot.services.shared_writes.messages import copy_outside, list_members, notify_about_body
+from storage.facts import Body, DecisionState
 from storage.facts.petitions import Backing, Petition, Wanted
 from storage.message_keys import make_key
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from bot.rules.facts.findings import Finding
-    from bot.rules.terms.parts import Terms
-    from bot.rules.terms.requirements import Rule
-    from storage.facts import Body
-    from storage.transaction import Transaction
+from storage.queries.inbox import service_result
+from storage.transaction import Transaction
 
 MAX_NAMED = 15
 """The maximum number of supporters that a message names. The rest are only counted."""
@@ -173,3 +166,25 @@ def hide_petition(tx: Transaction, body: Body, petition: Petition, reason: str) 
     vote = tx.decision(petition.decision) if petition.decision else None
     if petition.answered_at is None and (vote is None or vote.state is DecisionState.OPEN):
         show(tx, body, petition)
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ToBeSeconded:
+    """The decision is waiting for support. Its vote opens automatically once enough members give it."""
+
+    petition: str
+
+
+def await_seconders(
+    tx: Transaction, body: Body, channel: Channel, title: str, form: Mapping[str, object]
+) -> ToBeSeconded | None:
+    """Store a valid form as a petition and ask members to second it. Return None if it needs no more support."""
+    terms = as_for(tx.terms(body.terms), str(form["decision_class"]))
+    rule = seconders(terms, str(form["decision_class"]), channel)
+    if rule is None or enough_ask(terms, rule, own_seats(tx, body), vacant_in(tx, terms, body.id)).met:
+        return None
+    petition = begin_petition(tx, body, Wanted.VOTE, title, form=form)
+    back(tx, body, petition)
+    show(tx, body, petition)
+    return ToBeSeconded(petition=petition.id)

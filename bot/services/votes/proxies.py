@@ -1,40 +1,35 @@
-"""Give, accept, decline and revoke proxies on a decision. A member's own ballot overrides their proxy."""
+"""Give, accept, decline and revoke a proxy on a decision, and cast a free proxy.
+
+A ballot in the member's own seat overrides their proxy.
+"""
 
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 
-from bot.rules.conduct.acting import may_be_free
-from bot.rules.conduct.votes import may_give_proxy
+from bot.rules.conduct.actors import may_be_free
+from bot.rules.conduct.votes import may_cast, may_give_proxy
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.facts.record import Choice
-from bot.services.alternates.offers import (
-    end_proxies,
-    end_proxies_by,
-    nominations_for,
-    proxies_of,
-)
-from bot.services.alternates.settling_cover import settle_cover
-from bot.services.common.looking import LIVE_OFFER_STATES
-from bot.services.common.messages import notify
-from bot.services.common.permissions import check_permission, check_timing, not_met
-from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.common.roles import Role
-from bot.services.people.missed import vote_lost
-from bot.services.people.on_decision import seat_held
-from bot.services.people.recusals import recusals_on
-from bot.services.record.displaced_votes import tell_member_covered
-from bot.services.record.owing_votes import owing
-from bot.services.record.rules_input import load_facts
-from bot.services.votes.calling import call_vote_if_opposed
-from storage.facts import Act, LodgedProxy, OfferState
+from bot.rules.facts.record import Channel, Choice
+from bot.rules.terms.parts import Terms
+from bot.services.alternates.cover import settle_cover
+from bot.services.alternates.vote_cover import end_proxies, end_proxies_by, nominations_for, proxies_of
+from bot.services.checks.permissions import Role, check_permission, check_timing, not_met
+from bot.services.participants.attendance_history import vote_lost
+from bot.services.participants.decision_roles import check_period, check_voter_present, seat_held
+from bot.services.participants.recusals import recusals_on
+from bot.services.participants.seats import BY_TERMS
+from bot.services.participants.viewers import LIVE_OFFER_STATES
+from bot.services.results.periods import still_discussed
+from bot.services.results.rules_input import load_facts
+from bot.services.results.voters import owing
+from bot.services.shared_writes.messages import notify, refresh_card
+from bot.services.shared_writes.refusals import refuse, refuse_unknown
+from bot.services.shared_writes.set_aside_votes import tell_member_covered
+from bot.services.votes.full_votes import call_vote_if_opposed
+from storage.facts import Act, Decision, LodgedProxy, OfferState, ProxyVote
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Decision
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -255,3 +250,118 @@ def revoke_proxy(tx: Transaction, command: RevokeProxy) -> ProxyRevoked | Refusa
         if seat == proxy.grantor and person != proxy.lodged_by:  # The deputy was told that they had no vote.
             notify(tx, "reminder", decision, person, f"{proxy.id}:revoked", data={"seat": seat})
     return ProxyRevoked(proxy=proxy.id, decision=decision.id, ref=decision.ref, seat=proxy.grantor)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CastForProxy:
+    """A request to vote with the free proxy whose ID is `proxy`."""
+
+    act: Act
+    proxy: str
+    choice: Choice
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProxyVoteCast:
+    """The holder's receipt. `vote` is the reference to quote. `stands` is False if a later click arrived first."""
+
+    proxy: str
+    decision: str
+    ref: str
+    seat: str
+    choice: Choice
+    vote: str
+    replaced: Choice | None
+    stands: bool
+
+
+def cast_for_proxy(tx: Transaction, command: CastForProxy) -> ProxyVoteCast | Refusal:
+    """Cast the vote of a free proxy. A changed vote is stored as a new one, and the earlier one stays on record."""
+    locked = found_proxy(tx, command.proxy)
+    if locked is None:
+        return refuse_unknown("no-such-offer")
+    proxy, decision = locked
+    now = tx.now()
+    finding = check_proxy_vote(tx, proxy, decision, command.act.person)
+    if finding is not None:
+        return refuse(tx, "proxy-vote", finding, decision)
+
+    prior = next((vote for vote in tx.proxy_votes(decision.id) if vote.proxy == proxy.id), None)
+    vote = tx.add_proxy_vote(
+        ProxyVote(
+            team=command.act.team,
+            id=tx.new_ballot_ref(),
+            decision=decision.id,
+            proxy=proxy.id,
+            seat=proxy.grantor,
+            cast_by=command.act.person,
+            choice=command.choice,
+            cast_at=now,
+            action_ts=command.act.action_ts,
+        )
+    )
+    tx.limit_redraws(proxy.lodged_by)
+    return _log_proxy_vote(tx, decision, vote, prior.choice if prior is not None and vote.live else None)
+
+
+def _log_proxy_vote(tx: Transaction, decision: Decision, vote: ProxyVote, replaced: Choice | None) -> ProxyVoteCast:
+    facts = {"proxy": vote.proxy, "vote": vote.id, "seat": vote.seat, "choice": vote.choice.value, "stands": vote.live}
+    logged = {**facts, "choice": tx.text(vote.choice.value)}
+    tx.log(decision.body, "slack:proxy:voted", logged, decision=decision.id)
+    receipt = {**facts, "replaced": replaced.value if replaced else None}
+    notify(tx, "proxy-receipt", decision, vote.cast_by, f"{decision.id}:{vote.id}", data=receipt)
+    refresh_card(tx, decision)
+    call_vote_if_opposed(tx, decision)
+    return ProxyVoteCast(
+        proxy=vote.proxy,
+        decision=decision.id,
+        ref=decision.ref,
+        seat=vote.seat,
+        choice=vote.choice,
+        vote=vote.id,
+        replaced=replaced,
+        stands=vote.live,
+    )
+
+
+def check_proxy_vote(
+    tx: Transaction, proxy: LodgedProxy, decision: Decision, person: str, *, by_hands: bool = False
+) -> Finding | None:
+    """Return the reason why this person cannot cast the proxy now, or None if they can.
+
+    `by_hands` is true if the vote is being recorded from a show of hands.
+    """
+    terms = tx.terms_on(decision)
+    roles = frozenset({Role.PROXY_HOLDER} if proxy.holder_person == person else ())
+    finding = check_permission("proxy-vote", roles, decision=decision, terms=terms, now=tx.now())
+    finding = finding or still_discussed(tx, terms, decision) or check_period(tx, decision, terms, proxy)
+    if finding is not None:
+        return finding
+    if proxy.state is OfferState.OFFERED:
+        return not_met(terms, "proxy-not-accepted", "proxies", seat=proxy.grantor)
+    if proxy.state is not OfferState.ACCEPTED:
+        return not_met(terms, "offer-ended", "proxies", state=proxy.state.value)
+    if _has_either_left(tx, decision, proxy):
+        return not_met(terms, "offer-ended", "proxies", state="left")
+    if proxy.instruction is not None:
+        return not_met(terms, "proxy-is-instructed", "proxies", seat=proxy.grantor)
+    if tx.live_ballots_for(decision.id, proxy.grantor, person)[0] is not None:  # The receipt repeats this query.
+        return not_met(terms, "already-voted", "proxies", seat=proxy.grantor)
+    if isinstance(seat_held(tx, decision, terms, person), Finding):
+        return not_met(terms, "carrier-left", "proxies", seat=proxy.grantor)
+    voted = any(vote.proxy == proxy.id for vote in tx.proxy_votes(decision.id))
+    barred = recusals_on(tx, decision.id).barred({proxy.grantor: person})
+    in_order = may_cast(terms, by=proxy.grantor, channel=decision.channel, recused=barred, voted=voted)
+    absent = check_voter_present(tx, decision, proxy.holder, person, by_hands=by_hands, proxy_for=proxy.grantor)
+    return absent if in_order.met else in_order
+
+
+def _has_either_left(tx: Transaction, decision: Decision, proxy: LodgedProxy) -> bool:
+    """Return whether a proxy's giver or holder has left since it was lodged, even if they have been reappointed."""
+    places = {(proxy.grantor, proxy.lodged_by), (proxy.holder, proxy.holder_person)}
+    return decision.channel is Channel.REMOTE and any(
+        post.ended_at is not None and post.ended_at >= proxy.lodged_at and post.ended_why != BY_TERMS
+        for post in tx.appointments(decision.body)
+        if (post.place, post.person) in places and not post.moved_to
+    )

@@ -2,36 +2,30 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from bot.rules.conduct.votes import may_cast
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice
-from bot.services.common.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
-from bot.services.common.messages import announce, notify
-from bot.services.common.permissions import check_permission, not_met
-from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.common.write_up_messages import queue_receipts
-from bot.services.common.write_ups import Batch
-from bot.services.people.on_decision import get_seat_holders, offices
-from bot.services.people.recusals import recusals_on
-from bot.services.people.room import not_in_the_room
-from bot.services.record.consensus_sought import at_consensus
-from bot.services.record.displaced_votes import ask_freed_deputies
-from bot.services.record.periods import still_discussed
+from bot.rules.terms.parts import Terms
+from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
+from bot.services.checks.permissions import check_permission, not_met
+from bot.services.participants.decision_roles import get_seat_holders, not_in_the_room, offices
+from bot.services.participants.recusals import recusals_on
+from bot.services.results.facts import at_consensus
+from bot.services.results.periods import still_discussed
+from bot.services.results.write_ups import Batch
+from bot.services.shared_writes.meeting_messages import queue_receipts
+from bot.services.shared_writes.messages import announce, notify
+from bot.services.shared_writes.refusals import refuse, refuse_unknown
+from bot.services.shared_writes.set_aside_votes import ask_freed_deputies
 from bot.services.votes.ballots import validate_reason
-from bot.services.votes.calling import call_vote_if_opposed
-from storage.facts import Act, CastBallotFact, ReceivedBy, RecordedVote
+from bot.services.votes.full_votes import call_vote_if_opposed
+from storage.facts import Act, CastBallotFact, Decision, ReceivedBy, RecordedVote
 from storage.message_keys import name_ballot
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Decision
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,31 +1,31 @@
-"""Record members' statements on a decision that are not votes: lack of authority, written positions and views."""
+"""Record what members say on a decision besides their votes: comments, positions, views and limits of authority."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.rules.facts.record import Capacity, Choice
-from bot.services.common.fields import FieldErrors, check_words, clean_text
-from bot.services.common.looking import get_viewer_roles
-from bot.services.common.messages import notify
-from bot.services.common.permissions import check_timing, not_met
-from bot.services.common.refusals import refuse, refuse_unknown
-from bot.services.people.on_decision import Right, check_alternate_confirmed, right_to_vote
-from bot.services.people.presiding import presider
-from bot.services.people.recusals import is_barred_from_speaking, recusals_on
-from storage.facts import Act, DecisionState, Said, Statement
+from bot.rules.facts.record import Capacity, Channel, Choice
+from bot.rules.terms.parts import Terms
+from bot.services.checks.fields import FieldErrors, check_words, clean_text
+from bot.services.checks.permissions import check_timing, not_met
+from bot.services.participants.confidentiality import can_read_in_confidence
+from bot.services.participants.decision_roles import Right, check_alternate_confirmed, right_to_vote
+from bot.services.participants.presiding import presider
+from bot.services.participants.recusals import is_barred_from_speaking, recusals_on
+from bot.services.participants.viewers import get_viewer_roles
+from bot.services.shared_writes.messages import announce, list_deputies, list_members, notify, refresh_result
+from bot.services.shared_writes.refusals import refuse, refuse_unknown
+from storage.facts import Act, Decision, DecisionState, MinutesState, Said, Statement
+from storage.facts.stating import Comment
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable
-
-    from bot.rules.terms.parts import Terms
-    from storage.facts import Decision
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 WORDS_LIMIT = 1000
+
+COMMENT = "comment"
+"""The kind of message that carries a comment."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -214,3 +214,100 @@ def state(tx: Transaction, decision: Decision, statement: Statement) -> Stated:
         seat=statement.seat,
         kind=statement.kind,
     )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AddComment:
+    """`is_confidential` means that the form promised confidence, which holds even if the vote is public by now."""
+
+    act: Act
+    decision: str
+    words: str
+    is_confidential: bool = False
+
+
+@service_result
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Commented:
+    comment: str
+    is_confidential: bool
+
+
+def add_comment(tx: Transaction, command: AddComment) -> Commented | Refusal | FieldErrors:
+    """Store a comment by anyone who may speak on an open vote. It counts as neither attendance nor a vote."""
+    admitted = speaker(tx, command.decision, "comment")
+    if isinstance(admitted, Refusal):
+        return admitted
+    decision, _, right = admitted
+    words = clean_text(command.words, lines=True)
+    if (problem := check_words(words, name="words", limit=WORDS_LIMIT)) is not None:
+        return FieldErrors(errors={"words": problem})
+    comment = Comment(
+        team=decision.team,
+        id=tx.new_id(),
+        decision=decision.id,
+        seat=right.seat,
+        person=tx.act.person,
+        words=words,
+        is_confidential=command.is_confidential or decision.confidential is not None,
+        at=tx.now(),
+    )
+    tx.add(comment)
+    tx.log(decision.body, "slack:comment:made", {"comment": comment.id, "seat": comment.seat}, decision=decision.id)
+    _send(tx, decision, comment)
+    return Commented(comment=comment.id, is_confidential=comment.is_confidential)
+
+
+def _send(tx: Transaction, decision: Decision, comment: Comment) -> None:
+    data = {"comment": comment.id, "author": comment.person}  # Erasing the author finds the message by this.
+    proposer = _find_proposer(tx, decision)
+    if not comment.is_confidential:
+        announce(tx, COMMENT, decision, data, about=comment.id)
+        if proposer and proposer != comment.person and can_read_in_confidence(tx, decision, proposer):
+            notify(tx, COMMENT, decision, proposer, comment.id, data=data)  # A reply in the thread alerts no one.
+        return
+    for person in dict.fromkeys((*list_members(tx, decision.body), *list_deputies(tx, decision), proposer)):
+        if person and person != comment.person and can_read_in_confidence(tx, decision, person):
+            notify(tx, COMMENT, decision, person, comment.id, data=data)
+
+
+def _find_proposer(tx: Transaction, decision: Decision) -> str:
+    """Return who wrote the proposal, or "" for a motion, whose proposer is in the room."""
+    if decision.channel is Channel.MEETING:
+        return ""
+    proposal = tx.proposal_behind(decision.id)
+    return proposal.proposed_by if proposal else decision.opened_by
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NeedApproval:
+    act: Act
+    decision: str
+
+
+def need_approval(tx: Transaction, command: NeedApproval) -> Stated | Refusal:
+    """Record that the actor's organisation must still approve the decision. This does not change the result.
+
+    A meeting may agree without a vote, so for its decisions this is allowed until the minutes are approved.
+    """
+    admitted = speaker(tx, command.decision, "approval")
+    if isinstance(admitted, Refusal):
+        return admitted
+    decision, terms, right = admitted
+    if (finding := _check_approval_allowed(tx, decision, terms)) is not None:
+        return refuse(tx, "approval", finding, decision)
+    stated = state(tx, decision, statement_of(tx, decision, right, Said.LACKS_AUTHORITY, ""))
+    if decision.state is DecisionState.CLOSED:
+        refresh_result(tx, decision)
+    return stated
+
+
+def _check_approval_allowed(tx: Transaction, decision: Decision, terms: Terms) -> Finding | None:
+    if terms.approval is None:
+        return not_met(terms, "no-approval-wanted", "membership")
+    if decision.state is not DecisionState.CLOSED:
+        return None
+    tabled = tx.tabled(decision.id)
+    sitting = tx.sitting(tabled.meeting) if tabled is not None else None
+    is_unapproved = sitting is not None and sitting.minutes is not MinutesState.APPROVED
+    return None if is_unapproved else not_met(terms, "approval-too-late", "approval", ref=decision.ref)

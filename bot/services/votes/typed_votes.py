@@ -5,20 +5,16 @@ from __future__ import annotations
 import re
 import unicodedata
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 from babel.dates import get_day_names, get_month_names
 
 from bot.rules.facts.findings import Finding
-from bot.services.common.messages import notify
-from bot.services.people.on_decision import right_to_vote
-from bot.services.record.rules_input import load_facts
-from storage.facts import Act, DecisionState
+from bot.services.participants.decision_roles import right_to_vote
+from bot.services.results.rules_input import load_facts
+from bot.services.shared_writes.messages import notify
+from storage.facts import Act, Decision, DecisionState, Person
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from storage.facts import Decision, Person
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 LIKE_A_VOTE = frozenset(
     {

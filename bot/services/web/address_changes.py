@@ -9,12 +9,12 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from itertools import combinations
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.addresses import email_typed
-from bot.services.bodies.known_people import NAME_LIMIT
-from bot.services.bodies.outside_addresses import (
+from bot.services.alternates.address_checks import announce_answer
+from bot.services.bodies.profiles import (
+    NAME_LIMIT,
     add_outside_person,
     approve_address,
     end_address,
@@ -23,24 +23,18 @@ from bot.services.bodies.outside_addresses import (
     store_person,
     unlink_account,
 )
-from bot.services.common.fields import FieldErrors, check_words, clean_text
-from bot.services.common.messages import describe_body, list_members, notify_about_body, notify_channel
-from bot.services.common.permissions import check_role
-from bot.services.common.refusals import refuse_in, refuse_unknown
-from bot.services.decisions.vote_reminders import repeat_requests
-from bot.services.people.address_checks import announce_answer
-from bot.services.people.addresses import are_independent, find_unconfirmed
-from bot.services.people.in_body import has_part, list_bodies_with, may_sit
-from bot.services.people.places import in_charge, roles_in
-from storage.facts import Act, PersonKind
-from storage.facts.addresses import AddressChange
+from bot.services.checks.fields import FieldErrors, check_words, clean_text
+from bot.services.checks.permissions import check_role
+from bot.services.decisions.reminders import repeat_requests
+from bot.services.participants.body_roles import get_officer_roles, has_part, in_charge, list_bodies_with, may_sit
+from bot.services.participants.contacts import are_independent, find_unconfirmed
+from bot.services.shared_writes.messages import describe_body, list_members, notify_about_body, notify_channel
+from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
+from storage.facts import Act, Body, Person, PersonKind
+from storage.facts.addresses import Address, AddressChange
 from storage.message_keys import make_key
 from storage.queries.inbox import service_result
-
-if TYPE_CHECKING:
-    from storage.facts import Body, Person
-    from storage.facts.addresses import Address
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 OWN_CHANGE_LIFETIME = timedelta(hours=1)
 
@@ -93,7 +87,7 @@ def check_in_charge(tx: Transaction, body_id: str, person: str) -> Body | Refusa
     if (body := tx.body(body_id)) is None:
         return refuse_unknown("no-such-body")
     terms = tx.terms(body.terms)
-    if (bar := check_role("address", roles_in(tx, body.id, terms, tx.act.person), terms)) is not None:
+    if (bar := check_role("address", get_officer_roles(tx, body.id, terms, tx.act.person), terms)) is not None:
         return Refusal(finding=bar)
     return refuse_unknown("address-not-changeable") if person and not has_part(tx, body.id, person) else body
 

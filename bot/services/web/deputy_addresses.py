@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from bot.rules.facts.findings import Finding, Refusal
-from bot.services.bodies.outside_addresses import approve_address
-from bot.services.common.refusals import refuse_in
-from bot.services.people.address_checks import announce_answer, list_confirmers, request_address_checks
-from bot.services.people.addresses import find_unconfirmed
-from bot.services.people.outside_people import find_people_of
+from bot.services.alternates.address_checks import announce_answer, list_confirmers, request_address_checks
+from bot.services.bodies.profiles import approve_address
+from bot.services.participants.body_roles import find_people_of
+from bot.services.participants.contacts import find_unconfirmed
+from bot.services.shared_writes.refusals import refuse_in
 from bot.services.web.address_changes import check_in_charge, forward_address_changes
-from bot.services.web.browsers import AboutPerson
+from bot.services.web.sign_in import AboutPerson
 from storage.facts import Act
 from storage.facts.addresses import Address
 from storage.transaction import Transaction

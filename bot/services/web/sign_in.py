@@ -1,35 +1,40 @@
-"""Sign a browser in with a one-time code, recognise it later, and sign it out.
-
-These services see only hashes. The code and the cookie themselves never reach the database.
-"""
+"""Sign a browser in with a one-time code, list and sign out browsers, and move a person to Slack."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
-from datetime import timedelta
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
 from hmac import compare_digest
-from typing import TYPE_CHECKING
 
+from bot.rules.facts.findings import Refusal
 from bot.services.bodies.languages import gets_both_languages
-from bot.services.common.messages import notify_about_body
-from bot.services.people.addresses import CODE_LIFETIME
-from bot.services.web.address_changes import apply_change, list_own_changes
-from bot.services.web.parts import list_own_bodies
+from bot.services.bodies.profiles import end_address, end_browsers, store_person
+from bot.services.participants.body_roles import has_part, list_bodies_with
+from bot.services.participants.contacts import CODE_LIFETIME
+from bot.services.reminders.calendars import revoke_feeds
+from bot.services.shared_writes.messages import describe_body, notify_about_body, tell_those_in_charge
+from bot.services.shared_writes.refusals import refuse_unknown
+from bot.services.web.address_changes import (
+    announce_change,
+    apply_change,
+    can_be_given_address,
+    check_in_charge,
+    close_requests,
+    list_own_changes,
+)
+from bot.services.web.pages import OwnQuery, list_own_bodies
+from storage.facts import Act, Body, Person, PersonKind
 from storage.facts.addresses import (
     OWN_DEVICE_LIFETIME,
     OWN_DEVICE_UNUSED,
     SHARED_DEVICE_LIFETIME,
+    AccountLink,
     Address,
     Browser,
     Code,
     CodePurpose,
 )
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from storage.facts import Act, Body, Person
-    from storage.transaction import Transaction
+from storage.transaction import Transaction
 
 DAY = timedelta(days=1)
 CODE_UNSENT = "code-unsent"
@@ -38,6 +43,10 @@ MAX_CODES_A_DAY = 10
 SECOND_TAP = timedelta(seconds=10)
 FRESH_FOR = timedelta(minutes=15)
 """How long after signing in a browser may sign, give a casting vote or change the address."""
+
+
+# Sign a browser in with a one-time code, recognise it later, and sign it out.
+# These services see only hashes. The code and the cookie themselves never reach the database.
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -231,3 +240,151 @@ def note_visit(tx: Transaction, command: BrowserQuery) -> None:
 def sign_out(tx: Transaction, command: BrowserQuery) -> None:
     if (browser := tx.browser_by_digest(command.cookie)) is not None:
         tx.update(Browser, browser.id, ended_at=tx.now())
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class IssueCode:
+    """Command to store the hash of a code that only the person is shown."""
+
+    act: Act
+    digest: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LinkAccount:
+    """Command to use a code from the web page. `account` is the current profile of the Slack user who typed it."""
+
+    act: Act
+    digest: str
+    account: Person
+
+
+def issue_web_code(tx: Transaction, command: IssueCode) -> Refusal | None:
+    if not list_own_bodies(tx, command.act.person):
+        return refuse_unknown("web-no-part")
+    _store_code(tx, CodePurpose.SLACK, command.digest)
+    return None
+
+
+def issue_link_code(tx: Transaction, command: IssueCode) -> Refusal | None:
+    if not command.act.browser or tx.address_of(command.act.person) is None:
+        return refuse_unknown("address-not-changeable")
+    _store_code(tx, CodePurpose.LINK, command.digest)
+    return None
+
+
+def _store_code(tx: Transaction, purpose: CodePurpose, digest: str) -> None:
+    person, now = tx.act.person, tx.now()
+    for earlier in tx.codes_of(person, now - CODE_LIFETIME):
+        if earlier.purpose is purpose and earlier.ended_at is None:
+            tx.update(Code, earlier.id, ended_at=now)
+    tx.add(
+        Code(team=tx.team, id=tx.new_id(), person=person, purpose=purpose, lookup=digest, digest=digest, made_at=now)
+    )
+
+
+def link_account(tx: Transaction, command: LinkAccount) -> Refusal | None:
+    """Move a person from email to Slack. They keep their ID, and so their roles and their record."""
+    account, code = command.account, use_code(tx, CodePurpose.LINK, command.digest, command.digest)
+    person = tx.person(code.person) if code and tx.address_of(code.person, lock=True) else None
+    if person is None or account.kind not in (PersonKind.MEMBER, PersonKind.GUEST):
+        return refuse_unknown("link-code-wrong")
+    if account.id != person.id:
+        if _has_record(tx, account.id):
+            return refuse_unknown("link-has-record")
+        link = AccountLink(team=tx.team, id=tx.new_id(), person=person.id, account=account.id, linked_at=tx.now())
+        tx.add(link)
+        # The account must not be offered as a second person with the same name.
+        store_person(tx, Person(team=tx.team, id=account.id, name=account.id, kind=PersonKind.STRANGER))
+    tx.log("", "slack:account:linked", {"person": person.id, "account": account.id})
+    close_requests(tx, person.id)
+    old = end_address(tx, person.id)
+    store_person(tx, replace(person, kind=account.kind, zone=account.zone))
+    announce_change(tx, person.id, old, "slack")
+    return None
+
+
+def _has_record(tx: Transaction, account: str) -> bool:
+    is_linked = any(account in (link.account, link.person) for link in tx.account_links())
+    return is_linked or bool(list_own_bodies(tx, account) or list(tx.find_involvement(account)))
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Access:
+    """How someone can use the web page. `email` is empty if they have no address."""
+
+    person: Person
+    email: str
+    browsers: tuple[Browser, ...]
+    zone: str
+    can_change: bool = True
+    """Whether officers can give them an address."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AboutPerson:
+    """An officer's query or command about someone who has a part in their body."""
+
+    act: Act
+    body: str
+    person: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class EndOwnBrowser:
+    act: Act
+    browser: str
+
+
+def read_own_access(tx: Transaction, query: OwnQuery) -> Access | None:
+    person, bodies = tx.person(query.act.person), list_own_bodies(tx, query.act.person)
+    return _read_access(tx, person, tx.terms(bodies[0].terms).time_zone) if person and bodies else None
+
+
+def list_access(tx: Transaction, query: AboutPerson) -> list[Access] | Refusal:
+    """Return the people of a body who are signed in somewhere, or who have or need an address."""
+    if isinstance(body := check_in_charge(tx, query.body, query.person), Refusal):
+        return body
+    signed_in, zone = tx.people_with_browsers(), tx.terms(body.terms).time_zone
+    people = (person for person in tx.everybody() if query.person in ("", person.id))
+    candidates = (person for person in people if can_be_given_address(tx, person) or person.id in signed_in)
+    entries = (_read_access(tx, person, zone) for person in candidates if has_part(tx, body.id, person.id))
+    return [entry for entry in entries if entry.browsers or entry.can_change]
+
+
+def _read_access(tx: Transaction, person: Person, zone: str) -> Access:
+    address, now = tx.address_of(person.id), tx.now()
+    browsers = tuple(browser for browser in reversed(tx.all(Browser, person=person.id)) if is_signed_in(browser, now))
+    email, can_change = address.email if address else "", can_be_given_address(tx, person)
+    return Access(person=person, email=email, browsers=browsers, zone=zone, can_change=can_change)
+
+
+def end_own_browser(tx: Transaction, command: EndOwnBrowser) -> None:
+    for browser in tx.all(Browser, person=command.act.person):
+        if browser.id == command.browser and browser.ended_at is None:
+            tx.update(Browser, browser.id, ended_at=tx.now())
+            tx.log("", "slack:browser:ended", {"person": browser.person, "browser": browser.id})
+
+
+def end_browsers_of(tx: Transaction, command: AboutPerson) -> Refusal | None:
+    """Sign someone out everywhere, as an officer of one of their bodies."""
+    if not command.person:
+        return refuse_unknown("no-such-body")
+    if isinstance(body := check_in_charge(tx, command.body, command.person), Refusal):
+        return body
+    end_browsers(tx, command.person)
+    tx.log("", "slack:browser:ended", {"person": command.person})
+    return None
+
+
+def disown_browser(tx: Transaction, command: EndOwnBrowser) -> None:
+    """Sign the person out everywhere, end their calendar links, and tell their officers of the intruder."""
+    person = command.act.person
+    end_browsers(tx, person)
+    for scope in sorted({feed.body or "" for feed in tx.feeds_of(person)}):
+        revoke_feeds(tx, scope, tx.now())
+    tx.log("", "slack:browser:disowned", {"person": person, "browser": command.browser})
+    for body in list_bodies_with(tx, person):
+        data = {**describe_body(body, tx.terms(body.terms)), "person": person, "body": body.id}
+        data["by_email"] = tx.address_of(person) is not None
+        tell_those_in_charge(tx, "browser-disowned", body, f"{body.id}:{person}:{command.browser}", data)

@@ -1,12 +1,16 @@
-"""Render a body's budgets with their spending and balances, and the forms that add or change them."""
+"""Show a committee's budgets and balances, with the forms that change them or move spending between them."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import TYPE_CHECKING
 
+from bot.services.checks.fields import REASON_LIMIT
+from bot.services.decisions.budgets import BudgetEntered, BudgetsBrief, Movable, SpendingMoved
+from bot.services.ledger.budgets import BudgetBrief
+from bot.services.ledger.spending import Commitment, MoveBrief
 from bot.text import Words, own, person
-from bot.views.components import form
+from bot.views.components import form, pages
 from bot.views.components.blocks import (
     Block,
     Message,
@@ -19,24 +23,25 @@ from bot.views.components.blocks import (
     paragraph,
     rich,
 )
-from bot.views.components.check_step import Check
-from bot.views.components.earlier import marked
-from bot.views.components.files import file_button
-from bot.views.components.form import Field, question
-from bot.views.components.message_data import renders, text_of
-from bot.views.decisions.funding import describe_coverage, describe_move, describe_unbudgeted, facts_of, qualify
+from bot.views.components.documents import file_button
+from bot.views.components.form import Check, Field, question
+from bot.views.components.labels import marked
+from bot.views.components.message_parts import renders, text_of
+from bot.views.decisions.funding import (
+    NO_BUDGET,
+    describe_coverage,
+    describe_move,
+    describe_unbudgeted,
+    facts_of,
+    qualify,
+)
 from bot.views.decisions.status import describe_status
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from bot.services.decisions.budgets import BudgetEntered, BudgetsBrief
-    from bot.services.record.budgets import BudgetBrief
-    from bot.services.record.chosen_budget import MoveBrief
-    from storage.facts import Decision
+from storage.facts import Decision
 
 NAME, SOURCE, AMOUNT = 150, 150, 30
 MAX_BODIES, MAX_USED, MAX_MOVES = 6, 10, 3
+
+MAX_NAME, MAX_TITLE = 75, 34
 
 
 def budgets(briefs: Sequence[BudgetsBrief], words: Words) -> Message:
@@ -199,3 +204,37 @@ def render_changed_balances(_brief: object, data: Mapping[str, object], words: W
         for ref, budget, cause in (changes if isinstance(changes, list) else ())
     ]
     return message([lead], [rich(paragraph(line)) for line in (lead, *lines)], rest=words.say("cut-list"))
+
+
+def render_form(movable: Movable, words: Words) -> Block:
+    """Render the form. Spending that is in no budget is listed first, because it is the likeliest to be moved."""
+    words = words.in_currency(movable.currency)
+    if not movable.commitments:
+        return pages.page(words, "budget-move", [words.say("spending-move-nothing")])
+    commitments = sorted(movable.commitments, key=lambda commitment: bool(commitment.budget))
+    choices = [(commitment.decision.id, _label(commitment, words)) for commitment in commitments]
+    budgets = [(budget.id, own(budget.name, MAX_NAME)) for budget in movable.budgets]
+    only = choices[0][0] if len(choices) == 1 else ""
+    fields = [
+        form.chosen(question("decision", "spending-move-which", words), choices, entered=only),
+        form.chosen(
+            Field(name="budget", label=words.say("spending-move-to")),
+            [*budgets, (NO_BUDGET, words.say("spending-move-none"))],
+        ),
+        form.typed(question("reason", "spending-move-reason", words), lines=True, most=REASON_LIMIT),
+    ]
+    return form.sheet("budget.move", "budget-move", fields, words, about=movable.body.id)
+
+
+def _label(commitment: Commitment, words: Words) -> str:
+    decision = commitment.decision
+    facts = {"title": own(decision.title, MAX_TITLE), "amount": words.money(commitment.pence), "ref": decision.ref}
+    return words.say("spending-move-choice" if commitment.budget else "spending-move-choice.unbudgeted", **facts)
+
+
+def confirm(moved: SpendingMoved, words: Words) -> str:
+    return words.say(
+        "spending-move-done" if moved.name else "spending-move-done.none",
+        ref=moved.ref,
+        budget=own(moved.name, MAX_NAME),
+    )

@@ -2,19 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
-from bot.text import own
+from bot.documents.writers.letterhead import Problem
+from bot.services.bodies.members import MembersBrief
+from bot.text import Words, own
 from bot.views.components import form
 from bot.views.components.blocks import Block, context, section
 from bot.views.components.form import Field, question
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from bot.services.bodies.members import MembersBrief
-    from bot.text import Words
-    from bot.writers.letterhead import Problem
 
 NAME, MEGABYTE = 100, 1_000_000
 GIVEN, ENDED = "given", "ended"

@@ -1,17 +1,18 @@
-"""The pages on which a Chair or secretary previews the public site, and turns publishing on or off."""
+"""The pages that preview the public site and turn it on or off, and the notices that let members withhold details."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
-from bot.services.interests.publication import NOTICE_PERIOD
-from bot.services.interests.publication_notices import get_declarer
-from bot.text import own, person, strong
-from bot.views.bodies.publication import describe_declaration
+from bot.documents.model import Paper
+from bot.services.interests.publication import NOTICE_PERIOD, Declaration, OwnInterests, PublicInterest, get_declarer
+from bot.services.registers.public_site import SitePreview
+from bot.text import Words, own, person, strong
 from bot.views.components.blocks import (
     OPTIONS,
     Block,
+    Message,
     actions,
     asking_first,
     button,
@@ -24,21 +25,94 @@ from bot.views.components.blocks import (
     row_button,
     section,
     select_menu,
+    top_text,
 )
+from bot.views.components.documents import blocks_of
 from bot.views.components.form import modal
-from bot.views.components.from_paper import blocks_of
-from bot.views.papers.site_pages import list_titles
+from bot.views.components.message_parts import renders, text_of
+from bot.views.papers.public_site import list_titles
+from storage.facts import Body, Interest
 
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from bot.papers import Paper
-    from bot.services.registers.published import SitePreview
-    from bot.text import Words
-    from storage.facts import Body
+MAX_NAME_LENGTH, MAX_NATURE_LENGTH = 150, 500
+MAX_ROWS, MAX_REVIEW_CHARACTERS = 95, 60_000
 
 NAME, MAX_BODIES = 100, 20
 MAX_BLOCKS, MAX_CHARACTERS = 90, 60_000
+
+
+def describe_declaration(declaration: Declaration, words: Words) -> str:
+    """Return an interest's type, nature and organisation."""
+    nature = own(declaration.nature, MAX_NATURE_LENGTH).removesuffix(".")
+    line = words.say("interest-entry", kind=words.say(f"conflict-kind-{declaration.kind}"), nature=nature)
+    if isinstance(declaration, Interest) and declaration.organisation:
+        organisation = own(declaration.organisation, MAX_NAME_LENGTH)
+        return f"{line} {words.say('interest-organisation.named', organisation=organisation)}"
+    return line
+
+
+def render_review_button(body: str, words: Words) -> Block:
+    return button("interests.publication", words.say("button-withhold"), body)
+
+
+def render_page(own_interests: OwnInterests | None, words: Words) -> Block:
+    """Render a row for each of the reader's interests, with whether it is published and a button to change that."""
+    blocks = [section(words.say("publication-none"))]
+    if own_interests is not None:
+        name = strong(words.called(own(own_interests.body.name, MAX_NAME_LENGTH)))
+        rows = [_render_row(entry, own_interests, words) for entry in own_interests.interests]
+        blocks = [section(name, words.say("publication-intro"))]
+        blocks += fitted(rows, MAX_ROWS, MAX_REVIEW_CHARACTERS, words.say("publish-cut"))
+    return modal("page.publication", words.say("button-withhold"), blocks, close=words.say("close-page"))
+
+
+def _render_row(entry: PublicInterest, page: OwnInterests, words: Words) -> Block:
+    publication, declaration = entry.publication, entry.declaration
+    if publication.is_withheld:
+        status = words.say("publication-withheld")
+    elif not page.body.public:
+        status = words.say("publish-off")
+    elif publication.public_from is None:
+        status = words.say("publication-waiting")
+    elif publication.is_public(page.now):
+        status = words.say("publication-public")
+    else:
+        status = words.say("publication-from", moment=words.deadline(publication.public_from, page.zone))
+    action, label = ("allow", "button-allow-details") if publication.is_withheld else ("withhold", "button-withhold")
+    toggle = row_button(f"interest.{action}", label, declaration.id, own(declaration.nature, 40), words)
+    return section(describe_declaration(declaration, words), strong(status), accessory=toggle)
+
+
+@renders("publishing-started")
+def _render_started(_brief: object, data: Mapping[str, object], words: Words) -> Message:
+    lines = [
+        words.say("publishing-started-by", who=person(text_of(data, "by"), words.say("somebody"))),
+        words.say("publish-what"),
+        words.say("publishing-notice-period", days=NOTICE_PERIOD.days),
+    ]
+    return _render(words.say("publishing-started"), data, lines, words)
+
+
+@renders("publication-notice")
+def _render_notice(_brief: object, data: Mapping[str, object], words: Words) -> Message:
+    count = int(str(data["count"]))
+    if not count:
+        lines = [words.say("publish-what"), words.say("publishing-notice-period", days=NOTICE_PERIOD.days)]
+        return _render(words.say("publishing-started"), data, lines, words)
+    heading = words.say("publication-notice", count=count, days=NOTICE_PERIOD.days)
+    row = actions("publication", render_review_button(text_of(data, "body"), words))
+    return _render(heading, data, [words.say("publication-notice-how")], words, row)
+
+
+@renders("details-withheld")
+def _render_withheld(_brief: object, data: Mapping[str, object], words: Words) -> Message:
+    who = person(text_of(data, "person"), words.say("somebody"))
+    lines = [words.say("republish-why", who=who), words.say("republish-how", key=text_of(data, "key"))]
+    return _render(words.say("republish"), data, lines, words)
+
+
+def _render(heading: str, data: Mapping[str, object], lines: list[str], words: Words, *after: Block) -> Message:
+    name = words.called(own(text_of(data, "body_name"), MAX_NAME_LENGTH))
+    return Message(top_text([heading, name, *lines]), [section(strong(heading), name), section(*lines), *after])
 
 
 def page(bodies: Sequence[Body], words: Words, *, first: str = "") -> Block:

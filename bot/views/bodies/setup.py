@@ -1,40 +1,51 @@
-"""The forms for setting up a body, step by step: terms, blanks, people, officers and start dates."""
+"""The forms that set up a committee step by step: terms, blanks, people, officers, start dates and parent.
+
+A long step is split into pages, each of which is saved in the draft.
+"""
 
 from __future__ import annotations
 
-from dataclasses import replace
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import date
 from itertools import groupby
-from typing import TYPE_CHECKING
+from typing import Any, TypeVar
 
-from bot.rules.editing.head_counts import correct_head_counts
-from bot.rules.terms.labels import label_seats
-from bot.rules.terms.numbered import group_roles
-from bot.services.people.by_email import list_invitees, parse_invitee
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.places import as_written
-from bot.services.setup.blanks import list_defaults, list_details
-from bot.services.setup.drafts import ASKED, COPY, DOCUMENT, INTERVIEW, NOTHING, OWN, VOTES
-from bot.services.setup.own_roles import list_role_blanks
+from bot.rules.editing.tidying import correct_head_counts
+from bot.rules.facts.findings import Finding
+from bot.rules.terms.parts import Blank, Terms
+from bot.rules.terms.titles import group_roles, label_seats
+from bot.services.bodies.parents import ParentBrief
+from bot.services.briefs.setup import DraftBrief
+from bot.services.participants.body_roles import as_written
+from bot.services.participants.contacts import list_invitees, parse_invitee
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.setup.drafts import (
+    ASKED,
+    COPY,
+    COSTS,
+    DOCUMENT,
+    INTERVIEW,
+    NOTHING,
+    OWN,
+    VOTES,
+    add_title_bands,
+    list_defaults,
+    list_details,
+)
+from bot.services.setup.member_lists import list_role_blanks
 from bot.services.setup.people import ALL, Post, list_secretaries_by_role, posts
-from bot.services.setup.title_bands import COSTS, add_title_bands
 from bot.text import Words, body_words, own, person, strong
-from bot.views.bodies.paging import FIRST_PAGE, Page, paginate
-from bot.views.bodies.parents import OUTSIDE, fields
 from bot.views.components import form
-from bot.views.components.blocks import Block, actions, asking_first, button, context, header, section
-from bot.views.components.form import Field, question
+from bot.views.components.blocks import Block, actions, asking_first, button, context, header, paragraph, rich, section
+from bot.views.components.form import MAX_FIELDS, Field, question
 from bot.views.components.languages import channel_languages
-from storage.facts import DraftState
+from storage.facts import Body, Draft, DraftState
 
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping, Sequence
+T = TypeVar("T")
 
-    from bot.rules.facts.findings import Finding
-    from bot.rules.terms.blanks import Blank
-    from bot.rules.terms.parts import Terms
-    from bot.services.read_models.drafts import DraftBrief
-    from storage.facts import Draft
+OUTSIDE = "outside"
+MAX_PARENT_NAME, ADDRESS = 100, 200
 
 STEPS = ("terms", "blanks", "people", "officers", "days", "review")
 CHANGING = ("terms", "blanks", "review")
@@ -50,6 +61,74 @@ NAME, KEY, VALUE, AGREED = 100, 20, 300, 300
 
 MAX_HOLDERS = 90
 """The most appointment dates that one form shows. Others come from the list, or are the date given for everyone."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Page:
+    number: int = 1
+    count: int = 1
+    is_short: bool = True
+    """Whether the fields that are rarely needed are hidden."""
+    later: bool = False
+    """Whether required details may be left blank for now."""
+
+    @property
+    def block_id(self) -> str:
+        return f"page {self.number} {self.count} {self.is_short:d} {self.later:d}"
+
+
+FIRST_PAGE = Page()
+
+
+def read_page(view: Mapping[str, Any]) -> Page:
+    """Return the page that an open form shows. A form without the marker is its step's only page."""
+    for block in view.get("blocks") or ():
+        match str(block.get("block_id")).split():
+            case ["page", number, count, is_short, later]:
+                return Page(number=int(number), count=int(count), is_short=is_short == "1", later=later == "1")
+    return FIRST_PAGE
+
+
+def paginate(*groups: Sequence[T]) -> list[Sequence[T]]:
+    """Return one page if everything fits. Otherwise each group starts a new page."""
+    if sum(map(len, groups)) <= MAX_FIELDS:
+        return [[field for group in groups for field in group]]
+    return [group[start : start + MAX_FIELDS] for group in groups for start in range(0, len(group), MAX_FIELDS)]
+
+
+def naming(brief: ParentBrief, words: Words) -> Block:
+    """Render the form that shows the current parent committee and asks for the new one."""
+    current, local = brief.now, brief.now.here if brief.now else None
+    status = words.say("parent-now", name=own(current.name, MAX_PARENT_NAME)) if current else words.say("parent-none")
+    entered = {"parent": local.id if local else OUTSIDE}
+    if current is not None and local is None:
+        entered |= {"name": current.name, "email": current.email}
+    inputs = fields(brief.others, entered, words)
+    return form.sheet("parent.name", "parent", [rich(paragraph(status)), *inputs], words, about=brief.body.id)
+
+
+def fields(bodies: Iterable[Body], entered: dict[str, str], words: Words, *, hint: str = "") -> list[Block]:
+    """Render the fields for a parent committee: one in this workspace, or an outside name and email address.
+
+    Their block IDs differ from those of every other set-up step, because Slack keeps the text that was typed in a block
+    with the same ID.
+    """
+    choices = [*((body.id, own(body.name, 70)) for body in bodies), (OUTSIDE, words.say("parent-outside"))]
+    return [
+        form.chosen(
+            Field(name="parent", label=words.say("parent-which"), hint=hint), choices, entered=entered.get("parent", "")
+        ),
+        form.typed(
+            question("above_name", "parent-name", words, optional=True),
+            entered=entered.get("name", ""),
+            most=MAX_PARENT_NAME,
+        ),
+        form.typed(
+            question("above_email", "parent-email", words, optional=True),
+            entered=entered.get("email", ""),
+            most=ADDRESS,
+        ),
+    ]
 
 
 def beginning(drafts: Sequence[Draft], words: Words) -> Block:

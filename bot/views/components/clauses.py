@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from bot.rules.facts.findings import Outcome
-    from bot.rules.terms.blanks import Blank
-    from bot.rules.terms.parts import Terms
-    from bot.services.read_models.decision import DecisionBrief
-    from bot.text import Words
+from bot.rules.facts.findings import Outcome
+from bot.rules.terms.parts import Blank, Terms
+from bot.services.briefs.decision import DecisionBrief
+from bot.text import Words
 
 GAP = " … "
 BLANK = re.compile(r"\bx{2,}\b", re.IGNORECASE)

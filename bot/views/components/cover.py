@@ -2,23 +2,17 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
-from typing import TYPE_CHECKING
 
-from bot.text import body_words, own, person
-from bot.views.components.blocks import asking_first, button, row_button, section
+from bot.rules.terms.parts import Terms
+from bot.services.briefs.absences import VoteCover
+from bot.services.meetings.apologies import Absent
+from bot.services.participants.proxy_instructions import Lodging
+from bot.text import Words, body_words, own, person
+from bot.views.components.blocks import Block, asking_first, button, row_button, section
 from storage.facts import Mandate, OfferState
 from storage.facts.absences import Absence
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
-
-    from bot.rules.terms.parts import Terms
-    from bot.services.meetings.apologies import Absent
-    from bot.services.people.proxy_instructions import Lodging
-    from bot.services.read_models.away import VoteCover
-    from bot.text import Words
-    from bot.views.components.blocks import Block
 
 CHOICES = ("for", "against", "abstain")
 MAX_ROWS = 3

@@ -1,12 +1,19 @@
-"""Builders for modals and input blocks. Each block's ID is the name of the field that it fills."""
+"""Builders for modals and input blocks. Each block's ID is the name of the field that it fills.
+
+A text field that is longer than Slack's 3,000 characters is a run of boxes.
+"""
 
 from __future__ import annotations
 
+import hashlib
+import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
-from bot.text import Words, clean, cut, one_line
+from bot.rules.parsing.text import clean_notes
+from bot.services.agenda.notes import NOTE_LIMIT
+from bot.text import Words, clean, cut, one_line, own, width
 from bot.views.components.blocks import (
     BLOCKS_IN_MODAL,
     HINT,
@@ -17,14 +24,18 @@ from bot.views.components.blocks import (
     Block,
     actions,
     bounded,
+    context,
+    cut_at_break,
     get_options,
     group_options,
     header,
+    in_pieces,
     paragraph,
     plain,
     rich,
+    section,
+    spaced,
 )
-from bot.views.components.shortened import in_pieces
 
 MAX_TYPED = 3000
 MAX_FIELDS = 7
@@ -35,6 +46,16 @@ MORE = "more"
 _ERROR_PREFIX = "error."
 _VIEW_KEYS = ("type", "callback_id", "title", "submit", "close", "private_metadata", "external_id", "notify_on_close")
 _INITIAL_KEYS = {"value": "initial_value", "selected_date": "initial_date", "selected_time": "initial_time"}
+
+TYPING = "notes"
+"""The action ID under which Slack reports typing in a box."""
+NEARLY_FULL = 2500
+"""A box that holds this much is followed by another. Stored text is split here too, which leaves room for editing."""
+_GAPS = {"p": "\n\n", "l": "\n", "s": " ", "n": ""}
+_LATER_BOX = re.compile(r"(.+)\+\d+([plsn]?)")
+
+CHECK = "check"
+"""The block ID that tells a check step from its form, whose callback ID it shares."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -333,3 +354,147 @@ def _build_input(field: Field, element: Block, *, at_once: bool = False) -> Bloc
     if field.hint:
         block["hint"] = plain(field.hint, HINT)
     return block
+
+
+# A text field that is longer than Slack's 3,000 characters: a run of boxes, with another whenever the last fills up.
+# Handlers see one field. The first box has the field's name as its block ID. Each later one adds `+`, its number and,
+# if stored text was split there, a letter for the white space at the split.
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Boxes:
+    """One field of an open form. `shown` and `typed` hold each box's text as rendered and now, by block ID."""
+
+    action: str
+    shown: Mapping[str, str]
+    typed: Mapping[str, str]
+
+
+def get_field_name(block_id: str) -> str:
+    match = _LATER_BOX.fullmatch(block_id)
+    return match[1] if match else block_id
+
+
+def is_box(element: Mapping[str, Any]) -> bool:
+    return element.get("type") == "plain_text_input" and element["action_id"].partition("~")[0] == TYPING
+
+
+def read_boxes(view: Mapping[str, Any]) -> dict[str, Boxes]:
+    """Return a view's fields of this kind, by name. A box whose text Slack did not send counts as unchanged."""
+    state = (view.get("state") or {}).get("values") or {}
+    fields: dict[str, Boxes] = {}
+    for block in view.get("blocks") or ():
+        if is_box(element := block.get("element", {})):
+            box, action, shown = block["block_id"], element["action_id"], element.get("initial_value", "")
+            typed = state.get(box, {}).get(action, {"value": shown}).get("value") or ""
+            field = fields.get(get_field_name(box)) or Boxes(action=action, shown={}, typed={})
+            fields[get_field_name(box)] = replace(
+                field, shown={**field.shown, box: shown}, typed={**field.typed, box: typed}
+            )
+    return fields
+
+
+def join_boxes(texts: Mapping[str, str]) -> str:
+    """Return a field's whole text. An added box starts a new line, unless the one before it was filled to the end."""
+    whole = previous = ""
+    for box, text in texts.items():
+        if text:
+            match = _LATER_BOX.fullmatch(box)
+            gap = _GAPS.get(match[2] if match else "", "" if width(previous) == MAX_TYPED else "\n")
+            whole, previous = whole + gap + text if whole else text, text
+    return whole
+
+
+def render_boxes(field: Field, text: str, words: Words, before: Boxes | None = None) -> list[Block]:
+    """Render a field that holds `text`. `before` is the same field in the view that is being replaced.
+
+    Slack resets a box whose action ID changes, and with it anything typed while the new view was on its way. So the ID
+    changes only if `text` is news to the reader.
+    """
+    for texts in (before.typed, before.shown) if before else ():
+        is_same = clean_notes(join_boxes(texts)) == clean_notes(text)
+        if before and is_same and all(width(part) <= MAX_TYPED for part in texts.values()):
+            spare = _name_spare_box(field.name, before.typed)
+            return _render(replace(field, action=before.action), {**texts, **dict.fromkeys(spare, "")}, words)
+    token = hashlib.sha256(f"{before.action if before else ''}{text}".encode()).hexdigest()[:12]
+    texts = _split(field.name, clean_notes(text))
+    spare = _name_spare_box(field.name, texts)
+    return _render(replace(field, action=f"{TYPING}~{token}"), {**texts, **dict.fromkeys(spare, "")}, words)
+
+
+def add_spare_boxes(view: Mapping[str, Any], words: Words) -> Block | None:
+    """Return an open form with another box after each that is nearly full, or None if it needs none."""
+    blocks = list(view["blocks"])
+    for name, boxes in read_boxes(view).items():
+        for spare in _name_spare_box(name, boxes.typed) if len(blocks) < BLOCKS_IN_MODAL else ():
+            places = [index for index, block in enumerate(blocks) if block.get("block_id") in boxes.typed]
+            field = Field(name=name, label=blocks[places[0]]["label"]["text"], optional=True, action=boxes.action)
+            blocks.insert(places[-1] + 1, _render(field, {spare: ""}, words)[0])
+    return replace_blocks(view, blocks) if len(blocks) > len(view["blocks"]) else None
+
+
+def restore_boxes(view: Block, before: Sequence[Block]) -> Block:
+    """Give a view's boxes their earlier initial text, so that what was typed still counts as unsaved."""
+    boxes = {block["block_id"]: block for block in before if is_box(block.get("element", {}))}
+    return {**view, "blocks": [boxes.get(block.get("block_id"), block) for block in view["blocks"]]}
+
+
+def _name_spare_box(name: str, texts: Mapping[str, str]) -> list[str]:
+    is_needed = width([*texts.values()][-1]) >= NEARLY_FULL and width(join_boxes(texts)) < NOTE_LIMIT
+    return [f"{name}+{len(texts) + 1}"] if is_needed else []
+
+
+def _split(name: str, text: str) -> dict[str, str]:
+    texts, box = {}, name
+    while width(text) > MAX_TYPED:
+        head = cut_at_break(text, NEARLY_FULL)
+        letter, gap = next((letter, gap) for letter, gap in _GAPS.items() if text.startswith(gap, len(head)))
+        texts[box], text = head, text[len(head) + len(gap) :]
+        box = f"{name}+{len(texts) + 1}{letter}"
+    return {**texts, box: text}
+
+
+def _render(field: Field, texts: Mapping[str, str], words: Words) -> list[Block]:
+    blocks = []
+    later = replace(field, label=words.say("notes-continued", label=field.label), hint="")
+    for box, text in texts.items():
+        block = typed(field if box == field.name else replace(later, name=box), lines=True)
+        block["element"] |= {"initial_value": text} if text else {}
+        blocks.append(report_typing(block, field.action))
+    return blocks
+
+
+@dataclass(frozen=True, slots=True)
+class Check:
+    """What will happen, with the headline first. The title and the button come from the message `check-<name>`."""
+
+    name: str
+    lines: tuple[str, ...]
+
+
+def render_check(callback_id: str, check: Check, words: Words, *, about: str, has_back: bool = True) -> Block:
+    """Render a check step. `has_back` means that closing it leads back to the screen that it came from."""
+    paragraphs = (paragraph(line, bold=not index) for index, line in enumerate(spaced(check.lines)))
+    return modal(
+        callback_id,
+        words.say(f"check-{check.name}.title"),
+        [{**rich(*paragraphs), "block_id": CHECK}],
+        submit=words.say(f"check-{check.name}.submit"),
+        close=words.say("check-back" if has_back else "close-form"),
+        about=about,
+    )
+
+
+def render_committee(
+    committees: Sequence[tuple[str, str]], current: str, action_id: str, words: Words, *, in_form: bool = True
+) -> Block:
+    """Name the only committee, or ask which one. `committees` are (ID, name).
+
+    Slack allows an input block only in a modal with a submit button. Any other modal passes `in_form=False`.
+    """
+    if len(committees) == 1:
+        return context(own(committees[0][1]))
+    field = Field(name="body", label=words.say("open-body"), action=action_id)
+    choices = [(committee, own(name, LABEL)) for committee, name in committees]
+    block = chosen(field, choices, entered=current, at_once=True)
+    return block if in_form else {**section(field.label, accessory=block["element"]), "block_id": field.name}

@@ -2,33 +2,42 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.rules.facts.record import Channel, Choice
-from bot.rules.parsing.links import PAPERS_LIMIT
+from bot.rules.parsing.text import PAPERS_LIMIT
+from bot.rules.terms.parts import Terms
 from bot.services.agenda.line_matching import is_about_decision
-from bot.services.common.fields import parse_amount
-from bot.services.console.steps import Stage
-from bot.services.console.ways import list_ways
-from bot.services.decisions.amounts import is_not_stated, money_named
-from bot.services.decisions.decision_types import fit_type_to_cost, infer_type, is_type_decided_by_cost, is_type_settled
+from bot.services.briefs.items import ItemBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.checks.fields import clean_text, parse_amount
+from bot.services.console.screen import Console
+from bot.services.console.steps import Stage, list_ways
+from bot.services.decisions.costs import (
+    fit_type_to_cost,
+    infer_type,
+    is_not_stated,
+    is_type_decided_by_cost,
+    is_type_settled,
+    money_named,
+)
 from bot.services.matters.headings import list_parts
-from bot.services.meetings.covered_parts import COVERS
-from bot.services.meetings.lack_of_authority import LACKS_AUTHORITY
-from bot.services.meetings.running import is_split
-from bot.services.record.decision_status import State
-from bot.services.record.matter_links import FIELD_PREFIX
-from bot.services.record.rescissions import mentions_rescinding
-from bot.text import holder_of, own, strong
+from bot.services.meetings.motions import AGREED, COVERS, PutDecision
+from bot.services.meetings.running import LACKS_AUTHORITY, is_split
+from bot.services.results.disputes import mentions_rescinding
+from bot.services.results.earlier_matters import FIELD_PREFIX
+from bot.services.results.status import State
+from bot.services.votes.show_of_hands import CountForm
+from bot.text import Words, holder_of, own, plainly, strong
 from bot.views.components import form
 from bot.views.components.blocks import Block, actions, button, section
 from bot.views.components.form import Field, question
-from bot.views.console.covered_parts import ask_covered
 from bot.views.console.parts import (
     Entered,
     Middle,
+    Mode,
     ask,
     get_item,
     get_motion,
@@ -37,46 +46,40 @@ from bot.views.console.parts import (
     render_details,
     render_quote,
 )
-from bot.views.console.position import Mode
-from bot.views.decisions import consulted, funding
+from bot.views.decisions import funding, wording
+from bot.views.decisions.confirming import render_own_rules
 from bot.views.decisions.consensus import to_next_agenda
 from bot.views.decisions.layout import join_facts
-from bot.views.decisions.money import MONEY, commits
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.result import list_notes
 from bot.views.decisions.same_matter import render_question
+from bot.views.decisions.spending_flags import MONEY, commits
 from bot.views.decisions.status import get_headline
 from bot.views.decisions.tallies import describe_figures
-from bot.views.decisions.unchecked_rules import render_own_rules
-from bot.views.meetings.before_vote import before_putting, dispute_line
-from bot.views.meetings.count_form import has_count_fields, render_count_form
 from bot.views.meetings.forms import (
     AMOUNT,
     TEXT,
     TITLE,
     ask_replaces,
+    ask_supporters,
+    ask_who_lacks_authority,
+    before_putting,
+    dispute_line,
     hint_at_ways,
     list_classes,
     list_way_choices,
+    needs_supporters,
     propose_text,
 )
-from bot.views.meetings.lack_of_authority import ask_who_lacks_authority
-from bot.views.meetings.motions import ask_supporters, needs_supporters
+from bot.views.meetings.items import declared_on, numbered_title
 from bot.views.meetings.proxy_votes import ask_different_question
-from bot.views.meetings.show_of_hands import render_show_of_hands
+from bot.views.meetings.show_of_hands import has_count_fields, render_count_form, render_show_of_hands
 from storage.facts.stating import Said
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from bot.rules.terms.parts import Terms
-    from bot.services.console.reading import Console
-    from bot.services.read_models.items import ItemBrief
-    from bot.services.votes.counts import CountForm
-    from bot.text import Words
+MAX_CHECKBOXES = 10
 
 PUT, NOTE, DEFER = "put", "note", "deferred"
-AGREED, HANDS, SLACK = "agreed", "hands", "vote"
+AGREED_CHOICE, HANDS, SLACK = "agreed", "hands", "vote"
 HANDS_FORM, NAMES, NUMBERS = "hands-form", "names", "numbers"
 """The entered value that asks for one form of a show of hands, and its two choices."""
 MOTION_TYPING = "console.motion"
@@ -88,6 +91,23 @@ WAITING_FOR = "waiting-for"
 """The ID of the block that names those who have not voted. Closing the vote confirms that they were asked."""
 TURNOUT, VOTE_BUTTONS = "turnout", "vote"
 MAX_WAITING, MAX_EVIDENCE = 6, 500
+
+
+def ask_covered(heading: str, brief: MeetingBrief, words: Words) -> Block:
+    """Render the question with every part chosen. The motion may cover none of them."""
+    parts = {part.id for part in list_parts((entry.item for entry in brief.items), heading)}
+    names = {
+        entry.item.id: numbered_title(entry, brief, words, is_alone=True)
+        for entry in brief.items
+        if entry.item.id in parts
+    }
+    field = form.Field(
+        name=COVERS, label=words.say("motion-covers"), hint=words.say("motion-covers.hint"), optional=True
+    )
+    if len(names) > MAX_CHECKBOXES:
+        return form.several(field, names.items(), all_=True)
+    interests = {entry.item.id: declared_on(entry, brief, words) for entry in brief.items if entry.item.id in parts}
+    return form.ticked(field, ((part, name, interests[part]) for part, name in names.items()), entered=parts)
 
 
 def render_discussion(console: Console, entered: Entered, words: Words) -> Middle:
@@ -108,7 +128,7 @@ def render_discussion(console: Console, entered: Entered, words: Words) -> Middl
         return Middle(blocks=blocks, submit="console-next-item", details=details)
     fields = (_ask_text(values.get("text", text), words), _ask_cost(values.get("amount", cost), words))
     blocks += [form.report_typing(field, MOTION_TYPING) for field in fields]
-    submit = "console-record-outcome" if choice == AGREED else "submit-put"
+    submit = "console-record-outcome" if choice == AGREED_CHOICE else "submit-put"
     return Middle(blocks=blocks, submit=submit, details=details)
 
 
@@ -117,10 +137,10 @@ def _suggest_next(console: Console, entered: Entered, text: str) -> str:
     item = get_item(console)
     if not text and _heads_only_decisions(console):
         return NOTE
-    if not console.meeting.is_recorded_afterwards or AGREED not in _list_shortcuts(console):
+    if not console.meeting.is_recorded_afterwards or AGREED_CHOICE not in _list_shortcuts(console):
         return PUT
     is_summary = text == item.item.words and not (item.put or item.item.motion_text or item.returning)
-    return AGREED if not text or (is_summary and entered.position.mode is Mode.ITEM) else PUT
+    return AGREED_CHOICE if not text or (is_summary and entered.position.mode is Mode.ITEM) else PUT
 
 
 def _heads_only_decisions(console: Console) -> bool:
@@ -140,7 +160,7 @@ def _list_next_steps(console: Console, words: Words) -> list[tuple[str, str, str
 def _list_shortcuts(console: Console) -> list[str]:
     """Return the ways of deciding that can be chosen with the wording. A write-up knows in advance of a count."""
     ways = list_ways(console.meeting.terms, has_dispersed=console.has_dispersed)
-    return [way for way in ways if way == AGREED or (way == HANDS and console.has_dispersed)]
+    return [way for way in ways if way == AGREED_CHOICE or (way == HANDS and console.has_dispersed)]
 
 
 def _ask_text(text: str, words: Words) -> Block:
@@ -173,7 +193,7 @@ def render_motion(console: Console, _entered: Entered, words: Words) -> Middle:
     if has_sum:
         blocks += funding.asked(item.budgets, words, values, optional=True, preset=item.preset_budget)
         blocks += render_details(_describe_unconfirmed_spending(console, words))
-    blocks += [block for block in consulted.asked(terms, words) if not block["optional"]]
+    blocks += [block for block in wording.ask_who_was_consulted(terms, words) if not block["optional"]]
     blocks += [*ask_different_question(item, brief, words), *_render_warnings(console, words)]
     change = button("console.discuss", words.say("console-change-motion"), console.step.key)
     add = [] if has_supporters else [button("console.supporters", words.say("console-add-proposer"), brief.meeting.id)]
@@ -241,7 +261,7 @@ def ask_details(item: ItemBrief, terms: Terms, words: Words) -> list[Block]:
         form.typed(papers, entered=item.item.papers, lines=True, most=PAPERS_LIMIT),
         form.typed(question("plan_line", "open-falls-under", words, optional=True), most=TITLE),
         funding.project(words, {}),
-        *(block for block in consulted.asked(terms, words) if block["optional"]),
+        *(block for block in wording.ask_who_was_consulted(terms, words) if block["optional"]),
         form.typed(question("looked_at", "put-looked-at", words, optional=True), most=MAX_EVIDENCE),
     ]
 
@@ -514,3 +534,18 @@ def describe_wait(console: Console, words: Words) -> str:
 
 def finish_button(item: ItemBrief, words: Words) -> Block:
     return button("meeting.settle", words.say("button-settle"), item.item.id)
+
+
+def write_overtaken_note(motion: PutDecision, how: str, currency: str, words: Words, ref: str, *, is_lost: bool) -> str:
+    """It says only what was entered, so a show of hands has no result."""
+    wording = ": ".join(filter(None, (clean_text(motion.title), clean_text(motion.text, lines=True))))
+    label = words.say("overtaken-note.agreed" if how == AGREED else "overtaken-note.put")
+    lines = [f"{label} {wording}"]
+    if cost := clean_text(motion.amount):
+        pence = parse_amount(cost, currency)
+        amount = words.in_currency(currency).money(pence) if isinstance(pence, int) else cost
+        lines.append(words.say("overtaken-note.cost", amount=amount))
+    if is_lost:
+        lines.append(words.say("overtaken-note.lost"))
+    lines.append(words.say("overtaken-note", ref=ref))
+    return plainly("\n".join(lines))

@@ -1,28 +1,54 @@
-"""The input and output types and the common blocks for the steps of "Run meeting"."""
+"""The types and blocks that the steps of "Run meeting" share, and where one reader is in the meeting."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from enum import StrEnum
 
+from bot.services.briefs.items import ItemBrief, PutBrief
+from bot.services.console.screen import Console
 from bot.services.votes.show_of_hands import HandsEntered
-from bot.text import own, own_lines
+from bot.text import Words, own, own_lines
 from bot.views.components import form
 from bot.views.components.blocks import Block, context, quote, rich
-from bot.views.components.form import Field
-from bot.views.console.position import Position
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
-
-    from bot.services.console.reading import Console
-    from bot.services.read_models.items import ItemBrief, PutBrief
-    from bot.text import Words
-    from bot.views.components.boxes import Boxes
+from bot.views.components.form import Boxes, Field
 
 CHANGED = "console.changed"
 """The action ID of a field whose value changes which other fields are shown."""
 MAX_QUOTED, MAX_NAME = 2900, 100
+
+
+# Where one reader is in "Run meeting": on a write-up's agenda, in one of its items, or going item by item.
+# It is no part of the record, so it is kept in the screen, and in the external ID of any form on top of it.
+
+
+class Mode(StrEnum):
+    STEPS = ""
+    """Each item leads to the next, as at a live meeting."""
+    AGENDA = "agenda"
+    ITEM = "item"
+    """An item that was opened from the agenda, and leads back to it."""
+
+
+@dataclass(frozen=True, slots=True)
+class Position:
+    mode: Mode = Mode.STEPS
+    item: str = ""
+    """The item that is open or, on a long agenda, any item on the page."""
+    how: str = ""
+    """How the reader said that the item's motion was decided, while another question comes before it."""
+
+    def encode(self) -> str:
+        if self.how:
+            return f"{self.mode}:{self.item}:{self.how}"
+        return f"{self.mode}:{self.item}" if self.mode else ""
+
+    @classmethod
+    def decode(cls, text: str) -> Position:
+        mode, _, rest = text.partition(":")
+        item, _, how = rest.partition(":")
+        return cls(Mode(mode), item, how) if mode in tuple(Mode) else cls()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,15 +1,22 @@
-"""The "Run meeting" screen: the same frame around each step, with the next step as its submit button."""
+"""The "Run meeting" screen: the same frame around each step, with the next step as its submit button.
+
+It is also rendered again during a vote, when its reader has done nothing and may be typing.
+"""
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from bot.rules.facts.findings import Result
+from bot.services.briefs.items import ItemBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.console.screen import Console
 from bot.services.console.steps import Stage
 from bot.services.meetings.running import find_following
-from bot.text import own, strong
-from bot.views.components import form
+from bot.text import Words, own, strong
+from bot.views.components import form, pages
 from bot.views.components.blocks import (
     OVERFLOW_OPTIONS,
     Block,
@@ -20,36 +27,27 @@ from bot.views.components.blocks import (
     header,
     more_menu,
     rich,
+    row_button,
     section,
 )
-from bot.views.components.boxes import is_box, render_boxes
-from bot.views.components.form import Field
-from bot.views.console import business, earlier_lists, motions, summons
-from bot.views.console.change_ratification import offer_ratification_change
-from bot.views.console.earlier_decisions import offer_earlier_decisions
-from bot.views.console.item_interests import offer_ruling_change, render_interests
-from bot.views.console.parts import MAX_NAME, Entered, Middle, get_item, get_motion, render_details
-from bot.views.console.position import Mode, Position
+from bot.views.components.form import Field, is_box, render_boxes
+from bot.views.console import motions, steps
+from bot.views.console.motions import TURNOUT, VOTE_BUTTONS, WAITING_FOR
+from bot.views.console.parts import MAX_NAME, Entered, Middle, Mode, Position, get_item, get_motion, render_details
+from bot.views.console.steps import offer_ruling_change, render_interests
 from bot.views.decisions.funding import describe_balance
-from bot.views.meetings import left_rules, pages
+from bot.views.meetings import pages as meeting_pages
+from bot.views.meetings import unenforced_rules
 from bot.views.meetings.agenda import details
-from bot.views.meetings.agenda_rows import list_arrangements
 from bot.views.meetings.apologies import views_on
-from bot.views.meetings.items import describe_chair, listed_title, numbered_title
-from bot.views.meetings.meeting import heading
-from bot.views.meetings.partners_away import partners_away
+from bot.views.meetings.closing import PARTS, ask_about_parts
+from bot.views.meetings.items import describe_chair, list_arrangements, listed_title, numbered_title
+from bot.views.meetings.notice import heading
 from bot.views.meetings.proxy_votes import offer_recording
-from bot.views.meetings.untouched_parts import PARTS, ask_about_parts
-from bot.views.meetings.who_is_there import describe_item_quorum, doubts
-from storage.facts import ItemConflict, ItemKind
+from bot.views.meetings.quorum import describe_item_quorum, doubts, partners_away
+from storage.facts import Decision, ItemConflict, ItemKind
 
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from bot.services.console.reading import Console
-    from bot.services.read_models.items import ItemBrief
-    from bot.services.read_models.meeting import MeetingBrief
-    from bot.text import Words
+MAX_LISTED, MAX_WORDING = 90, 100
 
 CALLBACK = "meeting.run"
 NOTES = "notes."
@@ -60,16 +58,16 @@ LONG_MENU = "controls."
 _STEP, _WAITING = "step", "waiting"
 """The last block's ID is one of these, then the step's key, the nonce and any position, joined by full stops."""
 _RENDERERS = {
-    Stage.START: business.render_start,
-    Stage.CHAIR: business.render_chair,
-    Stage.LIST: earlier_lists.render_lists,
-    Stage.DECLARATIONS: business.render_declarations,
-    Stage.MINUTES: business.render_minutes,
-    Stage.RATIFICATION: business.render_ratification,
-    Stage.RULING: business.render_ruling,
-    Stage.NOTING: business.render_noting,
-    Stage.NOT_QUORATE: business.render_not_quorate,
-    Stage.END: business.render_end,
+    Stage.START: steps.render_start,
+    Stage.CHAIR: steps.render_chair,
+    Stage.LIST: steps.render_lists,
+    Stage.DECLARATIONS: steps.render_declarations,
+    Stage.MINUTES: steps.render_minutes,
+    Stage.RATIFICATION: steps.render_ratification,
+    Stage.RULING: steps.render_ruling,
+    Stage.NOTING: steps.render_noting,
+    Stage.NOT_QUORATE: steps.render_not_quorate,
+    Stage.END: steps.render_end,
     Stage.DISCUSSION: motions.render_discussion,
     Stage.MOTION: motions.render_motion,
     Stage.HANDS: motions.render_hands,
@@ -82,15 +80,54 @@ _SHOWS_ITEM = frozenset({Stage.DISCUSSION, Stage.NOTING, Stage.NOT_QUORATE, Stag
 _FINISHES_ITEM = frozenset({Stage.START, Stage.MINUTES, Stage.RATIFICATION, Stage.CONFIRMATION})
 _RECORDS_DECISION = frozenset({Stage.DISCUSSION, Stage.MOTION, Stage.RATIFICATION})
 
+_COUNTS = (TURNOUT, WAITING_FOR)
+
+
+def offer_ratification_change(items: Iterable[ItemBrief], brief: MeetingBrief, words: Words) -> list[Block]:
+    """Return a button for the last of these items that has such an answer. Its form can choose another."""
+    answered = [entry for entry in items if _is_answered(entry)]
+    if not answered:
+        return []
+    value = f"{brief.meeting.id} result {answered[-1].item.decision}"
+    return [row_button("correct.entry", "change-ratification", value, listed_title(answered[-1], brief, words), words)]
+
+
+def _is_answered(entry: ItemBrief) -> bool:
+    if entry.item.kind is not ItemKind.RATIFICATION or entry.is_withheld:
+        return False
+    answer = entry.unconfirmed_entry or entry.answer
+    return answer is not None and answer.meeting == entry.item.meeting
+
+
+def offer_earlier_decisions(brief: MeetingBrief, words: Words) -> Block | None:
+    return button("console.change", words.say("change-decision"), brief.meeting.id) if _list_decided(brief) else None
+
+
+def render_earlier_decisions(brief: MeetingBrief, words: Words) -> Block:
+    words = words.naming(brief.held).in_currency(brief.terms.currency)
+    blocks = [section(words.say("slip-which"))]
+    for entry, motion in _list_decided(brief)[-MAX_LISTED:]:
+        wording = own(motion.text, MAX_WORDING)
+        cost = words.money(motion.amount_pence) if motion.amount_pence else ""
+        change = row_button("console.change", "change-decision", motion.id, wording, words)
+        blocks.append(section(strong(listed_title(entry, brief, words)), wording, cost, accessory=change))
+    title = words.say("change-decision")
+    return form.modal("console.change", title, blocks, close=words.say("close-page"), submit="", about=brief.meeting.id)
+
+
+def _list_decided(brief: MeetingBrief) -> list[tuple[ItemBrief, Decision]]:
+    readable = (entry for entry in brief.items if not entry.is_withheld)
+    return [(entry, motion.decision) for entry in readable for motion in entry.put if motion.outcome]
+
 
 def render_console(console: Console, words: Words, entered: Entered | None = None, notice: str = "") -> Block:
     """Render the screen. `notice` is the outcome of the last action, or why it was refused."""
     words = words.in_currency(console.meeting.terms.currency)
     brief, stage, entered = console.meeting, console.step.stage, entered or Entered()
     if brief.reader is None or not brief.reader.may_run:
-        return pages.agenda(brief, words, notice)
+        return meeting_pages.agenda(brief, words, notice)
     if stage is Stage.OVER or brief.begins_at is not None:
-        return pages.not_in_progress(brief, words, notice)
+        return meeting_pages.not_in_progress(brief, words, notice)
     words = words.naming(brief.held)
     if console.overspending is not None and describe_balance(console.overspending, words) in notice:
         console = replace(console, overspending=None)
@@ -102,8 +139,8 @@ def render_console(console: Console, words: Words, entered: Entered | None = Non
     blocks += [
         *_render_top(console, words),
         *render_interests(console, words),
-        *business.render_missing_chair(console, words),
-        *business.offer_chair_to_officer(console, words),
+        *steps.render_missing_chair(console, words),
+        *steps.offer_chair_to_officer(console, words),
         *_render_disputes(console, words),
     ]
     blocks += [_bind_to_step(block, console.step.key, entered.nonce) for block in middle.blocks]
@@ -113,7 +150,7 @@ def render_console(console: Console, words: Words, entered: Entered | None = Non
     blocks += [*background, *notes] if has_question else [*notes, *background]
     if stage is not Stage.START:
         blocks.append(_render_controls(console, middle, entered, words))
-    blocks += left_rules.render_reminder(brief, words, has_menu=stage is not Stage.START)
+    blocks += unenforced_rules.render_reminder(brief, words, has_menu=stage is not Stage.START)
     is_alone = entered.position.mode is Mode.ITEM
     submit = "write-up-done" if is_alone and middle.submit == "console-next-item" else middle.submit
     footer = _describe_next(console, words, is_alone=is_alone)
@@ -320,7 +357,7 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
         *middle.menu,
         *offer_ruling_change(console, words),
         *offer_ratification_change(brief.items if is_free and not is_alone else (), brief, words),
-        summons.offer_correction(item, words, summons.get_message_prefix(brief))
+        steps.offer_correction(item, words, steps.get_message_prefix(brief))
         if is_free and not console.is_hidden
         else None,
         None if is_alone else button("console.agenda", words.say("take-item" if is_free else "title-agenda"), meeting),
@@ -330,12 +367,12 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
         else None,
         button("meeting.preside", words.say("title-preside"), meeting) if console.can_hand_over else None,
         button("action.log", words.say("paper-actions"), meeting) if console.has_actions else None,
-        left_rules.render_button(brief, words),
+        unenforced_rules.render_button(brief, words),
         *offer_recording(brief, words),
         button("meeting.close", words.say("title-closing"), meeting) if is_free and item and not is_alone else None,
     ]
     attendance = button("meeting.attendance", words.say("title-attendance"), meeting)
-    is_crowded = any(block.get("block_id") in ("late", summons.QUESTION) for block in middle.blocks)  # Own buttons.
+    is_crowded = any(block.get("block_id") in ("late", steps.QUESTION) for block in middle.blocks)  # Own buttons.
     is_crowded |= is_alone and is_free
     listed = [option for option in (attendance if is_crowded else None, *options) if option is not None]
     is_long = len(listed) > OVERFLOW_OPTIONS
@@ -375,3 +412,38 @@ def _describe_next(console: Console, words: Words, *, is_alone: bool) -> str:
     if item is not None and (late := sum(entry.item.state == "proposed" for entry in brief.items)):
         facts.append(words.say("console-late-items", count=late))
     return " · ".join([*facts, words.say("run-as-of", time=words.clock(brief.now, brief.meeting.zone))])
+
+
+def shows_vote(view: Mapping[str, Any]) -> bool:
+    return bool(read_step(view)[0]) and any(block.get("block_id") in _COUNTS for block in view["blocks"])
+
+
+def render_again(before: Mapping[str, Any], console: Console | None, words: Words) -> Block:
+    """Render the vote as it stands. The notes' blocks stay exactly as they are, so Slack keeps what is typed."""
+    key, nonce = read_step(before)
+    if console is None:
+        return pages.not_found(words)
+    if console.step.key != key:
+        return _render_moved_on(before, words)
+    view = render_console(console, words, Entered(nonce=nonce, request=nonce, position=read_position(before)))
+    at = next((at for at, block in enumerate(view["blocks"]) if _is_notes(block)), None)
+    if at is None:
+        return view
+    notice = [block for block in before["blocks"] if block.get("block_id") == NOTICE]
+    rest = [block for block in view["blocks"][at:] if not _is_notes(block)]
+    return {**view, "blocks": [*notice, *view["blocks"][:at], *filter(_is_notes, before["blocks"]), *rest]}
+
+
+def _render_moved_on(before: Mapping[str, Any], words: Words) -> Block:
+    """Never show the next step unasked, because a tap that was meant for Close vote would take it."""
+    blocks = [
+        section(strong(words.say("console-moved-on"))) if block.get("block_id") in _COUNTS else block
+        for block in before["blocks"]
+        if block.get("block_id") not in (NOTICE, VOTE_BUTTONS)
+    ]
+    view = {name: value for name, value in before.items() if name not in ("id", "hash", "state")}
+    return stop_at_saving({**view, "blocks": blocks}, words)
+
+
+def _is_notes(block: Mapping[str, Any]) -> bool:
+    return str(block.get("block_id")).startswith(NOTES)

@@ -1,19 +1,23 @@
-"""The agenda on which a write-up opens: a row for each item, with what has been entered and what can be added."""
+"""The agenda on which a write-up opens, with a row for each item, and the form that closes it."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from bot.rules.facts.findings import Result, Waiting
-from bot.services.agenda.missing_items import map_main_items
+from bot.services.agenda.adding_items import map_main_items
 from bot.services.agenda.summons import Summoned
-from bot.services.console.earlier_minutes import can_date_minutes
+from bot.services.briefs.items import ItemBrief, PutBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.console.commands import can_date_minutes, can_undo_deferral
+from bot.services.console.screen import Console
 from bot.services.console.steps import Stage
-from bot.services.console.undoing import can_undo_deferral
-from bot.services.meetings.running import can_reopen
-from bot.text import own, strong
+from bot.services.meetings.running import Unfinished, WriteUpAnswers, can_reopen
+from bot.text import Words, own, strong
+from bot.views.components import form
 from bot.views.components.blocks import (
     OVERFLOW_OPTIONS,
     Block,
@@ -25,31 +29,32 @@ from bot.views.components.blocks import (
     row_button,
     section,
 )
-from bot.views.console import business
-from bot.views.console.change_ratification import offer_ratification_change
-from bot.views.console.parts import MAX_NAME
-from bot.views.console.position import Mode, Position
-from bot.views.console.screen import LONG_MENU, NOTICE, frame_screen, number_item
-from bot.views.console.summons import get_message_prefix
-from bot.views.decisions.entries import render_refusal
-from bot.views.decisions.register_matches import describe_matches
+from bot.views.components.form import Field
+from bot.views.console import steps
+from bot.views.console.parts import MAX_NAME, Entered, Mode, Position, list_choices
+from bot.views.console.screen import LONG_MENU, NOTICE, frame_screen, number_item, offer_ratification_change
+from bot.views.console.steps import get_message_prefix
+from bot.views.decisions.confirming import render_refusal
+from bot.views.decisions.interests import describe_matches
 from bot.views.decisions.status import name_status
-from bot.views.meetings import left_rules
+from bot.views.meetings import unenforced_rules
+from bot.views.meetings.closing import (
+    ask_about_parts,
+    ask_about_untouched,
+    list_items,
+    render_log,
+    render_ties,
+    render_times,
+    render_unput_motions,
+    render_unrecorded_elections,
+)
 from bot.views.meetings.items import cite_item, declared_on, describe_outcome
-from bot.views.meetings.meeting import heading
+from bot.views.meetings.notice import heading, which
 from bot.views.meetings.pages import waiting
 from bot.views.meetings.proxy_votes import offer_recording
-from bot.views.meetings.who_is_there import describe_quorum
+from bot.views.meetings.quorum import describe_quorum
+from bot.views.papers.minute_parts import sort_as_taken
 from storage.facts import ItemKind, ItemState, StandingItem
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
-
-    from bot.services.console.reading import Console
-    from bot.services.read_models.items import ItemBrief, PutBrief
-    from bot.services.read_models.meeting import MeetingBrief
-    from bot.text import Words
-    from bot.views.console.parts import Entered
 
 PAGE_SIZE = 28
 """A row takes three of a modal's 100 blocks, and the rest of the screen up to 12."""
@@ -58,6 +63,8 @@ MAX_ENTRIES, MAX_WORDING = 5, 100
 ROW = "row."
 """The prefix of a row's block ID. The item's ID follows."""
 _HEADING = "write-up"
+
+_AGENDA = "agenda"
 
 
 def is_agenda(view: Mapping[str, Any]) -> bool:
@@ -86,7 +93,7 @@ def render_write_up(console: Console, words: Words, entered: Entered, notice: st
     blocks = [{**section(notice), "block_id": NOTICE}] if notice else []
     blocks += [
         {**context(facts, marked=True), "block_id": _HEADING},
-        *business.render_missing_chair(console, words, is_agenda=True),
+        *steps.render_missing_chair(console, words, is_agenda=True),
         _render_controls(console, entered, words),
         *_render_pages(items, start, "pages", words),
     ]
@@ -96,7 +103,7 @@ def render_write_up(console: Console, words: Words, entered: Entered, notice: st
         divider(),
         *_render_pages(items, start, "pages-below", words),
         *waiting(brief, words),
-        *left_rules.render_reminder(brief, words, has_menu=True),
+        *unenforced_rules.render_reminder(brief, words, has_menu=True),
     ]
     return frame_screen(console, blocks, entered, words, submit="title-closing", footer=words.say("write-up-footer"))
 
@@ -113,7 +120,7 @@ def _render_controls(console: Console, entered: Entered, words: Words) -> Block:
             button("console.steps", words.say("write-up-steps"), meeting),
             button("action.log", words.say("paper-actions"), meeting) if console.has_actions else None,
             button("meeting.preside", words.say("title-preside"), meeting) if console.can_hand_over else None,
-            left_rules.render_button(brief, words),
+            unenforced_rules.render_button(brief, words),
             *offer_recording(brief, words),
         ),
     )
@@ -264,3 +271,49 @@ def _describe_state(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
         return "" if entry.put else words.say("write-up-state-done")
     state = describe_outcome(entry, brief, words)
     return state[:1].upper() + state[1:]
+
+
+def render_closing(console: Console, unfinished: Unfinished, words: Words, notice: str = "") -> Block:
+    words = words.in_currency(console.meeting.terms.currency)
+    brief = console.meeting
+    blocks = [section(notice)] if notice else []
+    blocks += [
+        which(brief, words),
+        *render_ties(brief, words),
+        *render_unput_motions(brief, console.unput_motions, words),
+        *render_unrecorded_elections(brief, words),
+        *ask_about_untouched(unfinished.untouched, words),
+        *ask_about_parts("closing-parts", console.untouched_parts, brief, words),
+        *_describe_formal(unfinished, brief, words),
+        *_ask_about_order(console, words),
+        *render_times(brief, words),
+        *(render_log(brief, words) if brief.terms.meetings.closing.financial_log else ()),
+        *list_items("write-up-untouched-list", unfinished.untouched, brief, words),
+    ]
+    return form.sheet("console.close", "closing", blocks, words, about=brief.meeting.id)
+
+
+def _describe_formal(unfinished: Unfinished, brief: MeetingBrief, words: Words) -> list[Block]:
+    """Say how the formal items that have nothing entered will be minuted."""
+    formal = set(unfinished.formal)
+    declarations = formal & {entry.item.id for entry in brief.items if entry.item.kind is ItemKind.DECLARATIONS}
+    blocks = list_items("write-up-formal", formal - declarations, brief, words)
+    has_note = any(entry.item.note for entry in brief.items if declarations & {entry.item.id, entry.item.heading})
+    if declarations and not has_note and not any(entry.interests for _, entry in brief.part_one):
+        blocks.append(section(words.say("write-up-no-declarations")))
+    return blocks
+
+
+def _ask_about_order(console: Console, words: Words) -> list[Block]:
+    """Items can be entered in any order, so that order says nothing about the meeting's until someone says so."""
+    brief = console.meeting
+    if brief.sitting.taken_order or (sort_as_taken(brief.agenda, brief) == brief.agenda and not console.has_gone_back):
+        return []
+    field = Field(name="order", label=words.say("write-up-order"))
+    return [form.picked(field, list_choices("write-up-order", (_AGENDA, "entered"), words), entered=_AGENDA)]
+
+
+def read_answers(values: Mapping[str, str]) -> WriteUpAnswers:
+    return WriteUpAnswers(
+        dealt_with=values.get("untouched", "").partition(":")[2], in_agenda_order=values.get("order") == _AGENDA
+    )

@@ -1,1 +1,1 @@
-"""The screens and messages of "Correct minutes". Start with `overview`."""
+"""The screens and messages of "Correct minutes". Start with `screen`."""

@@ -2,24 +2,29 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from bot.rules.conduct.meetings import may_take_chair
 from bot.rules.facts.record import Choice
 from bot.rules.terms.interests import KINDS
-from bot.services.common.fields import REASON_LIMIT, TEXT_LIMIT, TITLE_LIMIT
-from bot.services.decisions.decision_types import find_listed_type
-from bot.services.decisions.funding import sum_written
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.checks.fields import REASON_LIMIT, TEXT_LIMIT, TITLE_LIMIT
+from bot.services.corrections.options import Attender, Business
+from bot.services.corrections.screen import Options
+from bot.services.decisions.budgets import sum_written
+from bot.services.decisions.costs import find_listed_type
+from bot.services.ledger.spending import NO_BUDGET
 from bot.services.matters.headings import add_related
 from bot.services.minutes.corrections import WORDS_LIMIT
-from bot.services.people.stays import ARRIVED
-from bot.services.record.chosen_budget import NO_BUDGET
-from bot.services.record.ratification_casting import CASTING_FIELD
+from bot.services.participants.attendance import ARRIVED
+from bot.services.results.ties import CASTING_FIELD
+from bot.services.votes.show_of_hands import Hand
+from bot.text import Words
 from bot.text.marks import own
 from bot.text.naming import body_words, holder_of, title_of
 from bot.views.components import form
-from bot.views.components.blocks import actions, button, context, section
+from bot.views.components.blocks import Block, actions, button, context, section
 from bot.views.components.fields import carrier
 from bot.views.components.form import Field
 from bot.views.corrections.wording import (
@@ -31,24 +36,13 @@ from bot.views.corrections.wording import (
     name_item,
     name_person,
 )
-from bot.views.decisions.rule import name_class
+from bot.views.decisions.majorities import name_class
 from bot.views.meetings.attendance import make_attender_key
-from bot.views.meetings.casting_question import render_casting_field
-from bot.views.meetings.item_conflicts import list_what_happened
-from bot.views.meetings.meeting import which
+from bot.views.meetings.interests import list_what_happened
+from bot.views.meetings.notice import which
+from bot.views.meetings.show_of_hands import render_casting_field
 from storage.facts import ItemKind, ItemState, PresenceState
-from storage.facts.record_corrections import HowDecided
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from bot.services.corrections.options import Attender, Business
-    from bot.services.corrections.shown import Options
-    from bot.services.read_models.meeting import MeetingBrief
-    from bot.services.votes.show_of_hands import Hand
-    from bot.text import Words
-    from bot.views.components.blocks import Block
-    from storage.facts.record_corrections import MissingVote
+from storage.facts.record_corrections import HowDecided, MissingVote
 
 CALLBACK, PICK = "correct.change", "correct.pick"
 NEW_GUEST, NUMBERS, NO_VOTE, FIRST = "new-guest", "numbers", "none", "first"

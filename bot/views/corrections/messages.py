@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
-from bot.text import own_lines
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.text import Words, own_lines
 from bot.text.marks import own, person, strong
 from bot.views.components.blocks import Message, actions, button, primary, section
-from bot.views.components.message_data import renders, text_of
-from bot.views.corrections.overview import render_waiting
+from bot.views.components.message_parts import Data, renders, text_of
+from bot.views.corrections.screen import render_waiting
 from bot.views.corrections.wording import (
     MAX_NAME,
     MAX_QUOTED,
@@ -18,18 +18,12 @@ from bot.views.corrections.wording import (
     name_person,
 )
 from bot.views.decisions import buttons
-from bot.views.decisions.details import name_replaced
 from bot.views.decisions.layout import Heading, compose, compose_about, get_cost
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.status import involves_spending, name_status
-from bot.views.meetings.meeting import heading, render_message
+from bot.views.decisions.wording import name_replaced
+from bot.views.meetings.notice import heading, render_message
 from bot.views.minutes.corrections import redrafted
-
-if TYPE_CHECKING:
-    from bot.services.read_models.decision import DecisionBrief
-    from bot.services.read_models.meeting import MeetingBrief
-    from bot.text import Words
-    from bot.views.components.message_data import Data
 
 MAX_IN_MESSAGE = 45
 

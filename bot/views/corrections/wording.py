@@ -2,25 +2,32 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Sequence
+from datetime import datetime
 from itertools import chain
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Choice, Ruling
-from bot.rules.parsing.motion_titles import get_full_title
+from bot.rules.parsing.text import get_full_title
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.corrections.options import Objection
+from bot.services.corrections.screen import Correcting, CorrectionSet
 from bot.services.matters.headings import add_related
-from bot.services.people.stays import ARRIVED
+from bot.services.participants.attendance import ARRIVED, Stay
+from bot.text import Words
 from bot.text.marks import own, own_lines, person, strong
 from bot.text.naming import body_words, holder_of
-from bot.views.decisions.interest_notes import describe_interest_notes
+from bot.views.decisions.interests import describe_interest_notes
+from bot.views.meetings.forms import describe_support
 from bot.views.meetings.items import add_letter, add_number, cite_items, item_title
-from bot.views.meetings.motions import describe_support
-from bot.views.papers.minute_order import list_moments
+from bot.views.papers.minute_parts import list_moments
 from storage.facts import ItemKind, PresenceState
 from storage.facts.record_corrections import (
     AttendanceChange,
     ChairChange,
+    Change,
     DepartureChange,
+    Effect,
     HowDecided,
     InterestChange,
     ItemChange,
@@ -28,21 +35,12 @@ from storage.facts.record_corrections import (
     ProxyChange,
     RecordedChange,
     ResultChange,
+    SeatVote,
+    Standing,
     SupportChange,
     VotesChange,
     WordingChange,
 )
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-    from datetime import datetime
-
-    from bot.services.corrections.objections import Objection
-    from bot.services.corrections.shown import Correcting, CorrectionSet
-    from bot.services.people.stays import Stay
-    from bot.services.read_models.meeting import MeetingBrief
-    from bot.text import Words
-    from storage.facts.record_corrections import Change, Effect, SeatVote, Standing
 
 MAX_TITLE, MAX_NAME, MAX_WORDS, MAX_QUOTED, MAX_LISTED = 80, 100, 300, 1500, 10
 

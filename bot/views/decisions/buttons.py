@@ -2,17 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
-from bot.rules.conduct.acting import can_deputies_vote
-from bot.text import body_words, own
+from bot.rules.conduct.actors import can_deputies_vote
+from bot.services.briefs.decision import DecisionBrief
+from bot.text import Words, body_words, own
 from bot.views.components.blocks import LABEL, Block, actions, asking_first, button
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from bot.services.read_models.decision import DecisionBrief
-    from bot.text import Words
 
 CHOICES = ("for", "against", "abstain")
 

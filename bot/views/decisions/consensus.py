@@ -2,26 +2,20 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from bot.rules.facts.findings import Finding, Result
 from bot.rules.facts.record import Channel
 from bot.rules.schema.basics import Actor
+from bot.services.briefs.decision import DecisionBrief
 from bot.text import Words, holder_of, own, title_of
 from bot.text.readings import is_silent_on_quorum
 from bot.views.components.blocks import Block, Message, actions, asking_first, menu, note, row_button
 from bot.views.decisions import buttons
-from bot.views.decisions.actors import name_actor
-from bot.views.decisions.hindrances import in_dispute
-from bot.views.decisions.money import by_money, keyed, money_label, money_said
+from bot.views.decisions.layout import by_names, name_actor
+from bot.views.decisions.spending_flags import by_money, keyed, money_label, money_said
+from bot.views.decisions.status import in_dispute
 from bot.views.decisions.tallies import describe_show_of_hands
-from bot.views.decisions.titles import by_names
 from bot.views.decisions.wording import clause_of, named, seat_title
-from storage.facts import Said
-
-if TYPE_CHECKING:
-    from bot.services.read_models.decision import DecisionBrief
-    from storage.facts import Statement, Step
+from storage.facts import Said, Statement, Step
 
 MAX_TEXT_LENGTH = 1000
 IN_THE_WAY = ("concern", "block")

@@ -3,27 +3,20 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from bot.rules.facts.findings import Result
-from bot.services.record.chosen_budget import MoveBrief, has_choice
-from bot.services.record.decision_status import SUPERSEDED, State
-from bot.services.record.totals import Coverage
-from bot.text import own, own_lines, person
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.ledger.budgets import Balance, BudgetBrief, FundingBrief
+from bot.services.ledger.spending import Coverage, MoveBrief, SpendingStatus, has_choice
+from bot.services.results.status import SUPERSEDED, State
+from bot.text import Words, own, own_lines, person
 from bot.views.components import form
 from bot.views.components.blocks import Block, context
 from bot.views.components.form import Field, question
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
-
-    from bot.services.read_models.decision import DecisionBrief
-    from bot.services.record.balances import Balance
-    from bot.services.record.budgets import BudgetBrief, FundingBrief
-    from bot.services.record.spending import SpendingStatus
-    from bot.text import Words
-    from storage.facts import Budget
+from storage.facts import Budget
 
 NAME, PROJECT = 100, 500
 NO_BUDGET = "-"

@@ -3,29 +3,24 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from datetime import datetime, timedelta
 
-from bot.interview.summary import list_left_to_people
-from bot.rules.facts.findings import Result, Waiting
-from bot.services.record.decision_status import RECEIPTS, MayAct, State, derive_status
-from bot.text import body_words, holder_of, strong
-from bot.views.decisions.entries import choose_refusal_key, is_about_cost
-from bot.views.decisions.hindrances import nobody_signs, objections
-from bot.views.decisions.layout import get_committee_word
-from bot.views.decisions.periods import left_to_above
-from bot.views.decisions.status import choose_casting_key, describe_hold, involves_spending
-from bot.views.decisions.titles import by_names, presiding
-from bot.views.decisions.unchecked_rules import describe_answers, quote_rule
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from bot.rules.facts.findings import Outcome
-    from bot.services.read_models.decision import DecisionBrief
-    from bot.services.record.awaited_rulings import Answered
-    from bot.services.record.decision_status import DecisionStatus
-    from bot.text import Words
+from bot.rules.facts.findings import Outcome, Result, Waiting
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.results.status import RECEIPTS, DecisionStatus, MayAct, State, derive_status
+from bot.services.shared_writes.ruling_requests import Answered
+from bot.terms.interview.terms import list_left_to_people
+from bot.text import Words, body_words, holder_of, strong
+from bot.views.decisions.confirming import choose_refusal_key, describe_answers, is_about_cost, quote_rule
+from bot.views.decisions.layout import by_names, get_committee_word, presiding
+from bot.views.decisions.status import (
+    choose_casting_key,
+    describe_hold,
+    involves_spending,
+    left_to_above,
+    nobody_signs,
+    objections,
+)
 
 MAX_CONFIRMERS = 2
 

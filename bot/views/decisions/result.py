@@ -1,47 +1,47 @@
-"""A vote's result message, and the reasons and votes behind it as lines for screens and documents."""
+"""A vote's result message, and the reasons and votes behind it for screens, documents and the terminal."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Result, Waiting
-from bot.services.record.decision_status import State, has_casting_vote
-from bot.services.record.how_reached import HowReached
-from bot.text import Words, body_words, holder_of, own, own_lines
+from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
+from bot.services.briefs.decision import DecisionBrief, SeatBrief
+from bot.services.briefs.explanation import Explanation
+from bot.services.results.how_reached import HowReached
+from bot.services.results.status import State, has_casting_vote
+from bot.text import Words, body_words, clean, holder_of, own, own_lines, plainly
 from bot.text.naming import count_titles
 from bot.views.components.blocks import (
     Message,
     actions,
 )
-from bot.views.components.message_data import renders
+from bot.views.components.clauses import clauses
+from bot.views.components.message_parts import Data, renders
 from bot.views.decisions import buttons
-from bot.views.decisions.actors import name_actor, name_actors
+from bot.views.decisions.card import history, name_cost_confirmer
+from bot.views.decisions.confirming import list_entry_buttons
 from bot.views.decisions.consensus import to_next_agenda, to_open_again
-from bot.views.decisions.details import kept, name_replaced
-from bot.views.decisions.entries import list_entry_buttons
-from bot.views.decisions.how_reached import describe_set_aside
-from bot.views.decisions.layout import Quote, compose_about, get_cost
+from bot.views.decisions.funding import left_after
+from bot.views.decisions.interests import declared, declared_line
+from bot.views.decisions.layout import Quote, compose_about, get_cost, name_actor, name_actors
+from bot.views.decisions.majorities import carries, explain_need
 from bot.views.decisions.next_steps import NextSteps
-from bot.views.decisions.number_needed import explain_need
-from bot.views.decisions.status import choose_casting_key, get_headline
-from bot.views.decisions.tallies import describe_figures, find_too_few_votes
-from bot.views.decisions.ties import (
+from bot.views.decisions.spending_flags import money_line, money_said
+from bot.views.decisions.status import choose_casting_key, describe_status, get_headline, list_completed_steps
+from bot.views.decisions.tallies import (
     describe_declined_casting,
+    describe_figures,
+    describe_set_aside,
     explain_tie,
+    find_too_few_votes,
     is_unmet_reason,
+    tally,
     word_tie_reason,
 )
-from bot.views.decisions.timeline import list_completed_steps
-from bot.views.decisions.vote_blocks import name_cost_confirmer
+from bot.views.decisions.turnout import did_not_answer, not_there
+from bot.views.decisions.wording import following, headings, kept, kind, name_replaced, quorum_so_far, until, withdrawn
 from storage.facts import StepKind
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from bot.rules.facts.findings import Finding, Outcome
-    from bot.services.read_models.decision import DecisionBrief, SeatBrief
-    from bot.views.components.message_data import Data
 
 TEXT = 1900
 CHOICES = ("for", "against", "abstain")
@@ -306,3 +306,56 @@ def _describe_vote(seat: SeatBrief, words: Words, brief: DecisionBrief) -> str:
     line = words.say("vote-on-web", said=line) if seat.on_web else line
     line = words.say("pair", first=line, second=words.say("result-line-since")) if seat.since else line
     return words.say("result-line-reason", said=line, reason=own(seat.reason, 500)) if seat.reason else line
+
+
+def explanation_lines(explanation: Explanation, words: Words) -> list[str]:
+    """Return plain lines giving the proposal, its result and reasons, and whether a replay agrees."""
+    words = words.in_currency(explanation.brief.terms.currency)
+    brief = explanation.brief
+    lines = [headings(brief, words), f"{kind(brief, words)}.", "", *_indent(brief.decision.text), ""]
+    lines += _describe_open(brief, words) if explanation.outcome is None else _describe_closed(explanation, words)
+    return [plainly(line, names=brief.names) for line in lines]
+
+
+def _describe_open(brief: DecisionBrief, words: Words) -> list[str]:
+    if brief.decision.current_state == "withdrawn":
+        return [withdrawn(brief, words)]
+    deadline = (
+        words.moment(brief.decision.closes_at, brief.decision.zone) if brief.decision.closes_at else until(brief, words)
+    )
+    return [
+        f"{words.say('card-carries-label')} {carries(brief, words)}",
+        quorum_so_far(brief, words),
+        *filter(None, [money_line(brief, words), declared_line(brief, words)]),
+        words.say("card-call-vote-by" if brief.needs_no_vote else "told-appointed-vote", moment=deadline),
+    ]
+
+
+def _describe_closed(explanation: Explanation, words: Words) -> list[str]:
+    brief, outcome = explanation.brief, explanation.outcome
+    if outcome is None:
+        return []
+    status = replace(brief, outcome=outcome).status
+    output = [describe_status(status, words, in_record=True), *history(brief, words), ""]
+    sections = (
+        ("result-why", [*filter(None, [tally(brief, outcome, words)]), *reasons(brief, outcome, words)]),
+        ("rule-spending", [*filter(None, [money_said(brief, words)])]),
+        ("column-budget", [*filter(None, [left_after(brief, words)])]),
+        ("decided-votes", choices(brief, words)),
+        ("result-declared", declared(brief, words)),
+        ("result-uncounted", uncounted(brief, outcome, words)),
+        ("column-silent", did_not_answer(brief, words)),
+        ("attendance-absent", not_there(brief, words)),
+        ("result-next", list(following(brief, outcome, words))),
+        ("explained-clauses", clauses(brief, outcome, words)),
+        ("explained-readings", readings(brief, outcome, words)),
+    )
+    for key, lines in sections:
+        if lines:
+            output += [words.say(key), *(f"  - {line}" for line in lines), ""]
+    agrees = "replay-agrees" if explanation.announced_equals_replay else "replay-differs"
+    return [*output, words.say(agrees)]
+
+
+def _indent(text: str) -> list[str]:
+    return [f"  {line}" for line in clean(text).split("\n")]

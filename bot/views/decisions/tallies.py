@@ -1,27 +1,110 @@
-"""Describe the voting figures for a decision and for its ratification at a meeting."""
+"""Describe a decision's voting figures, any tie, and how it was reached.
+
+Stored findings never change, so the wording also covers old decisions. The sentences on how a decision was reached
+never give anyone's choice, or what an interest is.
+"""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Mapping
+from dataclasses import replace
 
-from bot.rules.decision.quorum_of_votes import find_votes_needed
-from bot.rules.facts.findings import Result, Waiting
-from bot.rules.facts.record import Choice
-from bot.rules.forecast.ratified import count_present, count_proxy_votes
-from bot.services.record.decision_status import State
-from bot.text import holder_of, own
-from bot.views.decisions.ties import TIES
+from bot.rules.decision.quorum_questions import find_votes_needed
+from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
+from bot.rules.facts.record import Choice, MeetingVote
+from bot.rules.forecast.ratification import count_present, count_proxy_votes
+from bot.rules.terms.parts import Terms
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.results.disputes import Dispute
+from bot.services.results.how_reached import HowReached, SetAside
+from bot.services.results.status import State, has_casting_vote, is_equal_vote, is_within_one_vote, loses_ties
+from bot.text import Words, holder_of, own
+from bot.views.decisions.layout import by_names, some
+from storage.facts import InError, Ratification
 
-if TYPE_CHECKING:
-    from bot.rules.facts.findings import Finding, Outcome
-    from bot.rules.facts.record import MeetingVote
-    from bot.rules.terms.parts import Terms
-    from bot.services.read_models.decision import DecisionBrief
-    from bot.services.record.disputes import Dispute
-    from bot.text import Words
-    from storage.facts import Ratification
+CASTING_ANSWERS = ("for", "against", "decline")
+TIES = frozenset({"tie", "tie-of-some"})
+VOTE_RULES = frozenset(
+    {"majority", "share", "unanimity", "votes", "votes-of-some", "votes-weighed", "votes-in-each", "floor", "ceiling"}
+)
+_SHORT_OF_A_TIE_BREAK = "short_of_tie_break"
 
 MAX_NAME = 100
+
+MAX_PLAN_LINE = 200
+MAX_PAPER_TITLE = 80
+
+
+def confirm_casting(answer: str, decision: str, words: Words) -> tuple[str, str]:
+    """Return the title and text of the dialogue that confirms one of `CASTING_ANSWERS`."""
+    if answer == "decline":
+        return words.say("casting-decline-title"), words.say("casting-decline-sure", decision=decision)
+    choice = words.say(f"choice-{answer}")
+    return words.say("casting-title"), words.say("casting-sure", choice=choice, decision=decision)
+
+
+def is_casting_not_given(outcome: Outcome) -> bool:
+    return any(finding.code == "casting-not-given" for finding in outcome.findings)
+
+
+def describe_declined_casting(finding: Finding, who: str, words: Words) -> str:
+    """Word a "casting-not-given" finding with the name of the person who declined. A lapse is stored without one."""
+    return words.say("full-stop", sentence=words.say("casting-declined-by", who=who) + words.cited(finding.clause))
+
+
+def explain_tie(terms: Terms, outcome: Outcome, *, with_any_equal_vote: bool = False) -> tuple[Finding, ...]:
+    """Return an outcome's findings as they are to be read, for `word_tie_reason`.
+
+    A tie that the terms make lost gets a finding, if it was within one vote of being carried or `with_any_equal_vote`
+    is set. Where the tie is what settles the result, or is waiting to, the rules that the ordinary votes fell short of
+    are marked. A casting vote gets the totals that include it.
+    """
+    findings = list(outcome.findings)
+    position = next((index for index, finding in enumerate(findings) if finding.code in TIES), None)
+    if position is None:
+        is_relevant = with_any_equal_vote or is_within_one_vote(outcome)
+        return (*findings, *(_find_lost_tie(terms, outcome) if is_relevant else ()))
+    tie = findings[position]
+    for index in reversed(range(position)):
+        finding = findings[index]
+        if finding.code not in VOTE_RULES:
+            break
+        if finding.met is False:
+            findings[index] = replace(finding, facts={**finding.facts, _SHORT_OF_A_TIE_BREAK: True})
+    return tuple(_add_totals(finding, tie) if finding.code == "casting-vote" else finding for finding in findings)
+
+
+def _find_lost_tie(terms: Terms, outcome: Outcome) -> tuple[Finding, ...]:
+    """Return a finding for an equal vote under terms that have no way to break a tie, unless a veto lost it."""
+    votes, section = outcome.votes_for, terms.tie
+    if not (is_equal_vote(outcome) and loses_ties(terms)):
+        return ()
+    return (Finding(code="tie", clause=section.clause, facts={"for": votes, "against": votes}),)
+
+
+def _add_totals(casting: Finding, tie: Finding) -> Finding:
+    if casting.met is None or tie.code != "tie":
+        return casting
+    votes = int(str(tie.facts["for"]))
+    totals = {"for": votes + casting.met, "against": votes + (not casting.met)}
+    return replace(casting, facts={**casting.facts, **totals})
+
+
+def word_tie_reason(finding: Finding, line: str, words: Words) -> str:
+    """Return the line for a finding of `explain_tie` that must not be labelled as unmet, or "" for any other."""
+    if finding.facts.get(_SHORT_OF_A_TIE_BREAK):
+        return words.say("before-tie-break", said=line)
+    if finding.code != "casting-vote":
+        return ""
+    if "for" not in finding.facts:
+        return line
+    totals = words.say("casting-totals", **{side: finding.facts[side] for side in ("for", "against")})
+    return words.say("pair", first=line, second=totals)
+
+
+def is_unmet_reason(finding: Finding) -> bool:
+    """Return whether a finding is a rule that failed. Those around a tie are read in their own order."""
+    return finding.met is False and finding.code != "casting-vote" and not finding.facts.get(_SHORT_OF_A_TIE_BREAK)
 
 
 def describe_figures(brief: DecisionBrief, outcome: Outcome, words: Words, *, needed: bool = True) -> str:
@@ -209,3 +292,102 @@ def heads(vote: MeetingVote, terms: Terms) -> dict[str, int]:
         "against": len(vote.against) + by_proxy.count(Choice.AGAINST),
         "abstained": len(vote.abstained) + by_proxy.count(Choice.ABSTAIN),
     }
+
+
+def list_for_signatory(brief: DecisionBrief, words: Words) -> list[str]:
+    """Give the count or say that there was none, then the interests, the votes set aside and who recorded the votes."""
+    reached, outcome = brief.reached, brief.outcome
+
+    def name_member(seat: str) -> str:
+        return holder_of(brief.terms, seat, words)
+
+    barred = [name_member(seat) for seat in reached.barred]
+    unruled = {
+        conflict.declaration.declared_by
+        for conflict in brief.conflicts
+        if conflict.declaration.ruled_by in (None, conflict.declaration.declared_by)
+        and conflict.declaration.in_error is not InError.AGREED
+    }
+    interests = {"reached-barred": barred, "reached-allowed.ruled": [], "reached-allowed": []}
+    is_chairs_action = brief.terms.channels[brief.decision.channel].alone
+    for person in reached.allowed:
+        key = "reached-allowed" if person in unruled or is_chairs_action else "reached-allowed.ruled"
+        interests[key].append(by_names(brief, [person], words))
+    count = _describe_count(brief, outcome, words) if outcome else ""
+    return [
+        describe_no_vote(reached, brief.decision.plan_line, words) or count,
+        *describe_set_aside(reached, name_member, words),
+        *(words.say(key, who=some(names, words), count=len(names)) for key, names in interests.items() if names),
+        *describe_recorders(brief, words),
+        *describe_lodgers(brief, words),
+        *describe_changed_papers(brief, words, with_titles=True),
+    ]
+
+
+def _describe_count(brief: DecisionBrief, outcome: Outcome, words: Words) -> str:
+    figures = describe_figures(brief, outcome, words, needed=False)
+    if not figures:
+        return ""
+    if brief.room is not None and brief.room.agreed:
+        voters = (seat for seat in brief.seats if seat.seat in brief.terms.voters)
+        seats = [seat for seat in voters if not (seat.recused or seat.voteless)]
+        present = sum(seat.seat in brief.room.there for seat in seats)
+        absent = sum(seat.person is not None and seat.seat not in brief.room.there for seat in seats)
+        return words.say("reached-agreed", present=present, members=present + absent)
+    if brief.consenting or any(finding.code == "consensus" for finding in outcome.findings):
+        return words.say("reached-consensus", figures=figures)
+    if has_casting_vote(outcome):
+        return words.say("reached-casting-vote", figures=figures)
+    if brief.reached.was_agreed or not explains_result(outcome):
+        return words.say("full-stop", sentence=figures)
+    facts = next((finding.facts for finding in outcome.findings if {"for", "of"} <= finding.facts.keys()), {})
+    of = "organisations" if brief.terms.ballots.unit == "organisation" else str(facts.get("of", ""))
+    counts = {"for": outcome.votes_for, "against": outcome.votes_against, "abstain": outcome.abstentions}
+    return words.say("reached-count", of=of, base=outcome.base, needed=outcome.needed, **counts)
+
+
+def describe_no_vote(reached: HowReached, plan_line: str, words: Words) -> str:
+    """Say that no one voted on planned spending, and give its line of the plan. Empty for any other decision."""
+    if not reached.is_planned:
+        return ""
+    line = own(plan_line, MAX_PLAN_LINE).removesuffix(".")
+    return words.say("reached-planned.line", plan=line) if line else words.say("reached-planned")
+
+
+def describe_set_aside(reached: HowReached, name_member: Callable[[str], str], words: Words) -> list[str]:
+    lines = []
+    if names := [name_member(seat) for seat in reached.list_seats(SetAside.INTEREST)]:
+        lines.append(words.say("reached-set-aside-interest", who=words.listing(names), count=len(names)))
+    lines += [words.say("minute-proxy-set-aside", member=name_member(s)) for s in reached.list_seats(SetAside.PROXY)]
+    if others := reached.list_seats(SetAside.OTHER):
+        lines.append(words.say("reached-set-aside-other", count=len(others)))
+    return lines
+
+
+def describe_recorders(brief: DecisionBrief, words: Words) -> list[str]:
+    """Say who recorded the counted votes that members did not cast themselves."""
+    if brief.reached.was_agreed:
+        return [describe_show_of_hands(brief, words)]
+    return _list_officers(
+        "reached-counted" if brief.recording.counted_by else "reached-recorded", brief.reached.recorded, brief, words
+    )
+
+
+def describe_lodgers(brief: DecisionBrief, words: Words) -> list[str]:
+    """Say who lodged the counted proxy votes that members did not lodge themselves."""
+    return _list_officers("reached-lodged", brief.reached.lodged, brief, words)
+
+
+def describe_changed_papers(brief: DecisionBrief, words: Words, *, with_titles: bool = False) -> list[str]:
+    """Say who changed the papers after others had voted. Titles are only for a reader who may open the papers."""
+    lines = []
+    for paper in brief.reached.changed_papers:
+        key = "reached-paper-removed" if paper.is_removal else "reached-paper-added"
+        title = own(paper.title, MAX_PAPER_TITLE) if with_titles else ""
+        who = by_names(brief, [paper.by], words)
+        lines.append(words.say(f"{key}.named" if title else key, who=who, count=paper.voted, title=title))
+    return lines
+
+
+def _list_officers(key: str, counts: Mapping[str, int], brief: DecisionBrief, words: Words) -> list[str]:
+    return [words.say(key, who=by_names(brief, [person], words), count=count) for person, count in counts.items()]

@@ -1,26 +1,43 @@
-"""Phrases that messages about a decision share: its name, type, deadline, quorum and next steps."""
+"""Sentences that messages about a decision share: its name, type, deadline, proposal and people."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import datetime
+from typing import TypeVar
 
-from bot.rules.decision.quorum_of_votes import find_votes_needed
+from bot.rules.conduct.actors import to_consult
+from bot.rules.decision.quorum_questions import find_votes_needed
 from bot.rules.facts.findings import Outcome, Result
-from bot.text import Words, body_words, holder_of, own, stress, title_of
-from bot.views.decisions.hindrances import in_dispute
+from bot.rules.facts.record import Channel, Choice
+from bot.rules.parsing.text import PAPERS_LIMIT
+from bot.rules.schema.basics import GuidanceForm
+from bot.rules.terms.parts import Terms
+from bot.rules.terms.titles import elsewhere_of
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.decisions.form_data import OpeningBrief
+from bot.services.results.withdrawals import Withdrawal
+from bot.text import Words, body_words, holder_of, linked, own, own_lines, person, stress, strong, title_of, tongues
+from bot.views.components import form
+from bot.views.components.blocks import Block, context, section
+from bot.views.components.form import Field, question
+from bot.views.decisions.funding import paid_from
+from bot.views.decisions.layout import by_names
 from bot.views.decisions.next_steps import NextSteps
-from bot.views.decisions.prospects import needs_in_person
-from bot.views.decisions.titles import by_names
-
-if TYPE_CHECKING:
-    from datetime import datetime
-
-    from bot.rules.facts.record import Choice
-    from bot.services.read_models.decision import DecisionBrief
-    from bot.services.record.withdrawn_actions import Withdrawal
+from bot.views.decisions.status import discussed, in_dispute
+from bot.views.decisions.turnout import needs_in_person
 
 TITLE = 150
 REASON = 500
+
+MAX_GUIDANCE_TITLE, SAID = 150, 500
+
+B = TypeVar("B")
+MAX_TRANSLATED_TITLE, TEXT = 150, 2900
+BOTH = "both"
+
+NAME = 100
 
 
 def named(brief: DecisionBrief, words: Words) -> str:
@@ -190,3 +207,232 @@ def what_follows(brief: DecisionBrief, words: Words) -> str:
 def clause_of(brief: DecisionBrief, rule: str) -> str:
     """Return the clause number of a section of the terms, such as `conflicts` or `signature`, or ""."""
     return getattr(getattr(brief.terms, rule, None), "clause", "")
+
+
+def ask_who_was_consulted(terms: Terms, words: Words, entered: str = "", way: Channel = Channel.MEETING) -> list[Block]:
+    """Render the "who was consulted" field of a proposal form, if the terms or their principles need it."""
+    rules = [to_consult(terms, name, way) for name in terms.classes]
+    if any(rules):
+        whom = dict.fromkeys(own(rule.whom, MAX_GUIDANCE_TITLE) + words.cited(rule.clause) for rule in rules if rule)
+        hint = words.say("consult-hint" if all(rules) else "consult-hint-some", whom=words.listing(whom))
+        field = Field(name="consulted", label=words.say("consult-label"), hint=hint, optional=not all(rules))
+        return [form.typed(field, entered=entered, most=SAID)]
+    guidance = _find_guidance(terms)
+    if guidance is None:
+        return []
+    label = words.say("open-consulted", title=own(guidance.title, MAX_GUIDANCE_TITLE))
+    hint = words.say("open-consulted-hint", cited=words.cited(guidance.clause))
+    return [form.typed(Field(name="consulted", label=label, hint=hint, optional=True), entered=entered, most=SAID)]
+
+
+def consulted(brief: DecisionBrief, words: Words) -> str:
+    """Say who was consulted and under which principles. Return "" if no one was named."""
+    guidance = _find_guidance(brief.terms)
+    if not brief.decision.consulted or guidance is None:
+        return who_was(brief.decision.consulted, words)
+    facts = {"title": own(guidance.title, MAX_GUIDANCE_TITLE), "cited": words.cited(guidance.clause)}
+    return words.say("card-consulted", who=own(brief.decision.consulted, SAID), **facts)
+
+
+def who_was(said: str | None, words: Words) -> str:
+    """Return a sentence saying who was consulted, or "" if `said` is empty."""
+    return words.say("consulted", who=own(said.rstrip(". "), SAID)) if said else ""
+
+
+def _find_guidance(terms: Terms) -> GuidanceForm | None:
+    return next((guidance for guidance in terms.guidance if guidance.consulted), None)
+
+
+def list_background(brief: DecisionBrief, words: Words) -> list[str]:
+    """List what was submitted with the proposal, such as its papers, its budget and who was consulted."""
+    words = words.in_currency(brief.terms.currency)
+    lines = [
+        kept(brief, words),
+        *(words.say("details-earlier-title", title=own(title, 150)) for title in brief.decision.titles[:-1]),
+        in_place_of(brief, words),
+        falls_under(brief, words) if brief.decision.plan_line else "",
+        consulted(brief, words),
+        to_read(brief, words),
+        *paid_from(brief.funding, brief.amount_pence, words),
+        words.say("card-reason", reason=own(brief.decision.reason, 500)) if brief.decision.reason else "",
+    ]
+    return [line for line in lines if line]
+
+
+def to_read(brief: DecisionBrief, words: Words) -> str:
+    """List the decision's supporting papers, one per line and with clickable links. Return "" if it has none."""
+    return (
+        words.say("item-papers", papers=linked(own_lines(brief.decision.papers, PAPERS_LIMIT)))
+        if brief.decision.papers
+        else ""
+    )
+
+
+def kept(brief: DecisionBrief, words: Words) -> str:
+    """Return the notice that a decision is confidential, with the reason, or "" if it is not."""
+    if brief.decision.confidential is None:
+        return ""
+    key = "card-withheld" if brief.withheld else "card-confidential"
+    return words.say(key, reason=reason_kept(brief.decision.confidential))
+
+
+def render_withheld(brief: DecisionBrief, status: str, words: Words) -> list[Block]:
+    """Render all that an outsider may know of a confidential decision: its status, the reason and the reference."""
+    return [
+        section(strong(own(brief.decision.title))),
+        section(status, kept(brief, words)),
+        context(brief.decision.ref),
+    ]
+
+
+def falls_under(brief: DecisionBrief, words: Words) -> str:
+    """Name the plan line or instruction that covers the decision's spending."""
+    planned = brief.terms.classes[brief.decision.decision_class].needs_plan_line
+    return words.say("card-plan" if planned else "card-falls-under", plan=own(brief.decision.plan_line, 500))
+
+
+def in_place_of(brief: DecisionBrief, words: Words) -> str:
+    """Say which earlier decision this one reopens and how that one is affected, or return "" if none."""
+    earlier = brief.in_place_of
+    if earlier is None or brief.decision.current_state == "withdrawn":
+        return ""
+    if brief.decision.rescinds:
+        outcome = brief.outcome
+        key = "card-rescinds" if earlier.halted else "card-did-not-rescind"
+        if outcome is None or (outcome.waiting_for and earlier.in_force):
+            key = "card-would-rescind"
+        elif outcome.result is not Result.CARRIED:
+            key = "card-did-not-rescind"
+        return words.say(key, ref=earlier.ref, title=own(earlier.title, 150))
+    key = "card-ends-dispute" if earlier.disputed else "card-again"
+    line = words.say(key, ref=earlier.ref, title=own(earlier.title, 150))
+    if earlier.others:
+        line = f"{line} {words.say('card-again-others', refs=words.listing(earlier.others))}"
+    if earlier.committed:
+        line = f"{line} {words.say('card-again-committed')}"
+    if earlier.in_force:
+        is_over = brief.outcome is not None and not brief.outcome.waiting_for
+        return f"{line} {words.say('card-again-unchanged' if is_over else 'card-again-in-force')}"
+    is_decided = brief.outcome is not None and brief.outcome.result in (Result.CARRIED, Result.NOT_RATIFIED)
+    return f"{line} {words.say('card-again-ended' if is_decided else 'card-again-halted')}" if earlier.halted else line
+
+
+def name_replaced(brief: DecisionBrief, words: Words) -> str:
+    """Say which decisions a carried one has replaced, so that its cost does not read as extra money."""
+    earlier, is_carried = brief.in_place_of, brief.outcome is not None and brief.outcome.result is Result.CARRIED
+    if earlier is None or not earlier.halted or not is_carried or brief.decision.rescinds or brief.withheld:
+        return ""
+    key = "signature-replaces" if brief.amount_pence else "result-replaces"
+    return words.say(key, ref=words.listing([earlier.ref, *earlier.others]))
+
+
+def warn_of_replacing(brief: DecisionBrief, words: Words) -> str:
+    """Tell a voter which decision this one would end, or return "" if it would end none."""
+    earlier = brief.in_place_of
+    is_at_stake = earlier is not None and (earlier.in_force or earlier.halted)
+    return in_place_of(brief, words) if is_at_stake and not brief.withheld else ""
+
+
+def by_when(brief: DecisionBrief, words: Words, *, live: bool = False) -> str:
+    """Say what to do and by when. With `live`, Slack writes a near deadline as "today" or "tomorrow"."""
+    moment = closing_time(brief, words, live=live)
+    if brief.needs_no_vote:
+        return words.say("card-urgent-call-vote" if brief.periods.is_urgent else "card-call-vote-by", moment=moment)
+    if brief.periods.discussed_until:
+        return discussed(brief, words)
+    if brief.is_being_recorded:
+        return words.say("card-being-recorded")
+    if brief.decision.closes_at is None:
+        return words.say("card-respond-now" if brief.consenting else "task-vote-now")
+    if brief.periods.is_urgent:
+        return words.say("card-urgent-consent" if brief.consenting else "card-urgent-vote", moment=moment)
+    return words.say("card-answer-by-text" if brief.consenting else "told-appointed-vote", moment=moment)
+
+
+def get_wait_minutes(brief: DecisionBrief) -> int:
+    """Return how long the vote stays open after everyone has voted, if it closes early."""
+    rule = brief.terms.channels[brief.decision.channel].early_close
+    return rule.wait_minutes if rule else 0
+
+
+def list_early_close(brief: DecisionBrief, words: Words) -> list[str]:
+    """Say that the vote can close before its deadline, if it can. This doesn't change as others vote."""
+    is_shown = brief.periods.closes_early and not brief.periods.discussed_until
+    return [words.say("closes-when-all-agree" if brief.consenting else "closes-when-all-vote")] if is_shown else []
+
+
+def describe_last_wait(brief: DecisionBrief, words: Words) -> str:
+    """Say when a vote closes now that everyone has voted. A time would show when someone changed their vote."""
+    return words.say("closing-after-wait", minutes=get_wait_minutes(brief))
+
+
+def list_extensions(brief: DecisionBrief, words: Words) -> list[str]:
+    """Say who extended the deadline, and whether the terms did."""
+    who = brief.periods.extended_by
+    lines = [words.say("card-extended-by", who=by_names(brief, [who], words))] if who else []
+    return [*lines, words.say("card-extended")] if brief.periods.extended else lines
+
+
+def closing_time(brief: DecisionBrief, words: Words, *, live: bool = False) -> str:
+    if brief.decision.closes_at is None:
+        return until(brief, words)
+    return (words.live_deadline if live else words.deadline)(brief.decision.closes_at, brief.decision.zone)
+
+
+def ask_for_translation(body: OpeningBrief, words: Words, typed: Mapping[str, str]) -> list[tuple[str, Block]]:
+    """Return (name, block) pairs for the optional translated title and text, if the channel is bilingual."""
+    if body.body.language != BOTH:
+        return []
+    known = [code.language for code in tongues(BOTH)]
+    candidates = [code for code in known if code != words.language]
+    language = next((code for code in known if f"title_{code}" in typed or f"text_{code}" in typed), candidates[0])
+    fields = (("title", MAX_TRANSLATED_TITLE, False), ("text", TEXT, True))
+    return [
+        (
+            name,
+            form.typed(
+                question(name, f"open-{part}-{language}", words, optional=True),
+                entered=typed.get(name, ""),
+                lines=lines,
+                most=most,
+            ),
+        )
+        for part, most, lines in fields
+        for name in [f"{part}_{language}"]
+    ]
+
+
+def entered(about: DecisionBrief) -> dict[str, str]:
+    """Return a decision's translated title and text as form values, to prefill a form."""
+    translations = {"title": elsewhere_of(about.decision.title), "text": elsewhere_of(about.decision.text)}
+    return {
+        f"{name}_{language}": text for name, versions in translations.items() for language, text in versions.items()
+    }
+
+
+def read_in(about: B, words: Words) -> B:
+    """Return a decision brief in the reader's language, if it was translated. Return anything else unchanged."""
+    if not isinstance(about, DecisionBrief):
+        return about
+    title, text = about.decision.title, about.decision.text
+    if not (elsewhere_of(title) or elsewhere_of(text)):
+        return about
+    return replace(about, decision=replace(about.decision, title=words.called(title), text=words.called(text)))
+
+
+def by_name(brief: DecisionBrief, who: str) -> str:
+    """Return a person's name as plain text, so that they are not notified. Mention them if it is unknown."""
+    return own(brief.names.get(who, ""), NAME) or person(who)
+
+
+def speaker(brief: DecisionBrief, who: str, seat: str, words: Words) -> str:
+    """Return the speaker's name or mention `who`, adding the seat's title if they do not hold that seat."""
+    sitting = next((holder.person for holder in brief.seats if holder.seat == seat), None)
+    if sitting is not None and who in (person(sitting), by_name(brief, sitting)):
+        return who
+    return words.say("seat-of", person=who, seat=seat_title(brief, seat))
+
+
+def member(brief: DecisionBrief, seat: str, words: Words) -> str:
+    """Return the name of a seat's holder, or the seat's title if the name is unknown."""
+    return holder_of(brief.terms, seat, words.naming(brief.held))

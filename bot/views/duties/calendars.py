@@ -1,12 +1,19 @@
-"""A user's calendar in Slack: upcoming entries, and buttons to manage their private calendar links."""
+"""Render a person's calendar in Slack, and as an iCalendar feed (RFC 5545).
+
+The feed's bytes change only when its entries do.
+"""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from typing import Any
 
-from bot.rules.parsing.links import PLACE_LIMIT
-from bot.text import Words, linked, own, strong
-from bot.views.bodies.paused import ALL_COMMITTEES
+from bot.rules.parsing.text import PLACE_LIMIT
+from bot.services.reminders.calendars import CalendarBrief, Entry, EntryKind, FeedBrief
+from bot.text import Words, kind_of_meeting, linked, own, plainly, strong
+from bot.views.bodies.restore import ALL_COMMITTEES
 from bot.views.components.blocks import (
     Block,
     Message,
@@ -21,22 +28,45 @@ from bot.views.components.blocks import (
     rich,
     section,
 )
-from bot.views.components.clock_fields import length
+from bot.views.components.fields import length
 from bot.views.components.form import modal
-from bot.views.duties.calendar_lines import called
+from bot.views.duties.tasks import duty_name
+from storage.facts import Body
 
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from bot.services.reminders.calendar_entries import Entry
-    from bot.services.reminders.calendars import CalendarBrief
-    from storage.facts import Body
+TITLE = 150
 
 MAX_ENTRIES = 25
 """The most entries listed in Slack. The rest appear only in the calendar feed."""
 MAX_BODIES = 4
 ALL = ALL_COMMITTEES
 """The value of a button that applies to all of the reader's committees."""
+
+LASTS = timedelta(hours=1)
+"""The default length of a meeting. Without a duration, it would block no time in a calendar."""
+REFRESH = timedelta(hours=1)
+
+
+def called(entry: Entry, words: Words) -> str:
+    """Return an entry's name as plain text, without committee or time. A cancelled entry says so first."""
+    name = plainly(_name_entry(entry, words))
+    if not entry.cancelled:
+        return name
+    return words.say("calendar-withdrawn" if entry.kind is EntryKind.DEADLINE else "calendar-off", said=name)
+
+
+def _name_entry(entry: Entry, words: Words) -> str:
+    held = "" if entry.about is None else words.past(entry.about, entry.zone)
+    match entry.kind:
+        case EntryKind.MEETING:
+            return kind_of_meeting(None, entry.name, words)
+        case EntryKind.NOTICE:
+            return words.say("calendar-notice", kind=kind_of_meeting(None, entry.name, words), held=held)
+        case EntryKind.AROUND:
+            return words.say(f"calendar-around-{entry.name}", held=held)
+        case EntryKind.DEADLINE:
+            return words.say("calendar-deadline", ref=entry.name, title=own(entry.title, TITLE))
+        case EntryKind.DUTY:
+            return words.say("calendar-duty", duty="" if entry.duty is None else duty_name(entry.duty, words))
 
 
 def calendar(brief: CalendarBrief, words: Words, *, site: str, first: str = "") -> Message:
@@ -169,3 +199,91 @@ def what_of(brief: CalendarBrief, body: str, words: Words) -> str:
     return next(
         (own(committee.name, 100) for committee in brief.bodies if committee.id == body), words.say("feed-mine")
     )
+
+
+def render_feed(brief: FeedBrief, words: Words) -> bytes:
+    """Render a reader's calendar as iCalendar bytes. Times are in UTC, so clients need no time zone rules."""
+    from icalendar import Calendar  # noqa: PLC0415 - takes a tenth of a second, and only readers of feeds need it
+
+    name = words.say("feed-all") if brief.body is None else own(brief.body.name, 100)
+    feed = Calendar()
+    feed.add("prodid", "-//Quorate//Calendar//EN")
+    feed.add("version", "2.0")
+    feed.add("calscale", "GREGORIAN")
+    feed.add("name", name)
+    feed.add("x-wr-calname", name)
+    feed.add("refresh-interval", REFRESH, parameters={"VALUE": "DURATION"})
+    for entry in brief.entries:
+        feed.add_component(_build_event(entry, words))
+    if not brief.entries:
+        feed.add_component(_build_placeholder())
+    content: bytes = feed.to_ical()
+    return content
+
+
+def render_invitation(
+    entry: Entry, languages: Sequence[Words], sender: str, recipient: str, now: datetime
+) -> tuple[str, str]:
+    """Return the method and text of an emailed invitation (RFC 5546). It has the same UID and sequence as the feed."""
+    from icalendar import Calendar  # noqa: PLC0415 - as above
+
+    method = "CANCEL" if entry.cancelled else "REQUEST"
+    event, *others = (_build_event(replace(entry, modified=now), words) for words in languages)
+    summary = " / ".join(str(version["summary"]) for version in (event, *others))
+    notes = [
+        f"{version.get('description', '')} {'' if entry.cancelled else words.say('email-invitation')}".strip()
+        for version, words in zip((event, *others), languages, strict=True)
+    ]
+    for name, text in (("summary", summary), ("description", "\n".join(notes).strip())):
+        event.pop(name, None)
+        event.add(name, text)
+    event.add("organizer", f"mailto:{sender}")
+    event.add("attendee", f"mailto:{recipient}", parameters={"RSVP": "FALSE"})
+    invitation = Calendar()
+    invitation.add("prodid", "-//Quorate//Calendar//EN")
+    invitation.add("version", "2.0")
+    invitation.add("method", method)
+    invitation.add_component(event)
+    return method, invitation.to_ical().decode()
+
+
+def _build_placeholder() -> Any:
+    """Return an invisible UTC time zone component, because RFC 5545 section 3.6 forbids an empty calendar."""
+    from icalendar import Timezone, TimezoneStandard  # noqa: PLC0415 - as above
+
+    zone, standard = Timezone(), TimezoneStandard()
+    zone.add("tzid", "Etc/UTC")
+    standard.add("dtstart", datetime(1970, 1, 1))  # noqa: DTZ001  # the format requires a local time
+    standard.add("tzoffsetfrom", timedelta())
+    standard.add("tzoffsetto", timedelta())
+    zone.add_component(standard)
+    return zone
+
+
+def _build_event(entry: Entry, words: Words) -> Any:
+    from icalendar import Event  # noqa: PLC0415 - as above
+
+    event = Event()
+    event.add("uid", f"{entry.uid}@{entry.body.team.lower()}.quorate")
+    event.add("dtstamp", entry.modified.astimezone(UTC).replace(microsecond=0))
+    event.add("last-modified", entry.modified.astimezone(UTC).replace(microsecond=0))
+    event.add("sequence", entry.sequence)
+    facts = {"body": own(entry.body.name, 100), "said": called(entry, words)}
+    event.add("summary", words.say("feed-summary", **facts))
+    event.add("status", "CANCELLED" if entry.cancelled else "CONFIRMED")
+    if entry.at is not None:
+        event.add("dtstart", entry.at.astimezone(UTC))
+        if entry.kind is EntryKind.MEETING:
+            event.add("duration", timedelta(minutes=entry.lasts) if entry.lasts else LASTS)
+    elif entry.on is not None:
+        event.add("dtstart", entry.on)
+        event.add("dtend", entry.on + timedelta(days=1))
+    event.add("transp", "OPAQUE" if entry.kind is EntryKind.MEETING and not entry.cancelled else "TRANSPARENT")
+    if entry.place:
+        event.add("location", own(entry.place, PLACE_LIMIT))
+    has_default_length = entry.kind is EntryKind.MEETING and not entry.cancelled and not entry.lasts
+    notes = [words.say("feed-lasts")] if has_default_length else []
+    notes += [words.say("feed-clause", clause=entry.clause)] if entry.clause else []
+    if notes:
+        event.add("description", " ".join(notes))
+    return event

@@ -1,13 +1,15 @@
-"""The Home tab: the reader's tasks, open votes, coming meetings and committees, and the buttons for their role."""
+"""The Home tab, with the reader's tasks, votes, meetings and committees, and its Admin and Settings pages."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping, Sequence
 
-from bot.services.duties.home import MAX_OVERDUE
-from bot.services.duties.home_sections import RUNNING
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.duties.home import MAX_OVERDUE, RUNNING, CoverAsked, Deputising, HomeBrief, HomeMeeting, HomeRole
+from bot.services.duties.lists import DutyLine
 from bot.text import Words, body_words, own, person, title_of
 from bot.views.bodies.setup import office_title
+from bot.views.components import languages
 from bot.views.components.blocks import (
     Block,
     actions,
@@ -15,6 +17,7 @@ from bot.views.components.blocks import (
     context,
     divider,
     header,
+    menu,
     primary,
     row_button,
     section,
@@ -27,32 +30,45 @@ from bot.views.components.cover import (
     render_cover_rows,
     span,
 )
-from bot.views.decisions.layout import join_facts
-from bot.views.decisions.presence import count_turnout
-from bot.views.decisions.titles import by_names, sitting
-from bot.views.decisions.translation import read_in
-from bot.views.decisions.vote_blocks import MAX_TITLE_LENGTH, format_title, render_vote
-from bot.views.duties.buttons import duty_buttons, render_remind_button, render_row_button
-from bot.views.duties.committees import render_committees
-from bot.views.duties.naming import MAX_NAME_LENGTH, VOTES, capital
-from bot.views.duties.rows import MAX_COMMITTEE_LENGTH, MAX_ROWS, describe_task, render_row
-from storage.facts import MandateKind
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from bot.services.duties.home import CoverAsked, HomeBrief
-    from bot.services.duties.home_sections import Deputising, HomeMeeting, HomeRole
-    from bot.services.duties.lists import DutyLine
-    from bot.services.read_models.decision import DecisionBrief
-    from storage.facts import Mandate
-    from storage.facts.absences import Absence
+from bot.views.components.form import modal
+from bot.views.decisions.card import MAX_TITLE_LENGTH, format_title, render_vote
+from bot.views.decisions.layout import by_names, join_facts, sitting
+from bot.views.decisions.turnout import count_turnout
+from bot.views.decisions.wording import read_in
+from bot.views.duties.committee_page import render_committees
+from bot.views.duties.tasks import (
+    MAX_COMMITTEE_LENGTH,
+    MAX_NAME_LENGTH,
+    MAX_ROWS,
+    VOTES,
+    capital,
+    describe_task,
+    duty_buttons,
+    render_remind_button,
+    render_row,
+    render_row_button,
+)
+from storage.facts import Mandate, MandateKind
+from storage.facts.absences import Absence
 
 ANY = "any"
 GO = "home.go"
 """The action that opens a page which has no action of its own. Its value is the page's name."""
 _DECLARATIONS = frozenset({"declare-first", "meeting-declare"})
 """The acts of the tasks whose answers are on Home itself, because there is nothing to read first."""
+
+_ADMIN = {
+    "members": ("members",),
+    "terms": ("terms",),
+    "budgets": ("budgets",),
+    "reports": ("report", "attendance", "risks", "groups", "parent"),
+    "publishing": ("publish", "letterhead"),
+    "import": ("earlier", "erase"),
+}
+"""Each row, with the pages that it leads to."""
+_UPLOADS = ("earlier", "letterhead")
+"""The pages that need an upload, which the web page does not take."""
+_SETTINGS = {"notify": GO, "calendar": "home.calendar", "acting": "home.acting", "votes": "home.votes"}
 
 
 def home(brief: HomeBrief, words: Words) -> Block:
@@ -362,3 +378,28 @@ def _list_titles(role: HomeRole, words: Words, *, is_brief: bool) -> list[str]:
     titles += [attendee.title for attendee in role.terms.attendees if attendee.id == role.attends_as]
     titles += [office_title(office, words) for office in role.offices if office != "secretariat"]
     return [words.called(own(title, MAX_NAME_LENGTH)) for title in titles]
+
+
+def render_admin(words: Words, *, is_officer: bool) -> Block:
+    blocks = [_render_admin_row(row, pages, words) for row, pages in _ADMIN.items()]
+    if not is_officer:
+        blocks = [section(words.say("home-admin-officers-only"))]
+    if not words.is_away:  # The web page cannot choose a channel.
+        blocks.append(actions("start", button("setup.new", words.say("button-setup-new"), ANY)))
+    return modal("page.admin", words.say("button-home-admin"), blocks, close=words.say("close-page"))
+
+
+def _render_admin_row(row: str, pages: tuple[str, ...], words: Words) -> Block:
+    name = words.say(f"home-admin-{row}")
+    pages = tuple(page for page in pages if not (words.is_away and page in _UPLOADS))
+    if len(pages) == 1:
+        return render_row([name], row_button(GO, "button-home-open", pages[0], name, words))
+    return render_row([name], menu(*(button(GO, words.say(f"go-{page}"), page) for page in pages)))
+
+
+def render_settings(words: Words, *, has_page: bool = False) -> Block:
+    blocks = [languages.choosing(words)]
+    for page, action in (_SETTINGS | ({"access": "access.own"} if has_page else {})).items():
+        name = words.say(f"go-{page}")
+        blocks.append(render_row([name], row_button(action, "button-home-open", page, name, words)))
+    return modal("page.settings", words.say("title-settings"), blocks, close=words.say("close-page"))

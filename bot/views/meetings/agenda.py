@@ -1,14 +1,16 @@
-"""Render the circulated agenda, and the messages that ask for an agenda or late item to be agreed."""
+"""The circulated agenda, how far it has got, and the requests to agree it or a late item."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING
+from datetime import datetime
 
-from bot.rules.parsing.links import PAPERS_LIMIT
+from bot.rules.parsing.text import PAPERS_LIMIT
+from bot.services.agenda.adding_items import Brought
+from bot.services.agenda.items import list_links
 from bot.services.agenda.order import is_listed
-from bot.services.agenda.paper_dates import list_links
-from bot.services.common.fields import ITEM_TITLE_LIMIT
+from bot.services.briefs.items import ItemBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.checks.fields import ITEM_TITLE_LIMIT
 from bot.text import Words, linked, own, own_lines, person, strong
 from bot.views.components.blocks import (
     Block,
@@ -22,32 +24,32 @@ from bot.views.components.blocks import (
     row_button,
     section,
 )
-from bot.views.components.message_data import renders, text_of
+from bot.views.components.labels import name_awaited
+from bot.views.components.message_parts import Data, renders, text_of
 from bot.views.decisions.layout import join_facts
-from bot.views.meetings.agenda_rows import (
-    describe_new_title,
-    list_arrangements,
-    list_reason,
-    list_shown,
-    needs_agreement,
-    render_numbered,
-    render_outline,
-)
-from bot.views.meetings.forecast import describe_forecast, render_forecast
+from bot.views.meetings.apologies import describe_forecast, render_forecast
 from bot.views.meetings.items import (
     add_letter,
     add_number,
     cite_item,
+    describe_new_title,
     describe_outcome,
     describe_stop,
     find_proposer,
     item_now,
     item_stands,
     item_title,
+    list_arrangements,
+    list_reason,
+    list_shown,
     list_summary,
+    needs_agreement,
+    recalled,
+    render_numbered,
+    render_outline,
     with_guests,
 )
-from bot.views.meetings.meeting import (
+from bot.views.meetings.notice import (
     MAX_QUOTED,
     heading,
     kind_of,
@@ -58,15 +60,9 @@ from bot.views.meetings.meeting import (
 )
 from bot.views.meetings.papers import count_uploads, describe_added, describe_changes, offer_uploads, papers_lines
 from bot.views.meetings.proxy_votes import warn_of_votes
-from bot.views.meetings.recalled import recalled
-from bot.views.meetings.who_is_there import who
+from bot.views.meetings.quorum import who
 from storage.facts.acts import REPEATED
 
-if TYPE_CHECKING:
-    from bot.services.read_models.items import ItemBrief
-    from bot.services.read_models.meeting import MeetingBrief
-
-Data = Mapping[str, object]
 WORDS = 900
 MAX_LATE_ITEMS = 10
 """The maximum number of late items in one message."""
@@ -185,7 +181,7 @@ def agenda_asked(brief: MeetingBrief, data: Data, words: Words) -> Message:
         return _ask_about_late_items(brief, first, words)
     title, facts = (item_title(late, words), [_name_proposer(late, words)]) if late else ("", [])
     if late is not None and late.item.state != "proposed":
-        facts.append(_describe_agreement(late, brief, words))
+        facts.append(_describe_late_item(late, brief, words))
         return render_message(brief, words, words.say("headline-late-settled"), facts, title=title)
     if not _is_reader_awaited(brief):
         return render_message(brief, words, words.say("agenda-not-awaited"), facts, title=title)
@@ -205,7 +201,7 @@ def _ask_about_agenda(brief: MeetingBrief, words: Words) -> Message:
     return message(text, [*lead.blocks, *outline, buttons], rest=words.say("cut-agenda"))
 
 
-def _describe_agreement(late: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+def _describe_late_item(late: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     return words.say("item-on-agenda") if is_listed(late.item) else item_now(late.item, brief, words)
 
 
@@ -242,7 +238,7 @@ def _ask_about_late_items(brief: MeetingBrief, first: str, words: Words) -> Mess
     waiting = [item for item in late if item.item.state == "proposed"]
     if not waiting:
         outcomes = [
-            words.say("colon", label=item_title(item, words), said=_describe_agreement(item, brief, words))
+            words.say("colon", label=item_title(item, words), said=_describe_late_item(item, brief, words))
             for item in late[:MAX_LATE_ITEMS]
         ]
         return render_message(brief, words, words.say("headline-late-settled"), outcomes)
@@ -275,3 +271,80 @@ def item_left_out(brief: MeetingBrief, data: Data, words: Words) -> Message | No
         return None
     lines = [words.say("item-suggest-later")]
     return render_message(brief, words, words.say("headline-left-out"), lines, title=item_title(item, words))
+
+
+def can_edit(brief: MeetingBrief) -> bool:
+    return brief.reader is not None and brief.reader.edits_agenda
+
+
+def can_run(brief: MeetingBrief) -> bool:
+    """Return whether the meeting is in progress or can be started now."""
+    return brief.sitting.state in ("called", "sitting") and brief.begins_at is None
+
+
+def may_agree(brief: MeetingBrief) -> bool:
+    reader = brief.reader
+    return reader is not None and (reader.may_run if reader.may_agree is None else reader.may_agree)
+
+
+def has_business(brief: MeetingBrief) -> bool:
+    """Return whether the agenda has any items besides the declarations and standing items."""
+    return any(
+        entry.item.kind not in ("declarations", "standing") and entry.item.state != "not-taken" for entry in brief.items
+    )
+
+
+def describe_status(brief: MeetingBrief, words: Words, *, is_waiting: bool) -> str:
+    """Tell an editor whether the agenda has been sent, and anyone else whether it is agreed."""
+    if not can_edit(brief):
+        return _describe_agreement(brief, words)
+    if brief.is_agenda_past:
+        return words.say("agenda-status-past")
+    if is_waiting:
+        return words.say("agenda-awaiting")
+    if brief.sitting.agenda_agreed_at is None:
+        return words.say("agenda-status-unsent")
+    is_changed = needs_agreement(brief) or brief.sitting.agenda_edited_at is not None
+    return words.say("agenda-status-changed" if is_changed else "agenda-status-sent")
+
+
+def _describe_agreement(brief: MeetingBrief, words: Words) -> str:
+    """Say whether the agenda is agreed or, once it has business on it, whose agreement it needs."""
+    if brief.agenda_waits and has_business(brief):
+        waits = [name_awaited(brief, seat, words) for seat in brief.agenda_waits]
+        key = "agenda-waits" if brief.sitting.agenda_agreed_at is None else "agenda-change-waits"
+        return words.say(key, seats=words.listing(waits))
+    unset = brief.agenda_waits or brief.sitting.agenda_agreed_at is None
+    return words.say("agenda-not-set" if unset else "agenda-complete")
+
+
+def describe_next(brief: MeetingBrief, words: Words, *, is_waiting: bool) -> str:
+    """Tell an editor who must agree the agenda before it goes out, and when the papers are due."""
+    if not can_edit(brief):
+        return ""
+    if brief.is_agenda_past:
+        return words.say("agenda-without-notice") if brief.sitting.lacks_notice else ""
+    sentences = []
+    reader = brief.reader.person if brief.reader else ""
+    mine = brief.mine.union(seat for seat, deputy in brief.officers_deputies.items() if deputy == reader)
+    if others := [name_awaited(brief, seat, words) for seat in brief.agenda_waits if seat not in mine]:
+        key = "agenda-waiting-for" if is_waiting else "agenda-goes-to"
+        sentences.append(words.say(key, people=words.listing(others)))
+    papers = brief.around.papers
+    if papers.due is not None and papers.sent_at is None:
+        sentences.append(words.say("agenda-papers-due", day=words.due(papers.due)))
+        if brief.sitting.agenda_agreed_at is None:
+            sentences.append(words.say("papers-wait"))
+    return " ".join(sentences)
+
+
+def brought(answer: Brought, calls: str, words: Words) -> tuple[str, list[Block]]:
+    """Return the text and buttons that say which meeting's agenda a decision was added to.
+
+    If no meeting is planned, offer to call one. `calls` is the body in which the reader may do that, or "".
+    """
+    if not answer.held_at:
+        row = [actions("call", button("meeting.call", words.say("title-call"), calls))] if calls else []
+        return words.say("to-meeting-none" if calls else "to-meeting-none-yet"), row
+    key = "to-meeting-waits" if answer.waits else "to-meeting-done-before" if answer.before else "to-meeting-done"
+    return words.say(key, date=words.due(datetime.fromisoformat(answer.held_at), answer.zone)), []

@@ -4,19 +4,31 @@ from __future__ import annotations
 
 import json
 from collections import Counter
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from itertools import groupby
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import quote
 
-from bot.rules.parsing.agendas import Standing
-from bot.services.agenda.line_matching import is_about_decision, mark_parts
-from bot.services.agenda.outline import add_parts, list_headings
-from bot.services.agenda.shared_lines import can_share_line
-from bot.services.common.fields import ITEM_TITLE_LIMIT, REASON_LIMIT
-from bot.services.matters.labels import label_in_order
-from bot.services.meetings.agenda_check import ITEM, NESTED, PART, PART_TWO_REASON, ROW_PREFIX, LineAnswers
-from bot.text import cut, own
+from bot.rules.parsing.agendas import AgendaLine, Standing
+from bot.services.agenda.line_matching import add_parts, is_about_decision, list_line_headings, mark_parts
+from bot.services.agenda.pasting import can_share_line
+from bot.services.briefs.items import ItemBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.checks.fields import ITEM_TITLE_LIMIT, REASON_LIMIT
+from bot.services.console.agenda_preview import AgendaCheckBrief
+from bot.services.matters.headings import label_in_order
+from bot.services.meetings.agenda_check import (
+    ITEM,
+    NESTED,
+    PART,
+    PART_TWO_REASON,
+    ROW_PREFIX,
+    AgendaCheck,
+    LineAnswers,
+    Row,
+)
+from bot.text import Words, cut, own
 from bot.views.components import form
 from bot.views.components.blocks import (
     MODAL_WORD,
@@ -27,27 +39,16 @@ from bot.views.components.blocks import (
     context,
     divider,
     header,
+    in_pieces,
     paragraph,
     plain,
     rich,
     section,
 )
-from bot.views.components.shortened import in_pieces
 from bot.views.decisions.layout import join_facts
-from bot.views.meetings.agenda_rows import list_reason
-from bot.views.meetings.items import TITLE, find_proposer, item_title, listed_title
+from bot.views.meetings.items import TITLE, find_proposer, item_title, list_reason, listed_title
 from storage.facts import ItemKind
 from storage.facts.proposals import PART_TWO, PUBLIC
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from bot.rules.parsing.agendas import AgendaLine
-    from bot.services.meetings.agenda_check import AgendaCheck, Row
-    from bot.services.read_models.agenda_check import AgendaCheckBrief
-    from bot.services.read_models.items import ItemBrief
-    from bot.services.read_models.meeting import MeetingBrief
-    from bot.text import Words
 
 START = "check-start."
 """The ID of the block that introduces the outline, before the version of what is shown."""
@@ -130,7 +131,7 @@ def add_check(
 def _render_outline(check: AgendaCheck, answers: LineAnswers, words: Words) -> list[Block]:
     """Show each line at its depth. Once she has said what is confidential, show who can read each."""
     lines = list(check.lines.values())
-    headings = list_headings(lines)
+    headings = list_line_headings(lines)
     depths: list[int] = []
     for heading in headings:
         depths.append(0 if heading is None else min(depths[heading] + 1, _MAX_DEPTH))
@@ -150,7 +151,7 @@ def _list_hidden(check: AgendaCheck, answers: LineAnswers) -> set[int]:
     items = {match.line: match.item for match in matches if match.item and match.line is not None}
     hidden = {*check.list_covered(answers), *(at for at, item in items.items() if item.confidential is not None)}
     declarations = {at for at, item in items.items() if item.kind is ItemKind.DECLARATIONS}
-    return add_parts(hidden, list_headings(list(check.lines.values()))) - declarations
+    return add_parts(hidden, list_line_headings(list(check.lines.values()))) - declarations
 
 
 def _render_lines(lines: Iterable[tuple[AgendaLine, int]]) -> list[Block | None]:
@@ -168,7 +169,7 @@ def _render_lines(lines: Iterable[tuple[AgendaLine, int]]) -> list[Block | None]
 def _render_roles(check: AgendaCheck, answers: LineAnswers, words: Words) -> list[Block]:
     """Offer to change any line's role. Every page has these fields."""
     blocks = []
-    lines, headings = _list_lines(check), list_headings(check.suggest_outline(answers))
+    lines, headings = _list_lines(check), list_line_headings(check.suggest_outline(answers))
     parts = [line for line, heading in zip(lines, headings, strict=True) if heading is not None]
     for role, choices in ((ITEM, parts), (PART, lines[1:]), (NESTED, lines[2:])):
         if choices:
@@ -215,7 +216,7 @@ def _list_lines(check: AgendaCheck) -> list[tuple[str, str]]:
     labels = label_in_order(tuple(line.label for line in lines))
     uses = Counter(line.title for line in lines)
     texts = []
-    for line, label, above in zip(lines, labels, list_headings(lines), strict=True):
+    for line, label, above in zip(lines, labels, list_line_headings(lines), strict=True):
         if line.has_number:
             texts.append(f"{label.alone} {line.title}")
         elif uses[line.title] > 1 and above is not None:

@@ -1,12 +1,18 @@
-"""Messages that follow apologies: to the member, to those who must find a chair, and views shared beforehand."""
+"""The messages that follow apologies: to the member, about their deputy, and to officers about the quorum."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import TYPE_CHECKING
+from collections.abc import Iterator, Sequence
 
-from bot.rules.decision.in_person import find_needed_in_person
-from bot.services.people.proxy_notices import APOLOGIES, EXPECTED, PRESENT, WARNINGS
+from bot.rules.conduct.actors import asks_for_authority
+from bot.rules.decision.quorum import Quorum
+from bot.rules.decision.quorum_questions import find_needed_in_person
+from bot.rules.terms.parts import Terms
+from bot.services.briefs.items import ItemBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.briefs.meeting_details import Hanging
+from bot.services.participants.attendance import without_withdrawn
+from bot.services.shared_writes.proxy_messages import APOLOGIES, EXPECTED, PRESENT, WARNINGS
 from bot.text import Words, body_words, holder_of, own, own_lines, person, strong
 from bot.views.components import form
 from bot.views.components.blocks import (
@@ -29,19 +35,69 @@ from bot.views.components.cover import (
     list_proxy_warnings,
     render_cover_rows,
 )
-from bot.views.components.message_data import renders, text_of
-from bot.views.meetings.forecast import describe_quorum
-from bot.views.meetings.items import item_title
+from bot.views.components.message_parts import Data, renders, text_of
+from bot.views.decisions.status import TITLE, put_line
+from bot.views.meetings.items import cite_items, item_title, listed_title
+from bot.views.meetings.notice import sending
+from bot.views.meetings.quorum import describe_needed_office, who
+from storage.facts.around_meetings import Sending, ViewShared
 
-if TYPE_CHECKING:
-    from collections.abc import Sequence
+MAX_TITLES = 10
+"""A longer list gives the items' numbers instead."""
 
-    from bot.services.read_models.items import ItemBrief
-    from bot.services.read_models.meeting import MeetingBrief
-    from storage.facts.around_meetings import ViewShared
-
-Data = Mapping[str, object]
 VIEW, MAX_VIEWS = 1500, 10
+
+
+def describe_forecast(brief: MeetingBrief, words: Words) -> list[str]:
+    """Return a line for each. They never say whose a proxy vote is, or which way it goes."""
+    if brief.forecast is None:
+        return []
+    lines = (
+        describe_quorum(brief.forecast.quorum, words, brief.terms),
+        _describe_proxy_votes(brief, brief.forecast.proxy_items, words),
+    )
+    return [line for line in lines if line]
+
+
+def render_forecast(brief: MeetingBrief, words: Words) -> list[Block]:
+    return [rich(paragraph(line)) for line in describe_forecast(brief, words)]
+
+
+def describe_quorum(quorum: Quorum | None, words: Words, terms: Terms | None = None) -> str:
+    """Say whether the apologies leave a quorum. With `terms`, name any officer or organisation that it lacks."""
+    if quorum is None or quorum.met is None:
+        return ""
+    if quorum.met:
+        return words.say("meeting-forecast-quorate")
+    # The figures may then count organisations, and would be read as people.
+    lacks_partner = any(finding.code == "quorum-organisations" and not finding.met for finding in quorum.findings)
+    if not lacks_partner and quorum.needed is not None and quorum.present < quorum.needed:
+        return words.say("meeting-forecast-too-few", present=quorum.present, needed=quorum.needed)
+    if terms is not None and (reasons := " ".join(dict.fromkeys(_name_missing(quorum, terms, words)))):
+        return words.say("meeting-forecast-lacks", reasons=reasons)
+    return words.say("meeting-forecast-missing")
+
+
+def _name_missing(quorum: Quorum, terms: Terms, words: Words) -> Iterator[str]:
+    for finding in quorum.findings:
+        if finding.met is False and finding.code == "quorum-organisations":
+            yield words.finding(finding, terms)
+        elif finding.met is False and finding.code == "quorum-office":
+            yield describe_needed_office(finding, terms, words)
+
+
+def _describe_proxy_votes(brief: MeetingBrief, items: frozenset[str], words: Words) -> str:
+    entries = [entry for _, entry in brief.agenda if entry.item.id in items and not entry.is_withheld]
+    if not entries:
+        return ""
+    labels = [brief.labels[entry.item.id] for entry in entries]
+    if len(entries) > MAX_TITLES and all(label.is_numbered for label in labels):
+        names = ", ".join(label.cited for label in labels)
+    elif len(entries) > MAX_TITLES:
+        names = cite_items((entry.item.id for entry in entries), brief, words)
+    else:
+        names = "; ".join(listed_title(entry, brief, words) for entry in entries)
+    return words.say("meeting-forecast-proxies", count=len(entries), items=names)
 
 
 def render_about_meeting(brief: MeetingBrief, words: Words, lead: str, notes: Sequence[str], *after: Block) -> Message:
@@ -264,3 +320,94 @@ def _describe_view(view: ViewShared, brief: MeetingBrief, words: Words) -> dict[
     entry = next((entry for entry in brief.items if entry.item.id == view.item), None)
     item = own(item_title(entry, words), 150) if entry is not None else words.say("view-on-all")
     return {"who": own(brief.names.get(view.person, ""), 100) or person(view.person), "item": item}
+
+
+@renders("alternate-noted")
+def noted(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
+    """Ask a member whether they sent the person who was recorded as their deputy, or show their answer."""
+    request = _find_sending(brief, text_of(data, "sending"))
+    if request is None:
+        return None
+    facts = {"who": who(brief, request.person), **body_words(brief.terms)}
+    standing = without_withdrawn(brief.around.sendings)
+    if request not in standing:
+        return render_about_meeting(brief, words, words.say("nomination-withdrawn", **facts), [])
+    alike = (entry for entry in standing if (entry.seat, entry.person) == (request.seat, request.person))
+    answer = next((entry for entry in reversed([*alike]) if entry.sent is not None), None)
+    if answer is not None:
+        lead = words.say(f"alternate-noted-{_name_answer(answer)}", **facts)
+        return render_about_meeting(
+            brief, words, lead, [*_describe_effect(answer, words), *_list_settled(brief, data, words)]
+        )
+    needs_authority = asks_for_authority(brief.terms) and not request.stand_in
+    notes = [words.say("alternate-noted-why", by=who(brief, request.said_by), **facts)]
+    notes += [words.say("alternate-noted-authority", **facts)] if needs_authority else []
+    notes += [line for result in brief.around.hanging for line in _describe_waiting_result(result, words)]
+    notes += _list_held_items(brief, request, words)
+    row = actions(
+        "sending", *sending(request.id, words, authority=needs_authority, is_nomination=bool(request.stand_in))
+    )
+    question = words.say("nomination-question" if request.stand_in else "alternate-noted-question", **facts)
+    return render_about_meeting(brief, words, question, notes, row)
+
+
+def _list_held_items(brief: MeetingBrief, request: Sending, words: Words) -> list[str]:
+    """Name each ratification and approval of minutes that waits for this answer, with its recorded outcome."""
+    return [
+        words.say("colon", label=item_title(item, words), said=words.say(f"write-up-{entry.kind}"))
+        for item in brief.items
+        if (entry := item.unconfirmed_entry) is not None
+        if (entry.nominee == request.stand_in if request.stand_in else request.seat in entry.awaited_deputies)
+    ]
+
+
+def _describe_waiting_result(result: Hanging, words: Words) -> list[str]:
+    """Describe how each possible answer would change a result that depends on the deputy."""
+    outcomes = {"yes": words.heading(result.if_sent), "no": words.heading(result.if_not)}
+    lines = [strong(words.called(own(result.decision.title, TITLE))), words.say("alternate-hangs", **outcomes)]
+    if result.if_attends is not None:
+        lines.append(words.say("alternate-hangs-attends", attends=words.heading(result.if_attends)))
+    return lines
+
+
+@renders("alternate-confirmed")
+def confirmed(brief: MeetingBrief, data: Data, words: Words) -> Message | None:
+    """Tell the channel what the member answered, and the results that were waiting for it."""
+    answer = _find_sending(brief, text_of(data, "sending"))
+    if answer is None:
+        return None
+    lead = describe_answer(brief, answer.id, words)
+    return render_about_meeting(
+        brief, words, lead, [*_describe_effect(answer, words), *_list_settled(brief, data, words)]
+    )
+
+
+def describe_answer(brief: MeetingBrief, sending_id: str, words: Words) -> str:
+    """Say what a member answered about their deputy, or return "" if there is no such answer."""
+    answer = _find_sending(brief, sending_id)
+    if answer is None:
+        return ""
+    facts = {"by": who(brief, answer.member), "who": who(brief, answer.person)}
+    return words.say(f"alternate-answer-{_name_answer(answer)}", **facts)
+
+
+def _name_answer(answer: Sending) -> str:
+    return "attends" if answer.attends else "yes" if answer.sent else "no"
+
+
+def _describe_effect(answer: Sending, words: Words) -> list[str]:
+    name = _name_answer(answer)
+    if answer.stand_in and not answer.sent:
+        return [words.say("nomination-denied.effect")]
+    return [] if name == "yes" else [words.say(f"alternate-answer-{name}.effect")]
+
+
+def _list_settled(brief: MeetingBrief, data: Data, words: Words) -> list[str]:
+    """Return a line for each result that the member's answer settled."""
+    refs = data.get("settled")
+    settled = refs if isinstance(refs, list | tuple) else ()
+    return [put_line(put, words) for entry in brief.items for put in entry.put if put.decision.ref in settled]
+
+
+def _find_sending(brief: MeetingBrief, ident: str) -> Sending | None:
+    return next((entry for entry in brief.around.sendings if entry.id == ident), None)

@@ -1,29 +1,26 @@
-"""Render the forms that record attendance, deputies and who is in the chair, and the handover message."""
+"""The forms that record attendance, deputies and who is in the chair, and the handover message."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Mapping, Sequence
 
 from bot.rules.conduct.meetings import may_take_chair
-from bot.services.meetings.attendance import guest_key
-from bot.services.meetings.deputy_cover import find_plain_cover
-from bot.services.people.second_seats import find_unlisted_seats
-from bot.text import Words, body_words, own, person, title_of
+from bot.rules.terms.parts import Terms
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.briefs.meeting_lists import NamedMeeting
+from bot.services.meetings.attendance import NO_ONE, Cover, find_plain_cover, guest_key
+from bot.services.participants.meeting_facts import find_unlisted_seats
+from bot.text import Words, body_words, holder_of, own, person, title_of
 from bot.views.components import form
 from bot.views.components.blocks import Block, Message, actions, button, paragraph, primary, rich
-from bot.views.components.fields import NAME, carrier
+from bot.views.components.fields import NAME, ask_for_person, carrier
 from bot.views.components.form import Field
-from bot.views.components.message_data import Data, renders, text_of
+from bot.views.components.message_parts import Data, renders, text_of
 from bot.views.components.pages import page
-from bot.views.components.person_field import ask_for_person
-from bot.views.meetings.cover_question import ask_about_cover
-from bot.views.meetings.meeting import heading, render_message, which
+from bot.views.meetings.notice import heading, render_message, which
 
-if TYPE_CHECKING:
-    from collections.abc import Mapping
-
-    from bot.services.read_models.meeting import MeetingBrief
-    from bot.services.read_models.meetings import NamedMeeting
+COVER = "cover."
+"""The prefix of the field, which ends with the deputy's ID."""
 
 HERE, APOLOGIES, NEVER_THERE = "present", "apologies", "never_there"
 FROM_START = "from_start"
@@ -37,6 +34,23 @@ DEPARTURE = "departure."
 """The prefix of a field that asks whether someone left or was never there."""
 MAX_DEPARTURES = 90
 WHY, HAS_MOVED, WAS_WRONG = "why", "moved", "wrong"
+
+
+def describe_cover(seat: str, terms: Terms, words: Words) -> str:
+    return words.say("console-deputy-for", member=holder_of(terms, seat, words), **body_words(terms))
+
+
+def ask_about_cover(name: str, covers: Sequence[Cover], terms: Terms, words: Words, entered: str = "") -> Block:
+    choices = [(row.seat, describe_cover(row.seat, terms, words), "") for row in covers]
+    field = form.Field(
+        name=COVER + covers[0].person, label=words.say("attendance-cover", name=own(name, NAME)), optional=True
+    )
+    return form.picked(field, [*choices, (NO_ONE, words.say("attendance-cover.none"), "")], entered=entered)
+
+
+def read_covers(values: Mapping[str, str]) -> dict[str, str]:
+    """Return the answers by person. A question that was shown and left blank has an empty one."""
+    return {name.removeprefix(COVER): value for name, value in values.items() if name.startswith(COVER)}
 
 
 def invite(brief: MeetingBrief, words: Words) -> list[Block]:

@@ -1,37 +1,94 @@
-"""The form that closes a meeting: what goes on the next agenda, and the financial log."""
+"""The form that closes a meeting: its times, its unfinished items, the next agenda and the financial log."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Mapping
+from typing import Any
 
 from bot.rules.facts.findings import Waiting
-from bot.services.console.elections import list_unrecorded_elections
-from bot.services.meetings.untouched import Unfinished
-from bot.services.record.decision_status import SUPERSEDED
+from bot.rules.parsing.text import PLACE_LIMIT
+from bot.services.briefs.items import ItemBrief, PutBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.console.steps import list_unrecorded_elections
+from bot.services.ledger.budgets import FundingBrief
+from bot.services.meetings.running import LEAVE_PARTS, Unfinished, fingerprint
+from bot.services.results.status import SUPERSEDED
+from bot.services.shared_writes.sittings import EnteredTimes, find_times
 from bot.text import Words, own
-from bot.text.urgent import choose_variant
+from bot.text.catalogue import choose_variant
 from bot.views.components import form
 from bot.views.components.blocks import Block, bullets, paragraph, rich
 from bot.views.components.form import Field, question
 from bot.views.decisions.funding import describe_status, list_balances
-from bot.views.decisions.one_line import put_line
-from bot.views.meetings.items import TITLE, listed_title
-from bot.views.meetings.meeting import which
-from bot.views.meetings.result_status import name_held_answer, name_ratification
-from bot.views.meetings.times import render_times
-from bot.views.meetings.untouched_parts import ask_about_parts, ask_about_untouched, list_items
+from bot.views.decisions.status import put_line
+from bot.views.meetings.items import TITLE, listed_title, name_held_answer, name_ratification, numbered_title
+from bot.views.meetings.notice import which
+from storage.facts import Decision
 
-if TYPE_CHECKING:
-    from collections.abc import Collection
-
-    from bot.services.read_models.items import ItemBrief, PutBrief
-    from bot.services.read_models.meeting import MeetingBrief
-    from bot.services.record.budgets import FundingBrief
-    from storage.facts import Decision
+PARTS = "parts"
 
 NOTE = 1500
 ASKED = frozenset({"matter", "declarations", "noting"})
 """The types of item that discussion alone can complete. Minutes and ratifications need a formal step."""
+
+
+def render_times(brief: MeetingBrief, words: Words) -> list[Block]:
+    """Render the two fields. Until the meeting is closed, they have the times that closing it now would give."""
+    times = find_times(brief.meeting, brief.sitting, brief.sitting.closed_at or brief.now)
+    return [
+        form.clock_time(question(name, f"closing-{name}", words, optional=True), entered=time, at_once=False)
+        for name, time in (("started", times.started), ("ended", times.ended))
+    ]
+
+
+def read_times(values: Mapping[str, str]) -> EnteredTimes:
+    return EnteredTimes(started=values.get("started"), ended=values.get("ended"))
+
+
+def read_changed_times(values: Mapping[str, str], view: Mapping[str, Any]) -> EnteredTimes:
+    """Return only the times that the reader changed, so that a form left open can't undo someone else's change."""
+    inputs = (block for block in view["blocks"] if block["type"] == "input")
+    shown = {block["block_id"]: block["element"].get("initial_time", "") for block in inputs}
+    return read_times({name: value for name, value in values.items() if value != shown.get(name)})
+
+
+def render_venue(brief: MeetingBrief, words: Words) -> Block:
+    field = question("place", "notes-venue", words, optional=True)
+    return form.typed(field, entered=brief.sitting.place, most=PLACE_LIMIT)
+
+
+def read_changed_venue(values: Mapping[str, str], view: Mapping[str, Any]) -> str | None:
+    """Return the venue if the reader changed it, and otherwise None."""
+    shown = (block["element"].get("initial_value", "") for block in view["blocks"] if block["block_id"] == "place")
+    return None if values.get("place", "") == next(shown, "") else values.get("place")
+
+
+def ask_about_parts(
+    key: str, parts: Collection[str], brief: MeetingBrief, words: Words, answer: str = ""
+) -> list[Block]:
+    """`key` is the question's message. The answer names the list, so it never covers a part that is added meanwhile."""
+    if not parts:
+        return []
+    finish = fingerprint(parts)
+    choices = [(finish, words.say(f"{key}.finish"), ""), (LEAVE_PARTS, words.say(f"{key}.leave"), "")]
+    field = form.Field(name=PARTS, label=words.say(key))
+    titles = [numbered_title(entry, brief, words, is_alone=True) for entry in brief.items if entry.item.id in parts]
+    return [form.picked(field, choices, entered=answer if answer == LEAVE_PARTS else finish), rich(bullets(titles))]
+
+
+def ask_about_untouched(items: Collection[str], words: Words, preset: str = "") -> list[Block]:
+    """The answer names the list that it is about, so that it never covers an item that is added meanwhile."""
+    if not items:
+        return []
+    keys = {f"done:{fingerprint(items)}": "write-up-untouched-done", "later": "write-up-untouched-later"}
+    choices = [(value, words.say(key), words.say(f"{key}.gloss")) for value, key in keys.items()]
+    field = form.Field(name="untouched", label=words.say("write-up-untouched", count=len(items)))
+    return [form.picked(field, choices, entered=preset)]
+
+
+def list_items(key: str, items: Collection[str], brief: MeetingBrief, words: Words) -> list[Block]:
+    titles = [numbered_title(entry, brief, words, is_alone=True) for entry in brief.items if entry.item.id in items]
+    return [rich(paragraph(words.say(key), bold=True), bullets(titles))] if titles else []
 
 
 def closing(

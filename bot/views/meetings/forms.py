@@ -1,45 +1,98 @@
-"""Render the forms for calling or cancelling a meeting, and for items, motions and corrections."""
+"""The forms that suggest dates, call or cancel a meeting, add or defer an item and put a motion."""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING
 
+from bot.rules.calendar.frequency import ProposedDay
+from bot.rules.conduct.meetings import seconders
 from bot.rules.facts.record import Channel
-from bot.rules.parsing.links import PAPERS_LIMIT, PLACE_LIMIT
-from bot.rules.parsing.motion_titles import get_full_title
-from bot.services.common.fields import ITEM_TITLE_LIMIT
-from bot.services.console.ways import list_ways
-from bot.services.meetings.tabling import AGREED
-from bot.services.record.referrals import PASSED_ON
-from bot.text import Words, kind_of_meeting, own
+from bot.rules.parsing.text import PAPERS_LIMIT, PLACE_LIMIT, get_full_title
+from bot.rules.schema.calendar import RhythmForm
+from bot.rules.schema.membership import ConsensusForm
+from bot.rules.terms.bands import find_band
+from bot.rules.terms.parts import Terms
+from bot.services.briefs.items import ItemBrief, PutBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.checks.fields import ITEM_TITLE_LIMIT
+from bot.services.console.steps import list_ways
+from bot.services.meetings.calling import CallingBrief, DatesBrief
+from bot.services.meetings.closing_votes import Unheard
+from bot.services.meetings.motions import AGREED
+from bot.services.meetings.notice import PastNotice
+from bot.services.meetings.quorum import TooFew
+from bot.services.meetings.running import LACKS_AUTHORITY
+from bot.services.results.referrals import PASSED_ON
+from bot.text import Words, kind_of_meeting, own, person, strong
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, context, paragraph, rich
-from bot.views.components.boxes import render_boxes
-from bot.views.components.callers import name_awaited, name_callers
-from bot.views.components.clock_fields import bank_holiday, clock_change, how_long
-from bot.views.components.form import Field, question
-from bot.views.decisions.new_decision import describe_notice
-from bot.views.decisions.rescinding import PRESET
-from bot.views.decisions.rule import label_class
-from bot.views.meetings.agenda_lines import render_lines_field
-from bot.views.meetings.consent import ask_consent
-from bot.views.meetings.items import item_title
-from bot.views.meetings.lack_of_authority import ask_who_lacks_authority
-from bot.views.meetings.meeting import which
-from bot.views.meetings.partners_away import partners_away
+from bot.views.components.blocks import (
+    Block,
+    Message,
+    actions,
+    bullets,
+    button,
+    context,
+    header,
+    message,
+    paragraph,
+    rich,
+    row_button,
+    section,
+    spaced,
+)
+from bot.views.components.fields import bank_holiday, clock_change, how_long
+from bot.views.components.form import Field, question, render_boxes
+from bot.views.components.labels import name_awaited, name_callers
+from bot.views.components.message_parts import Data, renders, text_of
+from bot.views.decisions.majorities import label_class
+from bot.views.decisions.opening import describe_notice
+from bot.views.decisions.same_matter import PRESET
+from bot.views.decisions.spending_flags import MONEY
+from bot.views.decisions.status import put_line
+from bot.views.meetings.agenda_editing import render_lines_field
+from bot.views.meetings.items import cite_item, item_title
+from bot.views.meetings.notice import ask_consent, render_message, which
+from bot.views.meetings.quorum import partners_away
 
-if TYPE_CHECKING:
-    from bot.rules.schema.slots import ConsensusForm
-    from bot.rules.terms.parts import Terms
-    from bot.services.meetings.calling import CallingBrief
-    from bot.services.meetings.past_meetings import PastNotice
-    from bot.services.read_models.items import ItemBrief
-    from bot.services.read_models.meeting import MeetingBrief
+MAX_NAME = 60
 
 TITLE, WORDS, NOTE, TEXT, AMOUNT = 150, 1500, 1500, 2900, 30
 RESCINDS_PREFIX = "rescinds:"
+
+NAME = 75
+
+
+def ask_who_lacks_authority(entry: ItemBrief, brief: MeetingBrief, words: Words, entered: str = "") -> list[Block]:
+    """Render the optional question, or nothing if no one can be named."""
+    choices = [
+        (seat, own(brief.names.get(who, ""), MAX_NAME) or words.say("somebody")) for seat, who in entry.nameable.items()
+    ]
+    field = form.question(LACKS_AUTHORITY, "authority-who", words, optional=True)
+    return [form.chosen(field, choices, entered=entered or entry.item.authority_seat or "")] if choices else []
+
+
+@renders("authority-recorded")
+def render_authority_recorded(brief: MeetingBrief, data: Data, words: Words) -> Message:
+    """Tell someone that they were recorded as lacking authority. A confidential item's title is left out."""
+    entry = next((entry for entry in brief.items if entry.item.id == text_of(data, "item")), None)
+    is_about_deputy = brief.reader is not None and brief.reader.person != text_of(data, "member")
+    # An email is rendered without confidential fields, so only the message's own data says who was named.
+    is_unreadable = entry is not None and entry.is_withheld and entry.item.state == "deferred"
+    if entry is None or (entry.item.authority_person != text_of(data, "member") and not is_unreadable):
+        return render_message(
+            brief, words, words.say("authority-recorded-deputy-over" if is_about_deputy else "authority-recorded-over")
+        )
+    title = item_title(entry, words) if entry.confidential is None else cite_item(entry.item.id, brief, words)
+    recorder = person(entry.item.authority_recorded_by or text_of(data, "by"))
+    lines = [words.say("authority-recorded-deputy" if is_about_deputy else "authority-recorded-by", who=recorder)]
+    buttons = []
+    is_correctable = brief.sitting.state == "closed" and not brief.sitting.has_approved_minutes
+    if is_correctable and brief.reader is not None and brief.reader.belongs:
+        lines.append(words.say("authority-recorded-wrong"))
+        buttons.append(button("minutes.correct", words.say("title-correct"), brief.meeting.id))
+    headline = words.say("authority-recorded")
+    return render_message(brief, words, headline, lines, buttons, title=title[:1].upper() + title[1:])
 
 
 def calling(brief: CallingBrief, words: Words, entered: Mapping[str, str] | None = None, request: str = "") -> Block:
@@ -269,3 +322,166 @@ def _render_form(  # noqa: PLR0917 - the parts of one form
     """Render a form headed by the meeting's name. `about` is its metadata, by default the meeting's ID."""
     lead = [which(brief, words), *([rich(paragraph(intro))] if intro else [])]
     return form.sheet(callback, name, [*lead, *fields], words, about=about or brief.meeting.id)
+
+
+def needs_supporters(brief: MeetingBrief) -> bool:
+    return any(seconders(brief.terms, name, Channel.MEETING) for name in brief.terms.classes)
+
+
+def ask_supporters(brief: MeetingBrief, words: Words) -> list[Block]:
+    """Render the proposer and seconder fields, listing the members present."""
+    latest = {presence.seat: presence for presence in brief.presences if presence.seat in brief.terms.seat_ids}
+    present = {presence.person for presence in latest.values() if presence.state in ("present", "acting")}
+    people = sorted(((member, _get_name(brief, member, words)) for member in present), key=lambda member: member[1])
+    first = Field(name="proposed_by", label=words.say("motion-proposer"), optional=True)
+    hint = words.say("motion-hint") if needs_supporters(brief) and not brief.has_dispersed else ""
+    others = Field(name="seconded_by", label=words.say("motion-seconders"), hint=hint, optional=True)
+    return [form.one_of(first, people), form.some_of(others, people)]
+
+
+def supporters(put: PutBrief, brief: MeetingBrief, words: Words) -> str:
+    """Return a sentence that names a motion's proposer and seconders, or "" if none were recorded."""
+    return describe_support([who and _get_name(brief, who, words) for who in put.supported_by], words)
+
+
+def describe_support(names: Sequence[str], words: Words) -> str:
+    """Return the sentence for a proposer ("" if not known) and then any seconders, or "" if no one is named."""
+    proposer, *others = names or ("",)
+    if not others:
+        return words.say("motion-proposed", who=proposer) if proposer else ""
+    if not proposer:
+        return words.say("motion-only-seconded", others=words.listing(others))
+    return words.say("motion-seconded", who=proposer, others=words.listing(others))
+
+
+def _get_name(brief: MeetingBrief, person: str, words: Words) -> str:
+    return own(brief.names.get(person, ""), NAME) or words.say("somebody")
+
+
+def before_putting(one: ItemBrief, terms: Terms, words: Words, *, cost_pence: int | None = None) -> list[Block]:
+    """Render an item's earlier motions, and the types of decision that too few members are present to carry.
+
+    Once the cost is known, the rules for other costs are left out.
+    """
+    others = {band.id for band in terms.bands if cost_pence is not None and band != find_band(terms, cost_pence)}
+    shortfalls = [short for short in one.out_of_reach if short.decision_class not in others]
+    lines = [put_line(put, words) for put in one.put]
+    lines += [too_few(short, terms, words) for short in shortfalls]
+    counted = [terms.classes[short.decision_class] for short in shortfalls if short.decision_class in terms.special]
+    if terms.consensus is not None and len(counted) < len(shortfalls):
+        types = "; ".join(own(kind.title, 80) for kind in counted)
+        lines.append(words.say("reach-consensus.except", types=types) if counted else words.say("reach-consensus"))
+    if shortfalls and terms.channels[Channel.REMOTE].allowed:
+        lines.append(words.say("reach-remote"))
+    return [rich(paragraph(words.say("reach-label"), bold=True), bullets(lines))] if lines else []
+
+
+def dispute_line(one: ItemBrief, terms: Terms, words: Words) -> str:
+    """Say that an item is under the dispute procedure or, once that has ended, that a vote will settle it."""
+    dispute = one.in_dispute
+    if dispute is None:
+        return ""
+    ref, clause = dispute.decision.ref, "" if terms.failure is None else terms.failure.clause
+    if dispute.ended is None:
+        return words.say("item-in-dispute", ref=ref, cited=words.cited(clause))
+    text = words.say("card-ends-dispute", ref=ref, title=own(dispute.decision.title))
+    noted = dispute.ended.note
+    return (
+        words.say("pair", first=text, second=words.say("item-dispute-ended", note=own(noted, 300))) if noted else text
+    )
+
+
+def too_few(short: TooFew, terms: Terms, words: Words) -> str:
+    """Say that too few can vote, such as "Financial: 7 can vote here, and 9 must vote for it"."""
+    title = own(terms.decision_class(short.decision_class).title, 80)
+    return words.say("reach-too-few", kind=title, votes=short.votes, needed=short.needed)
+
+
+def unheard(left: Unheard, decision: str, words: Words) -> Block:
+    """Render the form that confirms closing a vote although some members have not voted.
+
+    Submitting it confirms that they were asked. If a spending flag was withdrawn, the form also asks whether anyone
+    else raises one, and that option's value is the ID of the withdrawal that the reader was shown.
+    """
+    words = words.naming({**words.held, **left.deputies}, words.mine, words.people)
+    lines = [
+        words.say(
+            "pair",
+            first=words.why(finding, left.terms, marked=True),
+            second=words.bare(finding, left.terms, "next"),
+        )
+        for finding in left.findings
+    ]
+    blocks = [rich(*(paragraph(line) for line in spaced(lines)))]
+    if left.money:
+        planned = any(finding.facts.get("planned") for finding in left.findings)
+        field = Field(name=MONEY, label=words.say("money-others-plan" if planned else "money-others"))
+        blocks.append(form.picked(field, [(left.money, words.say("money-others-none"), "")]))
+    return form.sheet("meeting.close-vote", "close-vote", blocks, words, about=decision)
+
+
+def describe_frequency(rhythm: RhythmForm, words: Words) -> str:
+    """Return the frequency as a phrase, such as "every 6 weeks" or "in March and September"."""
+    if rhythm.in_months is not None:
+        months = words.listing(words.month(month) for month in sorted(set(rhythm.in_months)))
+        return words.say("frequency-in-months", months=months)
+    if rhythm.every_weeks is not None:
+        return words.say("frequency-weeks", count=rhythm.every_weeks)
+    if rhythm.times_a_year is not None:
+        return words.say("frequency-yearly", count=rhythm.times_a_year)
+    return words.say("frequency-months", count=rhythm.every_months)
+
+
+def dates(brief: DatesBrief, words: Words) -> Message:
+    """Render the suggested dates, each with the reason if it is unusual or late, below the rules that they follow."""
+    if brief.refusal is not None:
+        refusal = words.reason(brief.refusal, brief.terms)
+        return message([refusal], [rich(paragraph(refusal))])
+    title, body = (
+        words.say("dates-title", kind=kind_of_meeting(brief.terms, brief.kind, words)),
+        own(brief.body.name, 100),
+    )
+    rules = _list_rules(brief, words)
+    lines, blocks = [title, body, *rules], [header(title), section(strong(body), *rules)]
+    for index, proposal in enumerate(brief.proposals):
+        day, remarks = words.due(proposal.on), _list_remarks(brief, proposal, words)
+        row = section(strong(day), *remarks, accessory=_choose_button(brief, proposal, words))
+        blocks.append({**row, "block_id": f"dates.{index}"})
+        lines += [day, *remarks]
+    if not brief.proposals:
+        lines.append(words.say("dates-none"))
+        blocks += [
+            section(lines[-1]),
+            actions("dates", button("meeting.call", words.say("title-call"), brief.body.id)),
+        ]
+    return message(lines, blocks, rest=words.say("cut-agenda"))
+
+
+def _list_rules(brief: DatesBrief, words: Words) -> list[str]:
+    if brief.rhythm is None:
+        lines = [words.say("dates-no-rhythm")]
+    else:
+        frequency = describe_frequency(brief.rhythm, words)
+        lines = [words.say("dates-rhythm", frequency=frequency, cited=words.cited(brief.rhythm.clause))]
+    if brief.usual:
+        lines.append(words.say("dates-usual" if brief.usual_read else "dates-usual-unread", day=own(brief.usual, 100)))
+    if brief.last is not None:
+        lines.append(words.say("dates-last", day=words.past(brief.last)))
+    if brief.latest is not None:
+        lines.append(words.say("dates-latest", day=words.due(brief.latest)))
+    return lines
+
+
+def _list_remarks(brief: DatesBrief, proposal: ProposedDay, words: Words) -> list[str]:
+    lines = [words.why(proposal.notice, brief.terms)] if proposal.notice.met is not True else []
+    if proposal.moved:
+        lines.append(words.say(f"dates-moved-{proposal.moved}", day=words.due(proposal.usual)))
+    if proposal.late and proposal.latest is not None:
+        is_yearly = brief.rhythm is not None and brief.rhythm.times_a_year is not None
+        lines.append(words.say("dates-late-in-year" if is_yearly else "dates-late", day=words.due(proposal.latest)))
+    return lines
+
+
+def _choose_button(brief: DatesBrief, proposal: ProposedDay, words: Words) -> Block:
+    value = f"{brief.body.id} {brief.kind} {proposal.on.isoformat()} {brief.time}".strip()
+    return row_button("dates.choose", "button-choose-meeting", value, words.due(proposal.on), words)

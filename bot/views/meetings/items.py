@@ -1,36 +1,123 @@
-"""Describe an agenda item in a line: its title, status, guests and declared interests."""
+"""Describe agenda items as lines and as numbered rows: title, status, guests, interests and safeguards.
+
+Agendas, minutes and logs all name a meeting's answer on ratification from here.
+"""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from zoneinfo import ZoneInfo
 
 from bot.rules.parsing.agendas import SUB_ITEM
-from bot.services.common.fields import ITEM_TITLE_LIMIT
-from bot.services.common.visibility import WITHHELD, Shown
-from bot.services.matters.labels import is_part_of, list_headings
-from bot.services.record.decision_status import MayAct
-from bot.text import Words, holder_of, own, stress
-from bot.text.urgent import choose_variant
-from bot.views.components.earlier import marked
-from bot.views.decisions.conflicts import interests
-from bot.views.decisions.one_line import put_line
-from bot.views.decisions.status import label_status
+from bot.rules.terms.parts import Terms
+from bot.services.agenda.order import is_listed
+from bot.services.agenda.sub_items import Extent
+from bot.services.briefs.items import ItemBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.checks.fields import ITEM_TITLE_LIMIT
+from bot.services.checks.visibility import WITHHELD, Shown
+from bot.services.matters.headings import is_part_of, list_headings
+from bot.services.meetings.calling import MissingReport
+from bot.services.results.status import FINAL, NO_DECISION, NOT_FINAL, MayAct, State
+from bot.text import Words, holder_of, own, person, pieces, stress, strong, title_of
+from bot.text.catalogue import choose_variant
+from bot.views.components.blocks import (
+    BLOCKS_IN_MESSAGE,
+    BLOCKS_IN_MODAL,
+    LABEL,
+    OPTIONS,
+    TEXT_IN_MESSAGE,
+    Block,
+    actions,
+    bounded,
+    bullets,
+    button,
+    fitted,
+    header,
+    in_pieces,
+    paragraph,
+    rich,
+    section,
+    spaced,
+)
+from bot.views.components.labels import marked
+from bot.views.decisions.interests import interests
+from bot.views.decisions.status import label_status, put_line
 from bot.views.decisions.wording import reason_kept
-from bot.views.meetings.result_status import name_held_answer, name_ratification
-from bot.views.meetings.who_is_there import who
+from bot.views.meetings.quorum import who
+from storage.facts import AgendaItem, Conflict, ItemConflict, ItemKind, Ratification
+from storage.facts.matters import Marked
 
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-
-    from bot.services.read_models.items import ItemBrief
-    from bot.services.read_models.meeting import MeetingBrief
-    from storage.facts import AgendaItem, Conflict, ItemConflict
+_IN_DOUBT = {State.CONFIRMATION: "unconfirmed", State.NOT_CONFIRMED: "undecided"}
+"""The states that a correction can leave, whichever way the meeting answered."""
+_AFTER_RATIFYING: dict[State, str | None] = {
+    State.DISPUTED: "disputed",
+    State.REPLACED: "replaced",
+    State.RESCINDED: "rescinded",
+    State.VETOED: "vetoed",
+    State.DECLINED: "ratified",
+    **dict.fromkeys((*FINAL, *NOT_FINAL, State.UNAUTHORISED, State.OPEN, State.WITHDRAWN), None),
+    **dict.fromkeys((State.TIED, State.MEMBER, State.RULING, State.SIGNATURE, *NO_DECISION), None),
+    **dict.fromkeys((State.NOT_CARRIED, State.TIE_FALLS, State.NOT_RATIFIED), None),
+    **_IN_DOUBT,
+}
+"""How a decision that the meeting ratified stands now. None means that its outstanding steps decide."""
+_NAMES = {
+    "ratified": "paper-ratified",
+    "unsigned": "minute-log-unsigned",
+    "provisional": "minute-log-provisional",
+    "disputed": "status-disputed",
+    "replaced": "minute-log-reopened",
+    "rescinded": "minute-log-rescinded",
+    "vetoed": "outcome-is-vetoed",
+    "refused": "outcome-is-not-ratified",
+    "unconfirmed": "outcome-is-confirmation",
+    "undecided": "outcome-is-not-confirmed",
+}
 
 TITLE = 150
 """The length to which a title is cut, except as a heading or on paper."""
 _NEVER_CUT = 100
 """A heading in Slack has room for this much of a title, with its number and a date."""
+
+MAX_ROWS = BLOCKS_IN_MODAL - 10
+"""The rest of a modal's blocks are kept for its heading and buttons."""
+ITEMS_ON_PAGE = 40
+"""An item with links takes two rows."""
+
+MAX_RECALLED_TITLE, NAME, EACH = 150, 100, 20
+
+_MAX_PARTS = 20
+_UNTITLED = {ItemKind.DECLARATIONS: "item-declarations", ItemKind.MINUTES: "agenda-last-minutes"}
+
+
+def classify_ratification(item: ItemBrief, answer: Ratification) -> str:
+    """Return one of the keys of `_NAMES`."""
+    status = item.status
+    if item.dispute is not None and item.dispute.fallen == answer.meeting:
+        return "disputed"
+    if status is not None and status.state in _IN_DOUBT:
+        return _IN_DOUBT[status.state]
+    if not answer.ratified:
+        return "refused"
+    if status is None:
+        return "ratified"
+    if key := _AFTER_RATIFYING[status.state]:
+        return key
+    return "unsigned" if status.needs_signature else "provisional" if status.steps else "ratified"
+
+
+def name_held_answer(item: ItemBrief, words: Words) -> str:
+    """Name an answer on ratification that is still to be confirmed, or return "" if the item has none."""
+    entry = item.unconfirmed_entry
+    if entry is None or not entry.is_ratification:
+        return ""
+    return words.say("minute-log-held" if entry.kind == "ratified" else "minute-log-held.refused")
+
+
+def name_ratification(item: ItemBrief, answer: Ratification, words: Words) -> str:
+    """Name how a ratification stands in a few words, starting with a capital."""
+    return words.say(_NAMES[classify_ratification(item, answer)])
 
 
 def item_title(one: ItemBrief, words: Words, most: int = ITEM_TITLE_LIMIT) -> str:
@@ -308,3 +395,170 @@ def declared_on(one: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     ]
     declared = interests(shown, (), brief.terms, words, brief.sitting.closed_at, others=name_non_members(shown, brief))
     return f"{words.say('declared-label')} {words.listing(declared)}." if declared else ""
+
+
+def number_items(brief: MeetingBrief) -> dict[str, int]:
+    """Return the position of each item that is on the agenda, by ID."""
+    return {entry.item.id: number for number, entry in brief.agenda}
+
+
+def list_shown(brief: MeetingBrief) -> list[ItemBrief]:
+    """Return the items on the agenda, except withheld parts that nothing would tell from their heading."""
+    return [entry for _, entry in brief.agenda if not (entry.is_withheld and is_named_by_heading(entry, brief))]
+
+
+def render_numbered(lines: Sequence[tuple[ItemBrief, str]], brief: MeetingBrief, lead: str = "") -> list[Block]:
+    """Render a line about each item after its number, in blocks that can be dropped from the end if they don't fit."""
+    heading = paragraph(f"{lead}\n" if brief.has_typed_numbers else lead, bold=True) if lead else None
+    if brief.has_typed_numbers:  # Slack's own lists can only count from 1.
+        parts = list(map(paragraph, spaced([add_number(line, entry, brief) for entry, line in lines])))
+        return in_pieces(rich(heading, *parts))
+    return in_pieces(rich(heading, bullets((line for _, line in lines), numbered=True))) if lines else []
+
+
+def render_outline(brief: MeetingBrief, words: Words) -> tuple[list[str], list[Block]]:
+    """Return a message's lines and blocks for every item's number and title, and then the items awaiting agreement.
+
+    It shows no progress, so a meeting doesn't cause edits. It leaves half of the message for whatever is being asked.
+    """
+    listed = [(entry, add_letter(item_title(entry, words, TITLE), entry, brief, words)) for entry in list_shown(brief)]
+    lines = [add_number(title, entry, brief) for entry, title in listed]
+    blocks = render_numbered(listed, brief, words.say("tomorrow-agenda"))
+    if waiting := [item_title(entry, words, TITLE) for entry in brief.items if entry.item.state == "proposed"]:
+        lines += [words.say("agenda-awaiting"), *waiting]
+        blocks += in_pieces(rich(paragraph(words.say("agenda-awaiting"), bold=True), bullets(waiting)))
+    return lines, fitted(blocks, BLOCKS_IN_MESSAGE // 2, TEXT_IN_MESSAGE // 2, words.say("cut-agenda"))
+
+
+def render_rows(
+    brief: MeetingBrief,
+    words: Words,
+    describe: Callable[[ItemBrief], list[str]],
+    menu: Callable[[ItemBrief], Block | None] = lambda _: None,
+    *,
+    showing: str = "",
+) -> list[Block]:
+    """Render a row for each item. `describe` gives the lines below its title, and `menu` the control beside it.
+
+    A long agenda has pages. This is the one with the item whose ID is `showing`, or else the first.
+    """
+    entries = [entry for entry in brief.items if entry.item.state != "not-taken"]
+    index = next((index for index, entry in enumerate(entries) if entry.item.id == showing), 0)
+    start = index - index % ITEMS_ON_PAGE
+    groups: dict[str, list[Block]] = {"part-one": [], "part-two": [], "awaiting": []}
+    for entry in entries[start : start + ITEMS_ON_PAGE]:
+        title = numbered_title(entry, brief, words)
+        part = "part-one" if entry.item.confidential is None else "part-two"
+        lines = [
+            strong(title),
+            _describe_removed_heading(entry, brief, words),
+            *describe(entry),
+            describe_new_title(entry, words),
+        ]
+        # A section shows a web address as plain text, so lines with links go in a block of their own.
+        links = [line for line in lines if any(kind == "link" for kind, _ in pieces(line))]
+        rows = groups[part if is_listed(entry.item) else "awaiting"]
+        rows.append(section(*(line for line in lines if line not in links), accessory=menu(entry)))
+        rows += [rich(*map(paragraph, spaced(links)))] if links else []
+    has_part_two = any(entry.item.confidential is not None and is_listed(entry.item) for entry in entries)
+    blocks = [] if has_part_two else groups.pop("part-one")
+    blocks += [block for name, rows in groups.items() if rows for block in (header(words.say(f"agenda-{name}")), *rows)]
+    turns = [
+        button(action, words.say(f"button-{action.removeprefix('agenda.')}"), entries[first].item.id)
+        for action, first in (
+            ("agenda.earlier-items", start - ITEMS_ON_PAGE),
+            ("agenda.later-items", start + ITEMS_ON_PAGE),
+        )
+        if 0 <= first < len(entries)
+    ]
+    return [*bounded(blocks, MAX_ROWS, words.say("agenda-rows-cut")), *([actions("pages", *turns)] if turns else [])]
+
+
+def _describe_removed_heading(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    heading = next((other for other in brief.left_off if other.item.id == entry.item.heading), None)
+    return words.say("sub-item-of-removed", title=item_title(heading, words)) if heading else ""
+
+
+def list_arrangements(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
+    """Return an item's presenter and time, as far as they are set."""
+    item = entry.item
+    facts = [who(brief, item.presenter)] if item.presenter else []
+    return [*facts, words.say("agenda-minutes", count=item.minutes_allowed)] if item.minutes_allowed else facts
+
+
+def list_reason(entry: ItemBrief) -> list[str]:
+    """Return a list with the reason why an item is confidential, or an empty list if it is not."""
+    return [] if entry.item.confidential is None else [reason_kept(entry.item.confidential)]
+
+
+def describe_new_title(entry: ItemBrief, words: Words) -> str:
+    title = entry.item.proposed_title
+    return words.say("agenda-new-title", title=own(title, ITEM_TITLE_LIMIT)) if title else ""
+
+
+def needs_agreement(brief: MeetingBrief) -> bool:
+    """Return whether the agenda, or a change to it, has still to be agreed."""
+    items = (entry.item for entry in brief.items if entry.item.state != "not-taken")
+    is_changed = any(item.state == "proposed" or item.proposed_title for item in items)
+    return is_changed or bool(brief.agenda_waits) or brief.sitting.agenda_agreed_at is None
+
+
+def recalled(brief: MeetingBrief, words: Words) -> list[Block]:
+    """Render the open risks and flagged matters that appear below an agenda, if there are any."""
+    marks = brief.around.marks
+    if not marks:
+        return []
+    lines = [mark_line(mark, brief.meeting.zone, words, whom=who(brief, mark.person)) for mark in marks[:EACH]]
+    return [
+        rich(paragraph(words.say("recalled-label"), bold=True), bullets(lines)),
+        actions("recalled", button("matters.show", words.say("title-matters"), brief.body.id)),
+    ]
+
+
+def mark_line(one: Marked, zone: str, words: Words, *, whom: str = "") -> str:
+    """Describe a risk or flagged matter: its title, whose attention it needs and when it was raised."""
+    line = words.say(f"matter-{one.calls.value}", title=own(one.title, MAX_RECALLED_TITLE))
+    whom = (whom or person(one.person)) if one.person else own(one.whom, NAME)
+    if whom:
+        line = words.say("matter-for", matter=line, whom=whom)
+    return words.say("matter-since", matter=line, date=words.past(one.at, zone))
+
+
+def missing_lines(reports: Iterable[MissingReport], terms: Terms, words: Words) -> list[str]:
+    """Return a line for each missing report, such as "No monthly report on funds since 30 Nov (clause 4.1)"."""
+    return [_describe_missing(report, terms, words) for report in reports]
+
+
+def _describe_missing(missing: MissingReport, terms: Terms, words: Words) -> str:
+    title = own(title_of(terms, missing.duty.title), 150)
+    report = words.say(f"duty-{missing.duty.called}", title=title)
+    cited = words.cited(missing.clause)
+    if missing.since is None:
+        return words.say("report-never", report=report, cited=cited)
+    return words.say("report-missing", report=report, day=words.past(missing.since), cited=cited)
+
+
+def render_extent(extent: Extent, words: Words) -> list[Block]:
+    """List the covered parts, and name the next line. A long list loses its middle, because its end matters most."""
+    names = [_name_line(part, extent, words) for part in extent.parts]
+    if len(names) > _MAX_PARTS:
+        names[_MAX_PARTS - 2 : -1] = [words.say("shared-ruling-items.more", count=len(names) - _MAX_PARTS + 1)]
+    blocks = [rich(bullets(names))] if names else []
+    if extent.stops_before is not None:
+        blocks.append(section(words.say("extent-stops", line=_name_line(extent.stops_before, extent, words))))
+    return blocks
+
+
+def list_further_lines(extent: Extent, words: Words) -> list[tuple[str, str]]:
+    """Return the ID and name of each line that "Also cover down to" offers."""
+    return [(line.id, _name_line(line, extent, words)) for line in extent.further[:OPTIONS]]
+
+
+def _name_line(item: AgendaItem, extent: Extent, words: Words) -> str:
+    if item.title or item.kind is ItemKind.MATTER:
+        title = words.called(own(item.title, LABEL))
+    elif item.decision:  # Its reader may not be allowed to read that decision's title.
+        title = words.say("extent-earlier-decision")
+    else:
+        title = words.say(_UNTITLED.get(item.kind, f"item-standing-{item.standing}"))
+    return f"{extent.numbers.get(item.id, '')} {title}".strip()

@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
-from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Choice
-from bot.services.common.fields import ITEM_TITLE_LIMIT
+from bot.services.briefs.absences import ProxyVotesForm
+from bot.services.briefs.items import ItemBrief
+from bot.services.briefs.meeting import MeetingBrief, OwnProxyCover, OwnProxyVote
+from bot.services.briefs.messages import LodgedVotes
+from bot.services.checks.fields import ITEM_TITLE_LIMIT
 from bot.services.meetings.proxy_votes import ITEM_FIELD
-from bot.services.people.proxy_instructions import REST
-from bot.text import cut, holder_of, own, person, plainly
+from bot.services.participants.proxy_instructions import REST
+from bot.text import Words, cut, holder_of, own, person, plainly
 from bot.views.components import form, pages
 from bot.views.components.blocks import (
     Block,
@@ -26,22 +30,12 @@ from bot.views.components.blocks import (
 )
 from bot.views.components.cover import MAX_NAME_LENGTH
 from bot.views.components.form import Field, question
-from bot.views.components.message_data import renders, text_of
+from bot.views.components.message_parts import Data, renders, text_of
 from bot.views.meetings.apologies import render_about_meeting, render_apologies
 from bot.views.meetings.items import item_title, listed_title, menu_title
-from bot.views.meetings.meeting import heading
-from bot.views.votes.statement_forms import ask_how_received
+from bot.views.meetings.notice import heading
+from bot.views.votes.forms import ask_how_received
 from storage.facts.acting import FREE, NO_VOTE
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping, Sequence
-
-    from bot.services.read_models.items import ItemBrief
-    from bot.services.read_models.meeting import MeetingBrief, OwnProxyCover, OwnProxyVote
-    from bot.services.read_models.own_proxy_votes import LodgedVotes
-    from bot.services.read_models.proxy_votes import ProxyVotesForm
-    from bot.text import Words
-    from bot.views.components.message_data import Data
 
 RECORD, MEMBER, DISOWN = "proxyvotes.record", "proxyvotes.member", "proxyvotes.disown"
 WITHDRAW = "proxyvotes.withdraw"

@@ -1,33 +1,56 @@
-"""The middle of "Run meeting" during a show of hands, and the reading of what was entered there.
-
-Every field sends the action `CHANGED` as soon as it changes. Its handler must redraw the screen with
-`render_show_of_hands(listed, read_show_of_hands(view), words)`, because the votes cannot be recorded until the names
-on each side have been shown. On submit, pass `read_show_of_hands(view)` to `RecordHands`.
-"""
+"""Render and read a show of hands, by name or as three numbers, and the questions if it settles nothing."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from bot.rules.decision.franchise import combine_votes
-from bot.rules.facts.record import Capacity, Choice
-from bot.services.votes.show_of_hands import ANSWERS, NO_VOTE, SIDES, HandsEntered, name_field, resolve_answers
-from bot.text import Words, body_words, own, strong, title_of
+from bot.rules.facts.findings import Finding
+from bot.rules.facts.record import Capacity, CastingReply, Choice
+from bot.rules.forecast.ratification import UNANIMOUS_BUT_SHORT
+from bot.services.results.ties import RATIFICATION_TIED
+from bot.services.votes.show_of_hands import (
+    ANSWERS,
+    COUNT_FIELD,
+    MAX_DIGITS,
+    MISSING_FIELD,
+    NO_VOTE,
+    SIDES,
+    ConsensusReply,
+    CountForm,
+    Hand,
+    HandsEntered,
+    ShowOfHands,
+    Voter,
+    name_field,
+    resolve_answers,
+)
+from bot.text import Words, body_words, own, plainly, strong, title_of
 from bot.views.components import form
 from bot.views.components.blocks import LABEL, Block, label_and, plain, rich, section
 from bot.views.components.form import Field
-
-if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
-
-    from bot.services.votes.show_of_hands import Hand, ShowOfHands, Voter
 
 CHANGED = "hands.changed"
 RECORDED = "recorded"
 MAX_NAME = 60
 NAMES_IN_BLOCK = 15
 """The number of names in a block. It is low enough that a block is never truncated, which would hide a name."""
+
+_LABELS = {
+    CastingReply.FOR.value: "choice-for",
+    CastingReply.AGAINST.value: "choice-against",
+    CastingReply.NOT_USED.value: "button-casting-decline",
+}
+
+_REPLIES = {ConsensusReply.YES.value: "hands-consensus-yes", ConsensusReply.NO.value: "hands-consensus-no"}
+
+
+# The middle of "Run meeting" during a show of hands, and the reading of what was entered there.
+# Every field sends the action `CHANGED` as soon as it changes. Its handler must redraw the screen with
+# `render_show_of_hands(listed, read_show_of_hands(view), words)`, because the votes cannot be recorded until the names
+# on each side have been shown. On submit, pass `read_show_of_hands(view)` to `RecordHands`.
 
 
 def render_show_of_hands(listed: ShowOfHands, entered: HandsEntered, words: Words) -> list[Block]:
@@ -182,3 +205,91 @@ def _read_options(fields: Mapping[str, Any]) -> tuple[str, ...]:
     element: Mapping[str, Any] = next(iter(fields.values()), {})
     options = element.get("selected_options") or [element.get("selected_option")]
     return tuple(str(option["value"]) for option in options if option)
+
+
+def has_count_fields(values: Mapping[str, str]) -> bool:
+    return any(name.startswith(COUNT_FIELD) for name in values)
+
+
+def render_count_form(listed: CountForm, values: Mapping[str, str], words: Words) -> list[Block]:
+    """Render the three fields. Their IDs change with the voters, which clears what was typed for other voters."""
+    proxies = sum(bool(voter.proxy) for voter in listed.voters)
+    lines = [
+        words.say("count-shared", people=len(listed.voters), votes=listed.votes)
+        if listed.has_shared_votes
+        else words.say("count-voters", people=len(listed.voters) - proxies, proxies=proxies),
+        words.say("count-instructed", count=listed.votes_in) if listed.votes_in else "",
+    ]
+    fields = (
+        Field(name=listed.name_field(choice), label=name_answer(choice, words), optional=choice is not Choice.FOR)
+        for choice in Choice
+    )
+    return [
+        section(strong(words.say("hands-heading")), *lines),
+        *(form.typed(field, entered=values.get(field.name, ""), most=MAX_DIGITS) for field in fields),
+    ]
+
+
+def ask_about_missing(errors: Mapping[str, Finding], words: Words) -> list[Block]:
+    """Render the box that confirms a count that leaves people out. It is optional, as the numbers can be corrected."""
+    hint, choices = words.say("count-missing.hint"), [("yes", words.say("count-missing-confirmed"), "")]
+    labels = {
+        name: words.say("count-missing", missing=finding.facts["missing"])
+        for name, finding in errors.items()
+        if name.startswith(MISSING_FIELD)
+    }
+    return [
+        form.ticked(Field(name=name, label=label, hint=hint, optional=True), choices) for name, label in labels.items()
+    ]
+
+
+def read_casting_reply(value: str) -> CastingReply:
+    return CastingReply(value) if value in _LABELS else CastingReply.UNANSWERED
+
+
+def render_casting_question(name: str, tie: Finding, words: Words) -> Block:
+    """Ask how the casting vote was used. No answer is preselected."""
+    if tie.facts["own"] == "yes":
+        return render_casting_field(Field(name=name, label=words.say("ratify-casting-own")), words)
+    who = own(str(tie.facts["name"]), LABEL) or words.say("somebody")
+    label = plainly(words.say("ratify-casting-of", who=who))
+    return render_casting_field(Field(name=name, label=label, hint=words.say("console-casting-confirmed")), words)
+
+
+def render_casting_field(field: Field, words: Words, entered: str = "") -> Block:
+    choices = [
+        (value, words.say(key), "" if value == CastingReply.FOR else words.say("outcome-stops"))
+        for value, key in _LABELS.items()
+    ]
+    return form.picked(field, choices, entered=entered)
+
+
+def read_reply(value: str) -> ConsensusReply:
+    return ConsensusReply(value) if value in _REPLIES else ConsensusReply.UNANSWERED
+
+
+def render_questions(errors: Mapping[str, Finding], words: Words, *, is_ratification: bool) -> list[Block]:
+    """Render the question for each of a service's errors that asks it. Neither answer is preselected."""
+    kind, blocks = "ratification" if is_ratification else "motion", []
+    for name, finding in errors.items():
+        if finding.code == UNANIMOUS_BUT_SHORT:
+            label = words.say("hands-consensus", needed=finding.facts["needed"])
+            choices = [(value, words.say(key), words.say(f"{key}.gloss", kind=kind)) for value, key in _REPLIES.items()]
+            blocks.append(form.picked(Field(name=name, label=label, hint=words.say("hands-consensus.hint")), choices))
+        elif finding.code == RATIFICATION_TIED:
+            blocks.append(render_casting_question(name, finding, words))
+    return blocks
+
+
+def add_to_ratification_form(view: Mapping[str, Any], errors: Mapping[str, Finding], words: Words) -> Block | None:
+    """Return the form with each question below its decision's votes, or None if the errors hold anything else."""
+    questions = render_questions(errors, words, is_ratification=True)
+    if len(questions) < len(errors):
+        return None
+    blocks = form.list_filled_blocks(view)
+    for question in questions:
+        _, separator, decision = question["block_id"].partition(".")
+        abstained = f"abstained{separator}{decision}"
+        names = [block.get("block_id") for block in blocks]
+        blocks.insert(names.index(abstained) + 1 if abstained in names else len(blocks), question)
+    return form.replace_blocks(view, blocks)

@@ -1,4 +1,4 @@
 """Slack views and emails about minutes: the draft, corrections, copies and actions.
 
-Start with `drafted`. The minutes as a document belong in `bot.views.papers`.
+Start with `minutes`. The minutes as a document belong in `bot.views.papers`.
 """

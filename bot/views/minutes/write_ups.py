@@ -1,37 +1,42 @@
-"""The messages about what was recorded at a meeting: each person's receipt, and the summary so far."""
+"""The messages about what was recorded at a meeting: receipts, the summary so far and the request to confirm it."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import groupby
-from typing import TYPE_CHECKING
 
-from bot.rules.parsing.motion_titles import repeats_title
-from bot.services.common.visibility import WITHHELD
-from bot.text import holder_of, own, person, strong
-from bot.views.components.blocks import TEXT_IN_MESSAGE, Block, Message, button, section, weight
-from bot.views.components.message_data import renders, renders_expired
-from bot.views.decisions.entries import describe_cost_answer
-from bot.views.decisions.layout import MAX_NAME, compose, join_facts
-from bot.views.decisions.readers import describe_agreeing
+from bot.rules.facts.record import Choice
+from bot.rules.forecast.ratification import count_present, count_votes
+from bot.rules.parsing.text import repeats_title
+from bot.services.briefs.meeting import MeetingBrief, OtherEntry, OwnEntry
+from bot.services.checks.visibility import WITHHELD
+from bot.services.results.status import DecisionStatus
+from bot.text import Words, holder_of, own, person, strong
+from bot.views.components.blocks import TEXT_IN_MESSAGE, Block, Message, actions, button, primary, section, weight
+from bot.views.components.message_parts import Data, renders, renders_expired, text_of
+from bot.views.decisions.confirming import (
+    describe_cost_answer,
+    describe_outside_notice,
+    describe_own_proxy,
+    describe_present,
+    list_motion_parts,
+    render_refusal,
+)
+from bot.views.decisions.interests import describe_interest_notes
+from bot.views.decisions.layout import MAX_NAME, MAX_TITLE, Heading, Part, compose, join_facts
+from bot.views.decisions.own_vote import describe_agreeing
 from bot.views.decisions.status import name_status
+from bot.views.meetings.apologies import describe_answer
 from bot.views.meetings.items import cite_item
-from bot.views.meetings.meeting import render_message
+from bot.views.meetings.notice import Data, render_message
 from bot.views.meetings.proxy_votes import render_unused
-from bot.views.minutes.drafted import render_summary
-from bot.views.papers.minute_order import sort_as_taken
-from bot.views.votes.presence_denied import OF_PROXY
+from bot.views.minutes.minutes import render_summary
+from bot.views.papers.minute_parts import sort_as_taken
+from bot.views.votes.objections import OF_PROXY
+from storage.facts import Decision
 
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from bot.services.read_models.meeting import MeetingBrief, OwnEntry
-    from bot.services.record.decision_status import DecisionStatus
-    from bot.text import Words
-    from bot.views.components.message_data import Data
-    from storage.facts import Decision
-
-MAX_TITLE, SHORT_TITLE, MAX_WORDING = 1000, 40, 1000
+MAX_FULL_TITLE, SHORT_TITLE, MAX_WORDING = 1000, 40, 1000
 ROOM_FOR_ROWS = TEXT_IN_MESSAGE - 1000
 OBJECTIONS = {
     "vote": "recorded-objected",
@@ -142,14 +147,14 @@ def _render_approvals(brief: MeetingBrief, words: Words) -> list[Block]:
 def _render_row(brief: MeetingBrief, row: _Row, words: Words, wording: int, *, is_short: bool = False) -> Block:
     """`wording` is the room for the decision's text, if the row has it. Its item tells "No objections" from another."""
     decision, entries, label = row.decision, row.entries, words.say("title-object")
-    title = words.called(own(decision.title, SHORT_TITLE if is_short else MAX_TITLE))
+    title = words.called(own(decision.title, SHORT_TITLE if is_short else MAX_FULL_TITLE))
     cost = words.money(decision.amount_pence) if decision.amount_pence else ""
     result = name_status(row.status, words) if row.status else ""
     item = words.called(own(decision.stored_title, SHORT_TITLE)) if decision.stored_title != decision.title else ""
     facts = cost if is_short else join_facts(item, cost, result, decision.ref)
     if title == decision.ref and (item := _cite_item(brief, decision, words)):
         title = words.say("cite-after-title", title=title, item=item)
-    lines = [_describe(brief, row, entry, words) for entry in entries if entry.choice or entry.how != "voted"]
+    lines = [_describe_own_entry(brief, row, entry, words) for entry in entries if entry.choice or entry.how != "voted"]
     if lines and (denied := next((entry for entry in entries if entry.is_disavowed), None)):
         lines.append(words.say("receipt-disavowed", reader="member" if denied.deputy else "deputy"))
     if row.has_cost_answer:
@@ -176,7 +181,7 @@ def _can_answer(brief: MeetingBrief, entry: OwnEntry) -> bool:
     return entry.how != "voted" or entry.objection != "overruled"
 
 
-def _describe(brief: MeetingBrief, row: _Row, entry: OwnEntry, words: Words) -> str:
+def _describe_own_entry(brief: MeetingBrief, row: _Row, entry: OwnEntry, words: Words) -> str:
     if entry.how not in ("voted", "deputy"):
         return words.say(f"counted-{entry.how}", answer=entry.answer or "none")
     choice = words.say(f"choice-{entry.choice}")
@@ -188,3 +193,87 @@ def _describe(brief: MeetingBrief, row: _Row, entry: OwnEntry, words: Words) -> 
     if not entry.for_seat:
         return words.say("write-up-vote", choice=choice)
     return words.say("write-up-vote-for", choice=choice, member=holder_of(brief.terms, entry.for_seat, words))
+
+
+@renders("write-up-request")
+def render_request(brief: MeetingBrief, _data: Data, words: Words) -> Message | None:
+    """Show everything that waits for the reader. The button confirms exactly what is shown."""
+    others, motions, zone = brief.entries_to_confirm, brief.motions_to_confirm, brief.meeting.zone
+    if not others:
+        return None
+    shown = [*(other.entry.id for other in others), *(motion.decision.id for motion in motions)]
+    lead, body = Heading(words.say("entry-asked", count=len(shown))), own(brief.body.name, MAX_NAME)
+    author, day = person(others[0].entry.recorded_by), words.past(brief.meeting.held_at, zone)
+    intro = words.say("write-up-intro", who=author, date=day, count=len(shown))
+    notice_at = brief.sitting.called_at if brief.sitting.outside_notice else None
+    parts: list[Part] = [intro, describe_outside_notice(notice_at, zone, words)]
+    for other in others:
+        warning = "write-up-refuse-appointment" if other.entry.kind == "appointment" else "write-up-refuse-sure"
+        title, facts = _describe_other_entry(other, brief, words)
+        is_added = brief.first_reopened_at is not None and other.entry.at >= brief.first_reopened_at
+        lines = [facts, words.say("entry-being-corrected") if other.is_being_corrected else ""]
+        lines += [words.say("entry-reopened") if is_added else "", describe_present(other.present, words)]
+        lines += describe_interest_notes(brief.interest_notes, other.entry.id, words)
+        parts.append(section(strong(title), *lines, accessory=render_refusal(other.entry.id, "refuse", words, warning)))
+        parts += [*describe_own_proxy(other.own_proxy, words), *_offer_draft(other, words)]
+    value = " ".join([*shown, *(other.draft.amendment for other in others if other.draft and other.draft.amendment)])
+    confirm = primary(button("entry.confirm", words.say("button-entry-confirm", count=len(shown)), value))
+    parts += list_motion_parts(motions, words, brief.interest_notes)
+    full = compose(lead, body, *parts, actions("entry", confirm))
+    return Message(compose(lead, body, intro).text, full.blocks)
+
+
+def _offer_draft(other: OtherEntry, words: Words) -> list[Part]:
+    """Say which draft a confirmation makes final, and whether it is the one that the meeting approved."""
+    if other.draft is None:
+        return []
+    amended = strong(words.say("minutes-amended-since")) if other.draft.amendment else ""
+    read = button("minutes.show", words.say("console-read-minutes"), other.entry.about)
+    return [section(amended, words.say("minutes-confirming-draft", number=other.draft.number), accessory=read)]
+
+
+def _describe_other_entry(other: OtherEntry, brief: MeetingBrief, words: Words) -> tuple[str, str]:
+    """Return an entry's title, and what is recorded about it."""
+    entry, decision = other.entry, other.decision
+    recorded = words.say(f"write-up-{entry.kind}")
+    if other.minutes_of is not None:
+        day = words.past(other.minutes_of.held_at, other.minutes_of.zone)
+        return words.say("write-up-minutes-title", date=day), recorded
+    if decision is None or entry.vote is None:
+        return person(entry.about), recorded
+    casting = entry.vote.casting
+    votes = count_votes(brief.terms, entry.vote)
+    figures = words.say("figures-votes", **{choice.value: votes[choice] for choice in Choice})
+    return words.called(own(decision.title, MAX_TITLE)), join_facts(
+        words.money(decision.amount_pence) if decision.amount_pence else "",
+        recorded,
+        figures if entry.vote.voted else words.say("write-up-present", count=count_present(brief.terms, entry.vote)),
+        words.say("write-up-casting", who=person(casting.person), choice=casting.choice.value)
+        if casting and casting.choice
+        else "",
+        decision.ref,
+    )
+
+
+@renders_expired("write-up-request")
+def render_answered(brief: MeetingBrief, _data: Data, words: Words) -> Message:
+    return render_message(brief, words, words.say("write-up-answered"))
+
+
+@renders("write-up-refused")
+def render_refused(brief: MeetingBrief, data: Data, words: Words) -> Message:
+    """Tell the person who recorded something that it was not confirmed, and what follows."""
+    what = text_of(data, "what")
+    member = person(text_of(data, "member")) if what == "appointment" else ""
+    lines = [
+        words.say("entry-refused", who=person(text_of(data, "by"))),
+        words.say("write-up-refused-effect", what=what, member=member),
+    ]
+    if answer := describe_answer(brief, text_of(data, "sending"), words):
+        lines = [answer, words.say("deputy-void", what=what)]
+    elif nominee := brief.holders.get(text_of(data, "nominee")):
+        lines = [
+            words.say("nomination-denied", member=person(text_of(data, "by")), person=person(nominee)),
+            words.say("nomination-void", what=what),
+        ]
+    return render_message(brief, words, words.say("write-up-refused"), lines)

@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
-from datetime import timedelta
-from typing import TYPE_CHECKING
+from datetime import datetime, timedelta
 
-from bot.papers import Bullets, Heading, Para, Run, Table
-from bot.rules.parsing.links import get_host
-from bot.services.agenda.paper_dates import list_links
-from bot.services.read_models.report import ReportBrief
-from bot.text import own, person
-from bot.views.components.from_paper import drop_signing
+from bot.documents.model import Bullets, Heading, Para, Run, Table
+from bot.documents.model.paper import Paper, Part, Runs
+from bot.rules.parsing.text import get_host
+from bot.services.agenda.items import list_links
+from bot.services.briefs.items import ItemBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.briefs.papers import Enclosure, ItemPaper, ReportBrief
+from bot.services.matters.headings import Label
+from bot.text import Words, own, person
+from bot.views.components.documents import drop_signing
 from bot.views.meetings.items import (
     add_letter,
     cite_item,
@@ -24,27 +28,24 @@ from bot.views.meetings.items import (
     numbered_title,
 )
 from bot.views.meetings.papers import describe_added, describe_withdrawals
-from bot.views.papers.head import also_here, build_lead, by_name, list_opening_words, list_time_and_venue, paper_of
-from bot.views.papers.minute_actions import build_action_table
+from bot.views.papers.layout import (
+    also_here,
+    build_lead,
+    by_name,
+    labelled,
+    list_opening_words,
+    list_time_and_venue,
+    paper_of,
+    runs,
+    typed,
+)
+from bot.views.papers.minute_summaries import build_action_table
 from bot.views.papers.minutes import add_part_two
-from bot.views.papers.report import report
-from bot.views.papers.runs import labelled, runs, typed
+from bot.views.papers.parent_reports import report
 from bot.views.papers.stored_minutes import current_minutes
+from storage.facts.uploads import Upload
 
-if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
-    from datetime import datetime
-
-    from bot.papers.paper import Paper, Part, Runs
-    from bot.services.matters.labels import Label
-    from bot.services.read_models.agenda_papers import Enclosure
-    from bot.services.read_models.items import ItemBrief
-    from bot.services.read_models.meeting import MeetingBrief
-    from bot.services.read_models.uploads import ItemPaper
-    from bot.text import Words
-    from storage.facts.uploads import Upload
-
-    Numbered = Sequence[tuple[int, ItemBrief]]
+Numbered = Sequence[tuple[int, ItemBrief]]
 
 TITLE, REASON = 150, 500
 MAX_NUMBER_WIDTH = 25

@@ -1,38 +1,37 @@
-"""The stable codes that JSON gives beside the words of a table. `docs/reference/files.md` lists them.
+"""The codes and words for results that releases have fixed. Never change them.
 
-A cell's words are chosen by its code, or from the same fact, so the two can't disagree.
+Exports and the original layout of the minutes use them. `docs/reference/files.md` lists the codes.
 """
 
 from __future__ import annotations
 
+from dataclasses import replace
 from enum import StrEnum
-from typing import TYPE_CHECKING
 
-from bot.rules.facts.findings import Waiting
+from bot.rules.facts.findings import Outcome, Result, Waiting
 from bot.rules.facts.record import Channel
 from bot.rules.terms.interests import UNSTATED
-from bot.services.record.decision_status import (
-    FINAL,
-    IN_FORCE,
-    NO_DECISION,
-    NOT_FINAL,
-    REJECTED,
-    SUPERSEDED,
-    MayAct,
-    State,
-)
-
-if TYPE_CHECKING:
-    from bot.services.registers.acting import ActingLine
-    from bot.services.registers.decisions import DecisionLine
-    from bot.services.registers.financial_log import LogLine, MeetingLog
-    from bot.services.registers.interests import InterestLine
-    from bot.services.registers.registers import ToRatify
+from bot.services.briefs.items import ItemBrief
+from bot.services.registers.financial_log import LogLine, MeetingLog
+from bot.services.registers.registers import ActingLine, DecisionLine, InterestLine, ToRatify
+from bot.services.results.disputes import Dispute
+from bot.services.results.status import FINAL, IN_FORCE, NO_DECISION, NOT_FINAL, REJECTED, SUPERSEDED, MayAct, State
+from bot.text import Words
+from bot.views.decisions.status import way_out
+from storage.facts import Ratification
 
 IN_DOUBT = "in-doubt"
 """The result of a disputed decision, so that no program counts it as carried."""
 NOT_RATIFIED, NOT_CARRIED = "not-ratified", "not-carried"
 """Statuses that only the financial log has."""
+
+PUT_OFF = frozenset({Result.DEFERRED, Result.REFERRED, Result.NO_CONSENSUS})
+UNDECIDED = frozenset({Result.INQUORATE, Result.UNDETERMINED, Result.DISPUTED})
+_STOPPED = {Result.NOT_RATIFIED: "refused", Result.VETOED: "vetoed"}
+
+
+# The stable codes that JSON gives beside the words of a table. `docs/reference/files.md` lists them.
+# A cell's words are chosen by its code, or from the same fact, so the two can't disagree.
 
 
 class Status(StrEnum):
@@ -162,3 +161,66 @@ def classify_note(meeting: MeetingLog) -> str | None:
     if meeting.added:
         return "added"
     return None if meeting.decisions or meeting.withheld or meeting.listed_earlier else "nil"
+
+
+# Results in the words that releases have fixed, for exports and the first layout of minutes. Never reword them.
+# Screens and new papers use `bot.views.decisions.status`.
+
+
+def ended_as(outcome: Outcome, dispute: Dispute | None, words: Words) -> str:
+    """Describe an outcome and what it still awaits, or say that it is disputed if `dispute` is open."""
+    return words.result(outcome) if dispute is None or dispute.stands else _describe_disputed(outcome, dispute, words)
+
+
+def in_few_words(outcome: Outcome, dispute: Dispute | None, words: Words) -> str:
+    """Return an outcome in a few words for a table cell, or say that it is disputed."""
+    if dispute is not None and dispute.rescinded:
+        return words.say("result-rescinded")
+    return words.heading(outcome) if dispute is None or dispute.stands else _describe_disputed(outcome, dispute, words)
+
+
+def _describe_disputed(outcome: Outcome, dispute: Dispute, words: Words) -> str:
+    if dispute.rescinded:
+        return words.say("result-rescinded-by", ref=dispute.again)
+    if Waiting.CONFIRMATION in outcome.waiting_for and not dispute.overtaken:
+        return words.say("result-in-dispute-unconfirmed")
+    how = "result-overtaken" if dispute.overtaken else "result-in-dispute"
+    return words.say(how, result=_name_announced(outcome, words))
+
+
+def _name_announced(outcome: Outcome, words: Words) -> str:
+    return words.heading(outcome) if outcome.result is Result.UNDETERMINED else words.say(f"result-{outcome.result}")
+
+
+def describe_way_out(dispute: Dispute | None, words: Words) -> str:
+    if dispute is not None and dispute.again and not (dispute.stands or dispute.rescinded):
+        return words.say("dispute-again", ref=dispute.again)
+    return way_out(dispute and replace(dispute, meeting=""), words)
+
+
+def choose_motion_label(outcome: Outcome, dispute: Dispute | None) -> str:
+    """Return the end of the key of the line under which the summary lists a motion."""
+    result, waits = outcome.result, outcome.waiting_for
+    if label := _choose_dispute_label(dispute):
+        return label
+    if Waiting.CONFIRMATION in waits:
+        return "unconfirmed"
+    if result is Result.CARRIED:
+        return "waiting" if waits else "carried"
+    if result in PUT_OFF:
+        return "deferred"
+    return _STOPPED.get(result, "undecided" if result in UNDECIDED or waits else "lost")
+
+
+def choose_ratification_label(item: ItemBrief, answer: Ratification) -> str:
+    if item.dispute is not None and item.dispute.fallen == answer.meeting:
+        return "disputed"
+    if not answer.ratified:
+        return "refused"
+    return _choose_dispute_label(item.dispute) or ("unsigned" if item.awaits_signature else "ratified")
+
+
+def _choose_dispute_label(dispute: Dispute | None) -> str:
+    if dispute is None or dispute.stands:
+        return ""
+    return "rescinded" if dispute.rescinded else "reopened" if dispute.overtaken else "disputed"

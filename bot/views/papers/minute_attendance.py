@@ -2,43 +2,37 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from itertools import zip_longest
-from typing import TYPE_CHECKING
 
-from bot.papers import Para
-from bot.rules.terms.counting_seats import list_own_seats, map_second_seats
-from bot.rules.terms.offices import is_named_after_office, map_attached_offices
-from bot.services.people.at_meeting import JUST_AFTER
-from bot.services.people.meeting_times import was_during
-from bot.services.people.places import list_ordinary_seats
-from bot.text import body_words, person, title_of
+from bot.documents.model import Para
+from bot.documents.model.paper import Part
+from bot.rules.terms.offices import is_named_after_office, list_own_seats, map_attached_offices, map_second_seats
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.participants.attendance import Stay
+from bot.services.participants.body_roles import list_ordinary_seats
+from bot.services.participants.meeting_roles import JUST_AFTER
+from bot.services.shared_writes.sittings import was_during
+from bot.text import Words, body_words, person, title_of
 from bot.views.components.cover import describe_lodging
 from bot.views.meetings.items import cite_positions
-from bot.views.meetings.who_is_there import add_unmet_conditions, counts_partners, doubts, quorum_line
-from bot.views.papers.minute_names import (
+from bot.views.meetings.quorum import add_unmet_conditions, counts_partners, doubts, quorum_line
+from bot.views.papers.layout import labelled, runs
+from bot.views.papers.minute_parts import (
+    Moment,
+    describe_representation,
     find_meeting_chair,
     find_occupant,
     is_named,
     is_own_chair,
+    list_moments,
+    list_untimed,
     name_member,
     name_person,
 )
-from bot.views.papers.minute_order import list_moments, list_untimed
-from bot.views.papers.representation import describe_representation
-from bot.views.papers.runs import labelled, runs
 from storage.facts import ItemKind
-
-if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Sequence
-    from datetime import datetime
-
-    from bot.papers.paper import Part
-    from bot.services.people.stays import Stay
-    from bot.services.read_models.meeting import MeetingBrief
-    from bot.text import Words
-    from bot.views.papers.minute_order import Moment
 
 MAX_IN_A_LINE = 150
 """The most characters of names with roles or organisations that are run together."""

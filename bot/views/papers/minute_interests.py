@@ -2,28 +2,24 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from itertools import dropwhile
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TypeAlias
 
-from bot.papers import Para
+from bot.documents.model import Para
+from bot.documents.model.paper import Part
 from bot.rules.terms.interests import NOT_DESCRIBED
+from bot.services.briefs.items import ItemBrief
+from bot.services.briefs.meeting import MeetingBrief
 from bot.services.matters.interests import get_interest_id
-from bot.services.record.how_reached import SetAside
-from bot.text import body_words, own
-from bot.views.components.rulers import name_directors
-from bot.views.decisions.conflicts import NATURE, after_close
+from bot.services.results.how_reached import SetAside
+from bot.text import Words, body_words, own
+from bot.views.components.labels import name_directors
+from bot.views.decisions.interests import NATURE, after_close
 from bot.views.meetings.items import cite_item, cite_positions
-from bot.views.papers.minute_names import is_own_chair, name_member, name_person
-from bot.views.papers.runs import runs
+from bot.views.papers.layout import runs
+from bot.views.papers.minute_parts import is_own_chair, name_member, name_person
 from storage.facts import Conflict, InError, ItemConflict, ItemKind, ItemState, SittingState
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from bot.papers.paper import Part
-    from bot.services.read_models.items import ItemBrief
-    from bot.services.read_models.meeting import MeetingBrief
-    from bot.text import Words
 
 Entry: TypeAlias = Conflict | ItemConflict
 

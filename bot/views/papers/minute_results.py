@@ -3,55 +3,63 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
-from datetime import date
-from typing import TYPE_CHECKING
+from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
-from bot.papers import Para, Run
+from bot.documents.model import Para, Run
+from bot.documents.model.paper import Part
 from bot.rules.decision.rights import ORGANISATION_SPLIT
-from bot.rules.facts.findings import Finding, Result
+from bot.rules.facts.findings import Finding, Outcome, Result
 from bot.rules.facts.record import Channel, Choice, MeetingVote
-from bot.rules.forecast.ratified import count_present, count_proxy_votes, count_votes
-from bot.rules.terms.by_class import as_for
+from bot.rules.forecast.ratification import count_present, count_proxy_votes, count_votes
+from bot.rules.terms.parts import Terms, as_for
+from bot.services.briefs.items import ItemBrief, PutBrief
+from bot.services.briefs.meeting import MeetingBrief
 from bot.services.matters.headings import is_done_with_heading, list_parts
 from bot.services.meetings.running import is_split
-from bot.services.record.decision_status import FINAL, State, has_casting_vote
-from bot.services.record.undecided_answers import Undecided
-from bot.text import body_words, own
+from bot.services.results.disputes import Dispute
+from bot.services.results.doubts import Undecided
+from bot.services.results.how_reached import HowReached
+from bot.services.results.status import FINAL, DecisionStatus, State, has_casting_vote
+from bot.text import Words, body_words, own
+from bot.text.catalogue import choose_urgent_key
 from bot.text.marks import plainly
-from bot.text.urgent import choose_urgent_key
-from bot.views.decisions.consulted import who_was
-from bot.views.decisions.hindrances import denied, describe_settling, describe_successor, name_objectors, way_out
-from bot.views.decisions.how_reached import describe_no_vote, describe_set_aside
-from bot.views.decisions.money import all_said
+from bot.views.decisions.confirming import describe_answers
 from bot.views.decisions.result import told_once
-from bot.views.decisions.status import describe_status
-from bot.views.decisions.tallies import agreed_there, describe_agreement, describe_turnout, explains_result
-from bot.views.decisions.ties import TIES, describe_declined_casting, explain_tie
-from bot.views.decisions.unchecked_rules import describe_answers
-from bot.views.meetings.items import cite_item, cite_items
-from bot.views.meetings.motions import describe_support
-from bot.views.meetings.result_status import classify_ratification
-from bot.views.papers.minute_names import find_occupant, is_own_chair, name_member, name_person
-from bot.views.papers.representation import name_organisation_voters
-from bot.views.papers.runs import NAME, labelled, runs, typed
-from storage.facts import ItemKind, ItemState, SittingState
-
-if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
-    from datetime import datetime
-
-    from bot.papers.paper import Part
-    from bot.rules.facts.findings import Outcome
-    from bot.rules.terms.parts import Terms
-    from bot.services.read_models.items import ItemBrief, PutBrief
-    from bot.services.read_models.meeting import MeetingBrief
-    from bot.services.record.decision_status import DecisionStatus
-    from bot.services.record.disputes import Dispute
-    from bot.services.record.how_reached import HowReached
-    from bot.text import Words
-    from storage.facts import Decision, Ratification
+from bot.views.decisions.spending_flags import all_said
+from bot.views.decisions.status import (
+    denied,
+    describe_settling,
+    describe_status,
+    describe_successor,
+    name_objectors,
+    way_out,
+)
+from bot.views.decisions.tallies import (
+    TIES,
+    agreed_there,
+    describe_agreement,
+    describe_declined_casting,
+    describe_no_vote,
+    describe_set_aside,
+    describe_turnout,
+    explain_tie,
+    explains_result,
+)
+from bot.views.decisions.wording import who_was
+from bot.views.meetings.forms import describe_support
+from bot.views.meetings.items import cite_item, cite_items, classify_ratification
+from bot.views.papers.layout import NAME, labelled, runs, typed
+from bot.views.papers.minute_parts import (
+    find_occupant,
+    is_own_chair,
+    name_member,
+    name_organisation_voters,
+    name_person,
+)
+from storage.facts import Decision, ItemKind, ItemState, Ratification, SittingState
 
 MAX_QUOTE = 500
 _LABELS = {

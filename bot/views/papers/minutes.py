@@ -1,60 +1,181 @@
-"""Build a meeting's minutes and its note of decisions as format-independent documents.
+"""Build a meeting's minutes and its note of decisions, as documents that can be written in any format.
 
-Part I is built only from the items that are not confidential, so it is the same for everyone on the committee. Part II
-follows if the brief has confidential items that its reader may read.
+What awaits a second person is said once, under the status, and is never part of the stored text.
 """
 
 from __future__ import annotations
 
 import re
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from itertools import dropwhile, takewhile
 
-from bot.papers import Bullets, Heading, Para
-from bot.rules.parsing.links import PLACE_LIMIT
+from bot.documents.model import Bullets, Heading, Para
+from bot.documents.model.kept import said_in
+from bot.documents.model.paper import Paper, Part, find_section
+from bot.rules.parsing.text import PLACE_LIMIT
 from bot.services.agenda.items import is_other_business
-from bot.services.common.visibility import Readers
-from bot.services.read_models.as_recorded import as_recorded, list_awaited
-from bot.text import body_words, linked, own
+from bot.services.briefs.editions import as_recorded, list_awaited, list_awaited_under
+from bot.services.briefs.items import ItemBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.checks.visibility import Readers
+from bot.text import Words, body_words, linked, own
+from bot.views.decisions.confirming import quote_rule
 from bot.views.decisions.funding import list_balances
 from bot.views.meetings.items import add_number, cite_items, is_named_by_heading, item_title, numbered_title
 from bot.views.meetings.papers import describe_changes, papers_lines
-from bot.views.papers.awaited import add_awaited
-from bot.views.papers.corrected import corrections, list_corrected_drafts, list_redrafts
-from bot.views.papers.head import (
+from bot.views.meetings.quorum import doubts
+from bot.views.papers.layout import (
     build_lead,
     by_name,
+    corrections,
     describe_moment,
+    labelled,
+    list_corrected_drafts,
     list_opening_words,
+    list_redrafts,
     list_time_and_venue,
     paper_of,
+    runs,
+    typed,
 )
-from bot.views.papers.in_short import in_short
-from bot.views.papers.minute_actions import build_action_table, list_action_lines
 from bot.views.papers.minute_attendance import list_attendance
-from bot.views.papers.minute_chairs import describe_item_chair
 from bot.views.papers.minute_interests import describe_interests, has_own_interests, list_declarations, recall_interests
-from bot.views.papers.minute_money import build_spending_table, date_balances, note_later_amounts
-from bot.views.papers.minute_names import name_person
-from bot.views.papers.minute_notes import lay_out_notes
-from bot.views.papers.minute_order import place_part_two, sort_as_taken
+from bot.views.papers.minute_parts import (
+    describe_item_chair,
+    describe_outside_approval,
+    describe_write_up,
+    lay_out_notes,
+    name_member,
+    name_person,
+    place_part_two,
+    sort_as_taken,
+)
 from bot.views.papers.minute_results import list_results
-from bot.views.papers.minute_write_ups import describe_outside_approval, describe_write_up
-from bot.views.papers.runs import labelled, runs, typed
+from bot.views.papers.minute_summaries import (
+    build_action_table,
+    build_spending_table,
+    date_balances,
+    in_short,
+    list_action_lines,
+    note_later_amounts,
+)
 from storage.facts import ItemKind, ItemState, MinutesState, SittingState, StandingItem
 
-if TYPE_CHECKING:
-    from bot.papers.paper import Paper, Part
-    from bot.services.read_models.items import ItemBrief
-    from bot.services.read_models.meeting import MeetingBrief
-    from bot.text import Words
-
-    Numbered = list[tuple[int, ItemBrief]]
+Numbered = list[tuple[int, ItemBrief]]
 
 REASON = 500
 SECTION_LABEL = re.compile(r"(Part|Section|Rhan|Adran) ([A-Z]|[IVX]+|\d+)\b")
 PLACES = {"there": "present", "discussed": "items"}
 """The names that a letterhead template uses for these sections."""
+
+_CLOSING_SECTIONS = frozenset({"money", "corrections", "next", "approval"})
+_RECORD_SECTIONS = frozenset({"present", "items", "actions"})
+
+
+def add_awaited(paper: Paper, brief: MeetingBrief, awaited: Collection[str], words: Words) -> Paper:
+    """List what is still unconfirmed, of the things in `awaited`. Part II's items are listed under its own heading."""
+    if not awaited:
+        return paper
+    words, parts = by_name(brief, words), list(paper.parts)
+    start = next((at + 1 for at, part in enumerate(parts) if isinstance(part, Heading) and part.marking), None)
+    if start is not None:
+        readable = (item for _, item in brief.part_two if not item.is_withheld)
+        parts[start:start] = _make_note(_describe_items(readable, brief, awaited, words), words)
+    sentences = _describe_items((item for _, item in brief.part_one), brief, awaited, words)
+    return replace(
+        paper, parts=(*_make_note([*sentences, *_describe_awaited_people(brief, awaited, words)], words), *parts)
+    )
+
+
+def list_refusals(brief: MeetingBrief, awaited: Collection[str], words: Words) -> list[str]:
+    """Say which of these entries, other than motions, turned out to be wrong after the text was fixed."""
+    items = [item.item.id for _, item in brief.agenda if item.item.id in awaited and _was_refused(item)]
+    lines = [words.say("minute-awaited-refused", items=cite_items(items, brief, words))] if items else []
+    asked = {(row.seat, row.person) for row in brief.around.sendings if row.id in awaited}
+    denials = tuple(row for row in brief.around.disavowed if (row.seat, row.person) in asked)
+    lines += doubts(replace(brief, around=replace(brief.around, sendings=denials)), words)
+    refused = (entry for entry in brief.appointments if entry.id in awaited and entry.is_correct is False)
+    return lines + [
+        words.say("minute-appointment-refused", who=name_person(row.about, brief, words)) for row in refused
+    ]
+
+
+def _was_refused(item: ItemBrief) -> bool:
+    return not (item.is_withheld or item.unconfirmed_entry or item.answer or item.minutes_approved)
+
+
+def _make_note(sentences: list[str], words: Words) -> list[Part]:
+    return [Para(runs=runs(" ".join(sentences), words), look="note")] if sentences else []
+
+
+def _describe_items(
+    items: Iterable[ItemBrief], brief: MeetingBrief, awaited: Collection[str], words: Words
+) -> list[str]:
+    listed = [item for item in items if any(name in awaited for name in list_awaited_under(item))]
+    if not listed:
+        return []
+    rules = dict.fromkeys(rule for item in listed for rule in _quote_unchecked_rules(item, brief, words))
+    return [
+        words.say("minute-awaited", items=cite_items((item.item.id for item in listed), brief, words)),
+        *(words.say("minute-rule-unconfirmed", rule=rule) for rule in rules),
+        *_describe_deputies([item for item in listed if _rests_on_deputy(item)], brief, awaited, words),
+    ]
+
+
+def _rests_on_deputy(item: ItemBrief) -> bool:
+    outcomes = (item.outcome, *(put.outcome for put in item.put))
+    is_held = item.unconfirmed_entry is not None and bool(item.unconfirmed_entry.awaited_deputies)
+    return is_held or any(outcome is not None and outcome.awaits_deputy for outcome in outcomes)
+
+
+def _describe_deputies(
+    items: list[ItemBrief], brief: MeetingBrief, awaited: Collection[str], words: Words
+) -> list[str]:
+    """Name the unconfirmed deputies with the items that depend on them. Otherwise they are only in the attendance."""
+    if not items or not (names := _name_deputies(brief, awaited, words)):
+        return []
+    cited = cite_items((item.item.id for item in items), brief, words)
+    return [words.say("minute-awaited-deputy", items=cited, names=words.listing(names), count=len(names))]
+
+
+def _name_deputies(brief: MeetingBrief, awaited: Collection[str], words: Words) -> list[str]:
+    return [
+        words.say(
+            "minute-person",
+            name=name_person(row.person, brief, words),
+            details=words.say(
+                "minute-as-deputy", member=name_member(row.seat, brief, words), **body_words(brief.terms)
+            ),
+        )
+        for row in brief.around.unconfirmed
+        if row.id in awaited and not row.stand_in
+    ]
+
+
+def _quote_unchecked_rules(item: ItemBrief, brief: MeetingBrief, words: Words) -> Iterator[str]:
+    for put in item.put:
+        unchecked = put.outcome.unchecked_rules if put.outcome else ()
+        yield from (quote_rule(rule, words) for rule in (put.terms or brief.terms).unchecked if rule.id in unchecked)
+
+
+def _describe_awaited_people(brief: MeetingBrief, awaited: Collection[str], words: Words) -> list[str]:
+    requests = tuple(row for row in brief.around.unconfirmed if row.id in awaited and row.stand_in)
+    names = _name_deputies(brief, awaited, words) if brief.minuted.needs_unconfirmed_deputy else []
+    appointments = (entry for entry in brief.appointments if entry.id in awaited and entry.is_correct is None)
+    return [
+        *([words.say("minute-awaited-deputy.quorum", names=words.listing(names), count=len(names))] if names else []),
+        *doubts(replace(brief, around=replace(brief.around, sendings=requests)), words),
+        *(
+            words.say("minute-appointment-unconfirmed", who=name_person(row.about, brief, words))
+            for row in appointments
+        ),
+    ]
+
+
+# Build a meeting's minutes and its note of decisions as format-independent documents.
+# Part I is built only from the items that are not confidential, so it is the same for everyone on the committee. Part
+# II follows if the brief has confidential items that its reader may read.
 
 
 def minutes(brief: MeetingBrief, words: Words) -> Paper:
@@ -293,7 +414,7 @@ def _open_item(
         sentences = [
             *recall_interests(item, declared_at, brief, words),
             *describe_item_chair(item, brief, words, _is_on_record if is_extract else None),
-            *_describe_people(item, brief, words),
+            *_describe_presenter_and_guests(item, brief, words),
         ]
         parts += _make_paragraphs([" ".join(sentences)] if sentences else [], words)
     return parts
@@ -350,7 +471,7 @@ def _refer_to_other_business(brief: MeetingBrief, words: Words) -> list[str]:
     return [words.say("minute-other-business", items=cite_items(raised, brief, words), count=len(raised))]
 
 
-def _describe_people(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
+def _describe_presenter_and_guests(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
     """Name the presenter and guests who came. Only the agenda links them to this item."""
     sentences = []
     came = {stay.person for stay in brief.attendance.stays}
@@ -467,3 +588,41 @@ def _build_part_two(brief: MeetingBrief, words: Words) -> list[Part]:
     parts += _build_subsection("minute-part-two-money", spending, words)
     parts += _build_subsection("paper-corrections", _list_corrections(brief, words), words)
     return [*_keep_last_with_next(parts), *_build_subsection("paper-approval", _list_approval(brief, words), words)]
+
+
+def build_note(brief: MeetingBrief, sha256: str, words: Words) -> Paper:
+    """Return the record of the meeting, followed by the end of Quorate's minutes: their approval and any Part II.
+
+    The members' edition gives the file's hash, so signing the note identifies the file.
+    """
+    words = words.in_currency(brief.terms.currency)
+    whole = minutes(brief, words)
+    opening = takewhile(lambda part: _has_look(part, "lead"), whole.parts)
+    closing: list[Part] = []
+    for part in dropwhile(lambda part: find_section(part) not in _CLOSING_SECTIONS, whole.parts):
+        closing.append(part)
+        if find_section(part) == "approval" and brief.readers is Readers.MEMBERS:
+            closing.append(Para(runs=runs(words.say("minutes-note-hash", hash=sha256), words), keep_with_next=True))
+    parts = (
+        *opening,
+        Para(runs=runs(words.say("minutes-note-explained"), words)),
+        *list_record(brief, words),
+        *closing,
+    )
+    named = paper_of(brief, "minutes-note", "", [], words)
+    return replace(whole, title=named.title, foot=named.foot, parts=parts)
+
+
+def quote_record(note: Paper) -> list[str]:
+    """Return what a note says about attendance, decisions and actions, for comparing it with another."""
+    section, lines = "", []
+    for part in note.parts:
+        if (started := find_section(part)) is not None:
+            section = started
+        if section in _RECORD_SECTIONS:
+            lines.append(said_in(part))
+    return lines
+
+
+def _has_look(part: Part, look: str) -> bool:
+    return isinstance(part, Para) and part.look == look

@@ -4,21 +4,24 @@ from __future__ import annotations
 
 from dataclasses import replace
 from itertools import chain
-from typing import TYPE_CHECKING
 
+from bot.documents.model import Book, Column, Sheet
+from bot.documents.model.sheets import Kind, Value
 from bot.exports import for_export
-from bot.papers import Column
 from bot.rules.facts.record import Channel
-from bot.rules.parsing.motion_titles import get_stored_title
+from bot.rules.parsing.text import get_stored_title
 from bot.rules.terms.bands import get_class_title
-from bot.services.common.visibility import Readers
-from bot.services.people.came import Came
-from bot.services.registers.taking_part import PartLine
-from bot.text import body_words, own
+from bot.services.checks.visibility import Readers
+from bot.services.interests.register import DeclaredOn
+from bot.services.participants.attendance_history import Came
+from bot.services.registers.registers import ActingLine, DecisionLine, InterestLine, PartLine, Registers, ToRatify
+from bot.text import Words, body_words, own
 from bot.text.naming import numbered_title_of
-from bot.views.components.earlier import marked
+from bot.views.components.labels import marked
 from bot.views.papers import codes
-from bot.views.papers.books import (
+from bot.views.papers.minute_parts import list_represented
+from bot.views.papers.minute_results import describe_urgency
+from bot.views.papers.workbooks import (
     NAME,
     REASON,
     TITLE,
@@ -35,20 +38,8 @@ from bot.views.papers.books import (
     status,
     title_for_export,
 )
-from bot.views.papers.minute_results import describe_urgency
-from bot.views.papers.representation import list_represented
 from storage.facts import DecisionState, InError
-
-if TYPE_CHECKING:
-    from bot.papers import Book, Sheet
-    from bot.papers.sheets import Kind, Value
-    from bot.services.interests.register import DeclaredOn
-    from bot.services.registers.acting import ActingLine
-    from bot.services.registers.decisions import DecisionLine
-    from bot.services.registers.interests import InterestLine
-    from bot.services.registers.registers import Registers, ToRatify
-    from bot.text import Words
-    from storage.facts.earlier import EarlierDecision
+from storage.facts.earlier import EarlierDecision
 
 AGREED = 300
 

@@ -1,40 +1,108 @@
-"""Present stored minutes. Their text is never rendered again: what has happened since is added beneath it."""
+"""Render minutes for storage, mark the stored draft as approved, and present what is stored.
+
+Stored text is never rendered again: what has happened since is added beneath it. Services cannot import views, so they
+are given an instance of `MinutesRenderer`.
+"""
 
 from __future__ import annotations
 
+import re
+from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime
-from typing import TYPE_CHECKING
+from itertools import groupby, pairwise
 
-from bot.papers import Bullets, Heading, Para
-from bot.papers.rewriting import map_runs, substitute
+from bot.documents.model import Bullets, Heading, Para
+from bot.documents.model.paper import Paper, Part, Runs, find_section, map_runs, substitute
 from bot.rules.facts.findings import Finding
-from bot.services.minutes.stored import NATURE_PLACEHOLDER
-from bot.services.read_models.as_recorded import as_recorded, list_awaited
-from bot.services.read_models.stored_minutes import list_results
-from bot.text import clean
-from bot.views.decisions.hindrances import denied, describe_successor, way_out
-from bot.views.papers import minutes
-from bot.views.papers.approval import mark_approved
-from bot.views.papers.awaited import add_awaited, list_refusals
-from bot.views.papers.corrected import corrections
-from bot.views.papers.head import by_name, paper_of
+from bot.services.briefs.editions import EditionBrief, as_recorded, list_awaited
+from bot.services.briefs.items import ItemBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.briefs.stored_minutes import ReadersCopy, list_results
+from bot.services.minutes.stored import NATURE_PLACEHOLDER, Copy, Source
+from bot.text import Words, clean, words
+from bot.text import words as get_words
+from bot.views.decisions.status import denied, describe_successor, way_out
+from bot.views.papers import minutes, original_minutes
+from bot.views.papers.layout import add_verification_code, by_name, corrections, paper_of, runs
 from bot.views.papers.minute_attendance import describe_disputed_attendance
+from bot.views.papers.minute_parts import describe_outside_approval
 from bot.views.papers.minute_results import describe_standing
-from bot.views.papers.minute_write_ups import describe_outside_approval
-from bot.views.papers.minutes_note import build_note
-from bot.views.papers.runs import runs
+from bot.views.papers.minutes import add_awaited, build_note, list_refusals, quote_record
+from storage.facts import Checkpoint
 
-if TYPE_CHECKING:
-    import re
-    from collections.abc import Iterator
 
-    from bot.papers.paper import Paper, Part, Runs
-    from bot.services.minutes.stored import Copy
-    from bot.services.read_models.items import ItemBrief
-    from bot.services.read_models.meeting import MeetingBrief
-    from bot.services.read_models.stored_minutes import ReadersCopy
-    from bot.text import Words
+def get_words_of(paper: Paper) -> Words:
+    """Return the translator for the language that a document is written in."""
+    return get_words(paper.lang.partition("-")[0])
+
+
+def mark_approved(paper: Paper, brief: MeetingBrief, checkpoint: Checkpoint | None) -> Paper:
+    """Return the draft minutes marked as approved, with the approval date and a verification code.
+
+    The draft may use an earlier layout or wording, so its parts are recognised by their `look`.
+    """
+    words, approved_at = get_words_of(paper), brief.sitting.approval_dated_at or brief.now
+    day = words.date(approved_at, brief.meeting.zone)
+    parts: list[Part] = list(paper.parts)
+    if isinstance(lead := parts[0], Para) and lead.look == "lead":
+        # Drop the invitation to request corrections, and keep any line in the other language.
+        kept = tuple(run for run in lead.runs if run.lang)
+        parts[:1] = [replace(lead, runs=kept)] if kept else []
+    approval = Para(runs=runs(words.say("paper-approved-on", day=day), words))
+    # Each part of the minutes has its own lines to sign on.
+    groups = groupby(parts, key=lambda part: isinstance(part, Para) and part.look == "signature")
+    parts = [part for is_signature, group in groups for part in ([approval, *group] if is_signature else group)]
+    _, separator, which_parts = paper.status.partition(" · ")
+    status = f"{words.say('paper-status-approved', day=day)}{separator}{which_parts}"
+    approved = replace(paper, status=status, at=approved_at, parts=tuple(parts))
+    return add_verification_code(approved, checkpoint, words)
+
+
+def copy_corrections(paper: Paper, source: Paper) -> Paper:
+    """Return `paper` with the list of corrections from `source`, a later rendering of the same minutes."""
+    start = _find_corrections(source)
+    if start is None:
+        return _remove_corrections(paper)
+    section, following = source.parts[start : start + 2], source.parts[start + 2]
+    if (old := _find_corrections(paper)) is not None:
+        return replace(paper, parts=(*paper.parts[:old], *section, *paper.parts[old + 2 :]))
+    if find_section(following) is None:  # It is the approval of Part II.
+        at = max((index for index, part in enumerate(paper.parts) if part == following), default=len(paper.parts))
+    else:
+        closing = (index for index, part in enumerate(paper.parts) if find_section(part) in ("next", "approval"))
+        at = next(closing, len(paper.parts))
+    return replace(paper, parts=(*paper.parts[:at], *section, *paper.parts[at:]))
+
+
+def _remove_corrections(paper: Paper) -> Paper:
+    start = _find_corrections(paper)
+    if start is None:
+        return paper
+    *before, last = paper.parts[:start]
+    after = paper.parts[start + 2 :]
+    if isinstance(last, Para) and after and _is_heading(after[0], "paper-approval", get_words_of(paper)):
+        last = replace(last, keep_with_next=True)  # The lines to sign on never have a page to themselves.
+    return replace(paper, parts=(*before, last, *after))
+
+
+def _find_corrections(paper: Paper) -> int | None:
+    """Return the index of the corrections heading, if any. The list of corrections is the next part.
+
+    In Part II it is a subheading, as an item's title is, so there it must come just before the approval.
+    """
+    words, parts = get_words_of(paper), paper.parts
+    for at, (heading, following) in enumerate(pairwise(parts)):
+        if not (_is_heading(heading, "paper-corrections", words) and isinstance(following, Bullets)):
+            continue
+        is_last = any(_is_heading(part, "paper-approval", words) for part in parts[at + 2 : at + 3])
+        if is_last or (isinstance(heading, Heading) and heading.level == 1):
+            return at
+    return None
+
+
+def _is_heading(part: Part, key: str, words: Words) -> bool:
+    return isinstance(part, Heading) and part.runs == runs(words.say(key), words)
 
 
 def current_minutes(brief: MeetingBrief, words: Words) -> Paper:
@@ -114,3 +182,36 @@ def _describe_ratification(item: ItemBrief, brief: MeetingBrief, words: Words) -
     if dispute is not None and not dispute.stands:
         return words.say("minutes-disputed", way=way_out(dispute, words))
     return words.say("stored-minutes-stands")
+
+
+class MinutesRenderer:
+    def render_draft(self, edition: EditionBrief, language: str) -> Paper:
+        return minutes.minutes(edition.brief, words(language))
+
+    def render_note(self, edition: EditionBrief, language: str, sha256: str) -> Paper:
+        return build_note(edition.brief, sha256, words(language))
+
+    def has_same_record(self, note: Paper, other: Paper) -> bool:
+        return quote_record(note) == quote_record(other)
+
+    def update_corrections(self, paper: Paper, edition: EditionBrief, language: str) -> Paper:
+        return copy_corrections(paper, self.render_draft(edition, language))
+
+    def render_in_first_layout(self, edition: EditionBrief, language: str) -> Paper:
+        return original_minutes.minutes(edition.brief, words(language).as_released())
+
+    def mark_approved(self, paper: Paper, brief: MeetingBrief, checkpoint: Checkpoint | None) -> Paper:
+        return mark_approved(paper, brief, checkpoint)
+
+    def mark_as_earlier(self, paper: Paper, source: Source, *, is_confidential: bool) -> Paper:
+        """Add a note that says where the text of older stored minutes came from.
+
+        The first layout has no Part II, so the whole of a confidential copy is marked.
+        """
+        wording = get_words_of(paper)
+        note = Para(runs=runs(wording.say(f"stored-minutes-{source}"), wording), look="lead")
+        marking = wording.say("stored-minutes-confidential") if is_confidential else ""
+        return replace(paper, parts=(note, *paper.parts), marking=marking)
+
+    def describe_withheld(self, language: str) -> str:
+        return words(language).say("minute-details-withheld")

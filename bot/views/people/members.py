@@ -1,27 +1,38 @@
-"""A committee's membership list, and the form that records an appointment or departure."""
+"""A committee's list of members and their attendance, and the forms that change a member, officer or contact."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date
-from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
-from bot.rules.terms.numbered import group_roles
-from bot.rules.terms.offices import map_attached_offices
+from bot.rules.terms.offices import has_distinct_roles, map_attached_offices
+from bot.rules.terms.titles import group_roles
 from bot.services.bodies.appointments import Appointed, AppointmentEnded
 from bot.services.bodies.handovers import HandoverAsked
-from bot.services.bodies.office_moves import OFFICE_PLACES
-from bot.services.bodies.seating import ANY_OF, Succession
-from bot.services.bodies.secretary_role import list_secretary_seats
-from bot.services.people.on_decision import SECRETARIAT
-from bot.services.people.places import list_numbered_seats
-from bot.services.people.seats import signing_office
-from bot.text import Words, body_words, own, person, stress
+from bot.services.bodies.members import (
+    REPLIES,
+    VACANT,
+    ByEmail,
+    ContactKept,
+    DoubleRole,
+    Held,
+    MembersBrief,
+    MembersChecked,
+)
+from bot.services.bodies.seating import ANY_OF, LEAVES, OFFICE_PLACES, STAYS, Succession, list_secretary_seats
+from bot.services.briefs.attendance import AttendanceBrief, AttendanceLine
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.participants.attendance_history import Came
+from bot.services.participants.body_roles import list_numbered_seats, list_ordinary_seats
+from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.seats import signing_office
+from bot.text import Words, body_words, own, person, stress, strong
 from bot.text.naming import count_titles
+from bot.views.bodies.draft_summary import describe_counting_roles
+from bot.views.bodies.handovers import describe_succession
 from bot.views.bodies.setup import office_title
-from bot.views.bodies.successions import describe_succession
-from bot.views.bodies.two_roles import describe_counting_roles
 from bot.views.components import form, pages
 from bot.views.components.blocks import (
     Block,
@@ -33,19 +44,16 @@ from bot.views.components.blocks import (
     header,
     menu,
     message,
+    note,
     paragraph,
     rich,
+    section,
 )
-from bot.views.components.check_step import Check
-from bot.views.components.form import Field, question
-from bot.views.components.person_field import ask_for_person
-from bot.views.people.offices import ask_about_outgoing
+from bot.views.components.documents import as_a_file
+from bot.views.components.fields import ask_for_person
+from bot.views.components.form import Check, Field, question
+from bot.views.components.message_parts import Data, renders, text_of
 from storage.facts import PlaceKind
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    from bot.services.bodies.members import ByEmail, Held, MembersBrief
 
 AGREED = 300
 WHICH = {
@@ -60,6 +68,75 @@ WHICH = {
 """The title of the committee chooser, by the action ID that needs a committee."""
 MAX_BODIES = 6
 """The most committees that one reply shows."""
+
+NEW = "new"
+MAX_CONTACT_AGREED, NAME, ADDRESS = 300, 100, 200
+
+EACH = 100
+
+
+def ask_about_outgoing(brief: MembersBrief, words: Words) -> list[Block]:
+    """Ask what happens to an officer who is replaced. A swap is offered only where no role represents anyone."""
+    field = question("outgoing", "appoint-outgoing", words, optional=True)
+    leaves = (LEAVES, words.say("appoint-outgoing-leaves"))
+    if list_ordinary_seats(brief.terms) or map_attached_offices(brief.terms):
+        choices = [(STAYS, words.say("appoint-outgoing-stays"), ""), (*leaves, "")]
+        return [form.picked(question("outgoing", "appoint-outgoing", words), choices, entered=STAYS)]
+    seats = [place for place in brief.places if place.kind is PlaceKind.SEAT]
+    if not any(place.people and brief.terms.seat(place.place).office for place in seats):
+        return []
+    vacant = [place for place in seats if not place.people and not place.coming]
+    roles = [
+        (f"seat:{place.place}", words.say("appoint-outgoing-role", title=own(place.title, 100))) for place in vacant
+    ]
+    stays = words.say("appoint-outgoing-stays" if has_distinct_roles(brief.terms) else "appoint-outgoing-swaps")
+    return [form.chosen(field, [leaves, (STAYS, stays), *roles])]
+
+
+def _get_office(data: Data, words: Words) -> str:
+    return own(text_of(data, "title"), 100) or office_title(text_of(data, "place"), words)
+
+
+@renders("office-over")
+def render_office_over(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
+    """Tell someone that they have given up an office, and are still a member."""
+    facts = {name: own(text_of(data, name), 100) for name in ("body_name", "stays_as")}
+    facts["title"] = _get_office(data, words)
+    return note([words.say("office-over", **facts), words.say("office-over.next", **facts)])
+
+
+@renders("not-appointed")
+def render_not_appointed(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
+    facts = {"who": person(text_of(data, "person")), "place": _get_office(data, words)}
+    facts["body"] = own(text_of(data, "body_name"), 100)
+    key = {"in-office": "election-fell", "undone": "election-undone"}.get(text_of(data, "why"), "not-appointed")
+    return note([words.say(key, **facts), words.say(f"{key}.{text_of(data, 'why')}", **facts)])
+
+
+@renders("check-members")
+def render_check_request(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
+    lines = [words.say("check-members", body=own(text_of(data, "body_name"), 100)), words.say("check-members.why")]
+    check = button("members.check", words.say("title-check-members"), text_of(data, "body_id"))
+    return message(lines, [section(*lines), actions("check", check)])
+
+
+def render_check_form(body: str, cases: Sequence[DoubleRole], words: Words) -> Block:
+    if not cases:
+        return pages.page(words, "check-members", [words.say("check-members-none")])
+    blocks = []
+    for case in cases:
+        facts = {"who": person(case.person), "office": own(case.office, 100), "place": own(case.title, 100)}
+        choices = [(VACANT, words.say("check-members-vacant"), "")]
+        if case.former:
+            choices.insert(0, (case.former, words.say("check-members-former", name=own(case.former_name, 40)), ""))
+        field = Field(name=case.seat, label=words.say("check-members-place"))
+        blocks += [section(words.say("check-members-double", **facts)), form.picked(field, choices)]
+    return form.sheet("members.check", "check-members", blocks, words, about=body)
+
+
+def describe_checked(result: MembersChecked, words: Words) -> list[str]:
+    restored = (words.say("check-members-restored", who=person(member)) for member in result.restored)
+    return [words.say("check-members-done"), *restored]
 
 
 def members(briefs: Sequence[MembersBrief], words: Words) -> Message:
@@ -239,11 +316,11 @@ def appointing(
     fields = [
         form.picked(Field(name="what", label=words.say("appoint-what")), changes, entered="takes"),
         _ask_for_role(brief, offered, place, words),
-        *ask_for_person(_make_field("person", words, optional=True), words),
+        *ask_for_person(_make_appointment_field("person", words, optional=True), words),
         *([] if signatories_only else ask_about_outgoing(brief, words)),
-        form.day(_make_field("since", words, optional=True), entered=since),
-        form.day(_make_field("until", words, optional=True)),
-        form.typed(_make_field("agreed", words), entered=agreed, lines=True, most=AGREED),
+        form.day(_make_appointment_field("since", words, optional=True), entered=since),
+        form.day(_make_appointment_field("until", words, optional=True)),
+        form.typed(_make_appointment_field("agreed", words), entered=agreed, lines=True, most=AGREED),
     ]
     if can_sit:
         fields.append(
@@ -358,5 +435,76 @@ def _label_place(place: Held, title: str, names: Mapping[str, str], words: Words
     return words.say("appoint-place-held", title=title, who=held)
 
 
-def _make_field(name: str, words: Words, *, optional: bool = False) -> Field:
+def _make_appointment_field(name: str, words: Words, *, optional: bool = False) -> Field:
     return question(name, f"appoint-{name}", words, optional=optional)
+
+
+def keeping(brief: MembersBrief, words: Words) -> Block:
+    """Render the form that adds, changes or removes an outside contact. Empty fields are left unchanged."""
+    named = [
+        (contact.id, _describe_office_holder(contact.office, contact.name, contact.email, words))
+        for contact in brief.contacts
+    ]
+    people = [(NEW, words.say("contact-new")), *named]
+    changes = [(name, words.say(f"contact-what-{name}"), "") for name in ("kept", "leaves")]
+    offices = [
+        (office, words.say("office-capital", office=office_title(office, words)))
+        for office in (*(held.place for held in brief.places if held.kind is PlaceKind.OFFICE), REPLIES)
+        if office != signing_office(brief.terms)
+    ]
+    fields = [
+        form.chosen(Field(name="contact", label=words.say("contact-who")), people, entered=NEW if not named else ""),
+        form.picked(Field(name="what", label=words.say("contact-what")), changes, entered="kept"),
+        form.chosen(_make_contact_field("office", words), offices),
+        form.typed(_make_contact_field("name", words), most=NAME),
+        form.typed(_make_contact_field("email", words), most=ADDRESS),
+        form.typed(Field(name="agreed", label=words.say("appoint-agreed")), lines=True, most=MAX_CONTACT_AGREED),
+        context(words.say("contact-only-copies")),
+    ]
+    intro = context(words.say("contact-intro", body=own(brief.body.name, 100)))
+    return form.sheet("members.outside", "contact", [intro, *fields], words, about=brief.body.id)
+
+
+def kept(answer: ContactKept, words: Words) -> str:
+    """Return the sentence confirming that an outside contact was added, changed or removed."""
+    key = "ended" if answer.ended else "changed" if answer.was else "named"
+    return words.say(f"contact-{key}", who=_describe_office_holder(answer.office, answer.name, answer.email, words))
+
+
+def _describe_office_holder(office: str, name: str, email: str, words: Words) -> str:
+    who = own(email, 80) if name == email else words.say("contact-called", name=own(name, 60), email=own(email, 80))
+    return words.say("officer-line", office=office_title(office, words), who=who)
+
+
+def _make_contact_field(name: str, words: Words) -> Field:
+    return question(name, f"contact-{name}", words, optional=True)
+
+
+def attendance(brief: AttendanceBrief, words: Words) -> Block:
+    """List attendance, lowest first. A member who is not an officer sees only their own."""
+    name, since = own(brief.body.name, 100), words.past(brief.since)
+    blocks = [section(strong(words.say("came-intro", body=name, since=since, count=brief.meetings)))]
+    lines = sorted(brief.lines, key=lambda line: line.count(Came.MEMBER) + line.count(Came.ALTERNATE))
+    if brief.meetings:
+        blocks.append(rich(bullets([_describe_member(line, words) for line in lines[:EACH]])))
+    blocks.append(
+        as_a_file("attendance", brief.body.id, words) if brief.all_of_them else context(words.say("came-own"))
+    )
+    return form.modal("page.attendance", words.say("title-came"), blocks, close=words.say("close-page"))
+
+
+def _describe_member(line: AttendanceLine, words: Words) -> str:
+    who = words.say("came-who", title=stress(own(line.title, 100)), who=person(line.person))
+    counts = [words.say("came-line", member=line.count(Came.MEMBER), of=len(line.came))]
+    other_ways = (how for how in Came if how is not Came.MEMBER and line.count(how))
+    counts += [words.say(f"came-line.{how.value}", count=line.count(how)) for how in other_ways]
+    return f"{who}\n{' · '.join(counts)}"
+
+
+@renders("member-missed")
+def member_missed(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
+    """Tell a member how much they have missed, and what follows from that."""
+    lead = words.say(f"missed-{text_of(data, 'what')}", count=data.get("number", 0))
+    effect = words.say(f"missed-then-{text_of(data, 'then')}", cited=words.cited(text_of(data, "clause")))
+    committee = own(text_of(data, "body_name"), 100)
+    return message([lead, effect, committee], [section(strong(lead), effect)], footer=committee)

@@ -1,14 +1,19 @@
-"""Messages that report what was recorded, refused or decided. The only action they request is a vote."""
+"""The messages that report what was recorded, decided or refused, and what the reader can do instead."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from datetime import datetime
-from typing import TYPE_CHECKING
+from typing import Protocol
 
-from bot.services.record.decision_status import State
+from bot.rules.facts.findings import Finding
+from bot.rules.terms.parts import Terms
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.participants.viewers import Seated
+from bot.services.results.status import State
 from bot.text import Words, own, own_lines, spoken, strong
+from bot.views.components import pages
 from bot.views.components.blocks import (
     Block,
     Message,
@@ -18,27 +23,116 @@ from bot.views.components.blocks import (
     rich,
     row_button,
 )
-from bot.views.components.message_data import Data, renders, text_of
+from bot.views.components.message_parts import Data, renders, text_of
 from bot.views.decisions import buttons
-from bot.views.decisions.conflicts import member_barred
-from bot.views.decisions.details import closing_time
-from bot.views.decisions.layout import Quote, compose_about, get_cost
+from bot.views.decisions.card import render_notice
+from bot.views.decisions.consensus import answering, to_open_again
+from bot.views.decisions.interests import member_barred
+from bot.views.decisions.layout import Quote, by_names, compose_about, get_cost, sitting
 from bot.views.decisions.next_steps import NextSteps
-from bot.views.decisions.periods import is_veto
-from bot.views.decisions.readers import can_vote, find_own_response, lodged, proxy_quorum, signing
+from bot.views.decisions.own_vote import can_vote, find_own_response, is_vote_changeable, lodged, proxy_quorum, signing
 from bot.views.decisions.result import result
-from bot.views.decisions.titles import by_names, sitting
-from bot.views.decisions.vote_blocks import render_notice
-from bot.views.decisions.wording import instruction, named, running
-from bot.views.votes.chairs_actions import offer_after_decline
-from bot.views.votes.refused import decision_of, instead, knowing, name_act
-from bot.views.votes.requests import render_request, spent
+from bot.views.decisions.status import is_veto
+from bot.views.decisions.wording import closing_time, instruction, named, running
+from bot.views.votes.chairs_action import offer_after_decline
+from bot.views.votes.reminders import render_request, spent
+from storage.facts import Nomination
 
-if TYPE_CHECKING:
-    from bot.rules.facts.findings import Finding
-    from bot.services.people.seated import Seated
-    from bot.services.read_models.decision import DecisionBrief
-    from storage.facts import Nomination
+
+class Place(Protocol):
+    """The context in which an action was refused: a decision, a meeting or a committee."""
+
+    @property
+    def terms(self) -> Terms: ...
+    @property
+    def held(self) -> Mapping[str, str]:
+        """Return the names of the seat holders, by seat."""
+        ...
+
+    @property
+    def mine(self) -> frozenset[str]:
+        """Return the reader's seats."""
+        ...
+
+    @property
+    def names(self) -> Mapping[str, str]:
+        """Return the names of the seat holders, by person ID."""
+        ...
+
+
+def knowing(words: Words, place: Place | None) -> Words:
+    """Return `Words` that refer to the seat holders in `place` by name, and to the reader as "you"."""
+    return words if place is None else words.naming(place.held, place.mine, place.names)
+
+
+def decision_of(place: Place | None) -> DecisionBrief | None:
+    """Return `place` if it is a decision, or else None."""
+    return place if isinstance(place, DecisionBrief) else None
+
+
+def name_act(act: str, finding: Finding, brief: DecisionBrief | None) -> str:
+    """Return the name of a refused action. A voter whose earlier vote still counts was only refused a change."""
+    has_voted = brief is not None and brief.reader is not None and brief.reader.my_ballot is not None
+    is_change = finding.code == "ballot-stands" or (has_voted and finding.code in {"closed", "decision-closed"})
+    return "ballot-change" if act == "ballot" and is_change else act
+
+
+def page(finding: Finding, place: Place | None, words: Words) -> Block:
+    """Render a refusal as a modal, in place of a form.
+
+    It offers only vote buttons, because opening another modal could exceed Slack's limit.
+    """
+    view = pages.refusal(finding, place.terms if place else None, knowing(words, place))
+    brief = decision_of(place)
+    offered = _offer_vote(brief, words) if brief and _offer_vote in _find_alternatives(finding, brief) else []
+    return {**view, "blocks": [*view["blocks"], *offered]}
+
+
+def instead(finding: Finding, brief: DecisionBrief, words: Words) -> list[Block]:
+    """Return the buttons for what the reader can do instead of the refused action, if anything."""
+    return [row for way in _find_alternatives(finding, brief) for row in way(brief, words)]
+
+
+def _offer_vote(brief: DecisionBrief, words: Words) -> list[Block]:
+    """Return the vote or consensus buttons, if the reader has yet to vote or can change their vote."""
+    reader = brief.reader
+    if reader is None or reader.recused or not running(brief) or brief.is_being_recorded:
+        return []
+    if not reader.owes and (reader.my_ballot is None or not is_vote_changeable(brief)):
+        return []
+    return [answering(brief, words) if brief.consenting else buttons.voting(brief, words)]
+
+
+def _offer_details(brief: DecisionBrief, words: Words) -> list[Block]:
+    return [actions("needed", buttons.needed(brief, words))] if running(brief) else []
+
+
+def _offer_explanation(brief: DecisionBrief, words: Words) -> list[Block]:
+    """Return the buttons that explain a closed decision and, if the reader may, reopen it."""
+    return [] if running(brief) else [buttons.explain(brief, words), *to_open_again(brief, words)]
+
+
+Way = Callable[[DecisionBrief, "Words"], "list[Block]"]
+INSTEAD: Mapping[str, Way] = {
+    **dict.fromkeys(("already-voted", "several-seats", "own-vote-recorded"), _offer_vote),
+    **dict.fromkeys(("no-alternates", "no-proxies", "proxy-chain", "proxy-to-oneself"), _offer_vote),
+    **dict.fromkeys(("no-consensus-sought", "vote-comes-later", "vote-already-open"), _offer_vote),
+    **dict.fromkeys(("decision-still-open", "still-open"), _offer_details),
+    **dict.fromkeys(
+        ("decision-closed", "closed", "decision-withdrawn", "overtaken", "rescinded", "opened-again"),
+        _offer_explanation,
+    ),
+    **dict.fromkeys(("no-signature-wanted", "already-signed", "count-disputed", "votes-disputed"), _offer_explanation),
+    **dict.fromkeys(("no-ratification-wanted", "no-tie-to-break", "no-tie", "casting-given"), _offer_explanation),
+    **dict.fromkeys(("no-confirmation-wanted", "already-confirmed", "casting-ended"), _offer_explanation),
+}
+"""Maps a refusal's code to the buttons to offer instead. Other codes have no useful alternative."""
+
+
+def _find_alternatives(finding: Finding, brief: DecisionBrief) -> tuple[Way, ...]:
+    """Return the button renderers for a refusal, or none if it concerns another member's seat."""
+    way = INSTEAD.get(finding.code)
+    return (way,) if way is not None and finding.facts.get("seat", "") in {"", *brief.mine} else ()
 
 
 @renders("refusal")

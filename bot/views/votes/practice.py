@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import datetime
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from bot.rules.facts.findings import Outcome, Result, Waiting
-from bot.text import HOME_ZONE, own, strong
+from bot.text import HOME_ZONE, Words, own, strong
 from bot.views.components.blocks import (
     Message,
     actions,
@@ -18,13 +18,9 @@ from bot.views.components.blocks import (
     rich,
     section,
 )
-from bot.views.components.message_data import renders, text_of
+from bot.views.components.message_parts import renders, text_of
 from bot.views.decisions.buttons import CHOICES
-from bot.views.decisions.layout import join_facts
-from bot.views.decisions.titles import some
-
-if TYPE_CHECKING:
-    from bot.text import Words
+from bot.views.decisions.layout import join_facts, some
 
 Data = Mapping[str, Any]
 NAME = 100

@@ -1,23 +1,25 @@
-"""A proposal for a vote: its form, the request to those who can start it, and their answer."""
+"""A proposal's form and papers, the request to those who can start its vote, and their answer."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
-from typing import TYPE_CHECKING
+from typing import Any
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.record import Channel
-from bot.rules.parsing.currencies import STERLING
-from bot.services.common.fields import parse_amount
-from bot.services.decisions.amounts import NONE
-from bot.services.decisions.decision_types import find_default_types, list_types
+from bot.rules.parsing.money import STERLING
+from bot.services.briefs.papers import ItemPaper, VotePapers
+from bot.services.checks.fields import parse_amount
+from bot.services.decisions.costs import NONE, find_default_types, list_types
+from bot.services.decisions.form_data import OpeningBrief
 from bot.text import HOME_ZONE, Words, own, own_lines, person, strong
 from bot.views.components import form
 from bot.views.components.blocks import (
     Block,
     Message,
     actions,
+    asking_first,
     button,
     context,
     header,
@@ -25,22 +27,61 @@ from bot.views.components.blocks import (
     primary,
     quote,
     rich,
+    row_button,
     section,
 )
 from bot.views.components.form import Field, question
-from bot.views.components.message_data import renders, text_of
-from bot.views.decisions import consulted, funding
-from bot.views.decisions.new_decision import URGENT_SUFFIX
-from bot.views.decisions.opening_form import preset_budget
-from bot.views.decisions.paper_fields import NO_PAPERS, PaperOptions, ask_files
-from bot.views.decisions.rule import label_class
-from bot.views.votes.papers import offer_proposal_papers
+from bot.views.components.message_parts import Data, renders, text_of
+from bot.views.decisions import funding, wording
+from bot.views.decisions.layout import MAX_TITLE, join_facts
+from bot.views.decisions.majorities import label_class
+from bot.views.decisions.opening import NO_PAPERS, URGENT_SUFFIX, PaperOptions, ask_files, describe_file, preset_budget
 
-if TYPE_CHECKING:
-    from bot.services.decisions.proposal import OpeningBrief
-
-Data = Mapping[str, object]
 TITLE, TEXT, AMOUNT, REASON = 150, 2900, 30, 500
+
+
+def offer_proposal_papers(data: Data, words: Words) -> list[Block]:
+    """Render a row with the button for a proposal's papers, if it has any. `data` is that of its message."""
+    papers = button("proposal.papers", words.say("title-page-papers"), text_of(data, "proposal") or "-")
+    return [actions("papers", papers)] if data.get("has_papers") else []
+
+
+def render_vote_papers(vote: VotePapers, words: Words, outcome: str = "") -> Block:
+    """Render each paper with its buttons. `outcome` says what the last one did."""
+    blocks = [section(strong(words.called(own(vote.title, MAX_TITLE)))), *([section(outcome)] if outcome else [])]
+    blocks += [block for paper in vote.papers for block in _render_paper(vote, paper, words)]
+    blocks += [] if vote.papers else [context(words.say("uploads-none"))]
+    blocks += [context(vote.ref)] if vote.ref else []
+    title, close = words.say("title-page-papers"), words.say("close-page")
+    return form.modal("page.vote-papers", title, blocks, close=close, about=vote.subject)
+
+
+def _render_paper(vote: VotePapers, paper: ItemPaper, words: Words) -> list[Block]:
+    upload = paper.upload
+    title, value = own(upload.title, MAX_TITLE), f"{vote.subject} {upload.id}"
+    is_later = vote.opened_at is not None and upload.added_at > vote.opened_at
+    added = words.say("vote-paper-later" if is_later else "upload-added", day=words.past(upload.added_at, vote.zone))
+    lines = [title, join_facts(describe_file(upload, words), added)]
+    lines += [] if paper.is_open else [words.say("upload-confidential")]
+    download = row_button("vote-papers.get", "button-file", value, title, words)
+    if not vote.can_remove:
+        return [section(*lines, accessory=download)]
+    label, question = "button-remove-paper", "vote-paper-remove-sure" if vote.ref else "proposal-paper-remove-sure"
+    remove = row_button("vote-papers.remove", label, value, title, words)
+    remove = asking_first(remove, *map(words.say, (label, question, label, "close-form")))
+    return [section(*lines), actions(f"paper.{upload.id}", download, remove)]
+
+
+def render_waiting(view: Mapping[str, Any], words: Words) -> Block:
+    """Render a submitted form so that it can't be sent twice. Its fields stay, or Slack would forget their files."""
+    fields = [
+        {name: value for name, value in block.items() if name != "dispatch_action"}
+        for block in form.list_filled_blocks(view)
+        if block["type"] == "input"
+    ]
+    notice = section(strong(words.say("upload-working")))
+    close = {"type": "plain_text", "text": words.say("close-page")}
+    return {**form.replace_blocks(view, [notice, *fields]), "callback_id": "vote-papers.wait", "close": close}
 
 
 def proposing(
@@ -90,7 +131,7 @@ def _render_questions(about: OpeningBrief, values: Mapping[str, str], needed: se
     if terms.channels[Channel.REMOTE].needs_reason:
         field = question("reason", "open-reason", words)
         blocks.append(form.typed(field, entered=values.get("reason", ""), lines=True, most=REASON))
-    consultation = consulted.asked(terms, words, values.get("consulted", ""), Channel.REMOTE)
+    consultation = wording.ask_who_was_consulted(terms, words, values.get("consulted", ""), Channel.REMOTE)
     return [*blocks, *(block for block in consultation if "consulted" in needed or not block["optional"])]
 
 

@@ -1,19 +1,23 @@
-"""Receipts, which show a member their own vote. No notification reveals the choice."""
+"""Show a member their own votes, and tell them when a vote or proxy stops counting or counts again.
+
+No notification reveals the choice.
+"""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
-from bot.text import Words, own, strong
-from bot.views.components.blocks import Block, Message, actions, button, menu, message, section
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.votes.my_votes import MyVote
+from bot.text import Words, body_words, own, person, strong
+from bot.views.components.blocks import Block, Message, actions, button, header, menu, message, section
 from bot.views.components.cover import proxy_choices
-from bot.views.components.message_data import Data, renders, text_of
+from bot.views.components.message_parts import Data, renders, text_of
 from bot.views.decisions import buttons
-from bot.views.decisions.comments import offer_comment
-from bot.views.decisions.consensus import own_lines_for, render_choices
-from bot.views.decisions.details import closing_time, get_wait_minutes, list_early_close
-from bot.views.decisions.layout import join_facts
-from bot.views.decisions.readers import (
+from bot.views.decisions.card import offer_comment, render_notice, render_title, summarise
+from bot.views.decisions.consensus import own_lines_for, render_choices, to_answer
+from bot.views.decisions.layout import Part, by_names, compose_about, join_facts, sitting
+from bot.views.decisions.own_vote import (
     can_change_vote,
     can_vote,
     describe_ballot,
@@ -26,13 +30,15 @@ from bot.views.decisions.readers import (
     warn_of_uncounted,
     what_you_can_do,
 )
-from bot.views.decisions.titles import by_names
-from bot.views.decisions.vote_blocks import render_notice, render_title, summarise
-from bot.views.decisions.wording import running
-from bot.views.votes.recorded_votes import recorded_receipt
+from bot.views.decisions.wording import closing_time, get_wait_minutes, list_early_close, running, until
+from bot.views.votes.objections import recorded_receipt
+from storage.facts import Nomination
 
-if TYPE_CHECKING:
-    from bot.services.read_models.decision import DecisionBrief
+MAX_VOTES = 20
+
+_WHY_UNCOVERED = {"period-over": "alternate-ended-period-over", "holder-left": "alternate-out-left"}
+_RULINGS = frozenset({"recused", "holder-recused", "ruling-changed"})
+"""The reasons that concern one decision, and leave the rest of the cover in force."""
 
 
 @renders("receipt")
@@ -158,3 +164,125 @@ def _render_buttons(brief: DecisionBrief, words: Words, *, can_change: bool, cha
         return render_choices(brief, words)
     change = buttons.change(brief, words) if can_change else None
     return [actions("receipt", change, *offer_comment(brief, words), buttons.needed(brief, words))]
+
+
+def my_votes(votes: Sequence[MyVote], words: Words) -> Message:
+    """List the reader's votes, latest first. The notification reveals none of them."""
+    title = words.say("title-page-votes")
+    rows = [_render_vote(vote, words) for vote in votes[:MAX_VOTES]] or [section(words.say("votes-empty"))]
+    overflow = words.say("votes-more")
+    return message([title], [header(title), *rows], rest=overflow, footer=overflow if len(votes) > MAX_VOTES else "")
+
+
+def _render_vote(vote: MyVote, words: Words) -> Block:
+    choice = words.say(f"choice-{vote.choice}" if vote.choice else "proxy-instruction-free")
+    if vote.was_agreed:
+        choice = words.say("uncounted-choice")
+    if vote.carried_by == "":
+        choice = words.say("decision-notice-by-proxy", choice=choice)
+    elif vote.carried_by:
+        choice = words.say("votes-by-proxy", choice=choice, who=person(vote.carried_by))
+    elif vote.acting:
+        choice = words.say("votes-as-deputy", choice=choice, seat=vote.seat_title)
+    choice = words.say("vote-on-web", said=choice) if vote.on_web else choice
+    ended = f"votes-ended-{vote.ended}"
+    receipt = words.say("proxy-vote-receipt", receipt=vote.ballot)
+    return section(
+        strong(words.called(own(vote.title, 150))),
+        join_facts(choice, words.past(vote.cast_at, vote.zone), receipt, vote.ref),
+        words.say(ended if words.has(ended) else "votes-ended-other") if vote.ended else "",
+        "" if vote.was_agreed else _describe_recording(vote.received, words),
+    )
+
+
+def _describe_recording(received: str, words: Words) -> str:
+    if received == "show-of-hands":
+        return words.say("hands-my-vote")
+    return words.say("votes-recorded", received=words.say(f"received-{received}")) if received else ""
+
+
+@renders("ballot-void")
+def ballot_void(brief: DecisionBrief, data: Data, words: Words) -> Message:
+    """Tell a member that their vote no longer counts, and why, or that their deputy's does not."""
+    if (deputy := text_of(data, "deputy")) and brief.reader is not None and brief.reader.person.id != deputy:
+        lead = words.say("void-deputy", who=by_names(brief, [deputy], words))
+        reason = words.say("void-departed" if text_of(data, "why") == "departed" else "void-over-limit")
+        return compose_about(brief, words, lead, reason, *(to_answer(brief, words) if can_vote(brief) else ()))
+    return compose_about(
+        brief,
+        words,
+        words.say("void-lead"),
+        _explain_reason(f"void-{text_of(data, 'why')}", brief, words),
+        words.say("void-kept"),
+    )
+
+
+@renders("vote-restored")
+def vote_restored(brief: DecisionBrief, data: Data, words: Words) -> Message:
+    """Tell someone that a vote of theirs which was set aside counts again."""
+    lead, *others = list_restored(data, words) or [words.say("restored-vote")]
+    return compose_about(brief, words, lead, *others, actions("restored", buttons.needed(brief, words)))
+
+
+def list_restored(data: Data, words: Words) -> list[str]:
+    """Return a sentence for each thing that a message says counts again."""
+    restored = data.get("restored")
+    return [words.say(f"restored-{what}") for what in restored] if isinstance(restored, list | tuple) else []
+
+
+def list_vote_effects(data: Data, words: Words) -> list[str]:
+    """Say what a ruling restored, and what it did to a lodged vote. Neither gives the member's choice."""
+    lodged = text_of(data, "lodged")
+    return [*list_restored(data, words), *([words.say(f"ruled-lodged-{lodged}")] if lodged else [])]
+
+
+@renders("alternate-ended")
+def alternate_ended(brief: DecisionBrief, data: Data, words: Words) -> Message:
+    """Tell a deputy that they no longer act for the member, or the member that no one is covering for them."""
+    offer = next((offer for offer in brief.nominations if offer.id == text_of(data, "nomination")), None)
+    if offer and brief.reader and brief.reader.person.id != offer.person:
+        return _render_uncovered(brief, offer, text_of(data, "why"), words)
+    member = by_names(brief, [offer.nominated_by], words) if offer else sitting(brief, text_of(data, "seat"), words)
+    if text_of(data, "was") == "offered":
+        return compose_about(brief, words, words.say("alternate-unasked", seat=member))
+    lead = words.say("alternate-left-out" if text_of(data, "why") in _RULINGS else "alternate-ended", seat=member)
+    return compose_about(brief, words, lead, _explain_reason(f"alternate-ended-{text_of(data, 'why')}", brief, words))
+
+
+def _render_uncovered(brief: DecisionBrief, offer: Nomination, why: str, words: Words) -> Message:
+    lead = words.say(
+        "alternate-out-here" if why in _RULINGS else "alternate-out", who=by_names(brief, [offer.person], words)
+    )
+    parts: list[Part] = [words.say(_WHY_UNCOVERED.get(why, "alternate-out-why"))]
+    if running(brief) and brief.decision.channel == "meeting":
+        parts.append(words.say("alternate-out-meeting", **body_words(brief.terms)))
+    elif running(brief):
+        parts += [words.say("alternate-out-now", moment=until(brief, words)), *to_answer(brief, words)]
+    return compose_about(brief, words, lead, *parts)
+
+
+@renders("proxy-void")
+def proxy_void(brief: DecisionBrief, data: Data, words: Words) -> Message:
+    """Tell the member who gave a proxy, or the one who held it, that it no longer counts."""
+    proxy = next((proxy for proxy in brief.proxies if proxy.id == text_of(data, "proxy")), None)
+    seat = proxy.grantor if proxy else (text_of(data, "grantor") or text_of(data, "seat"))
+    is_own = proxy is not None and brief.reader is not None and brief.reader.person.id == proxy.lodged_by
+    lead = words.say("proxy-void-yours") if is_own else words.say("proxy-void-of", seat=sitting(brief, seat, words))
+    if text_of(data, "why") in _RULINGS:
+        lead = (
+            words.say("proxy-left-out-yours")
+            if is_own
+            else words.say("proxy-left-out-of", seat=sitting(brief, seat, words))
+        )
+    if proxy is not None and text_of(data, "was") == "offered":
+        people = {"who": by_names(brief, [proxy.holder_person], words), "member": sitting(brief, seat, words)}
+        lead = words.say("cover-own-ended" if is_own else "cover-ended", **people)
+    parts: list[Part] = [_explain_reason(f"proxy-void-{text_of(data, 'why')}", brief, words)]
+    if text_of(data, "why") in {"holder-recused", "holder-left", "period-over"} and is_own and running(brief):
+        parts += [words.say("proxy-void-again", moment=until(brief, words)), *to_answer(brief, words)]
+    return compose_about(brief, words, lead, *parts)
+
+
+def _explain_reason(key: str, brief: DecisionBrief, words: Words) -> str:
+    """Return the message for a reason, or "" if that reason has none."""
+    return words.say(key, **body_words(brief.terms)) if words.has(key) else ""

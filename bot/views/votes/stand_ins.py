@@ -2,23 +2,17 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Sequence
 
+from bot.rules.terms.parts import Terms
+from bot.services.briefs.decision import DecisionBrief
 from bot.text import Words, body_words, strong
 from bot.views.components import form, pages
 from bot.views.components.blocks import Block, Message, actions, section
-from bot.views.components.message_data import Data, renders, text_of
+from bot.views.components.message_parts import Data, renders, text_of
 from bot.views.decisions import buttons
-from bot.views.decisions.details import closing_time
-from bot.views.decisions.layout import Part, compose, compose_about, get_title
-from bot.views.decisions.titles import by_names
-from bot.views.decisions.wording import running
-
-if TYPE_CHECKING:
-    from collections.abc import Sequence
-
-    from bot.rules.terms.parts import Terms
-    from bot.services.read_models.decision import DecisionBrief
+from bot.views.decisions.layout import Part, by_names, compose, compose_about, get_title
+from bot.views.decisions.wording import closing_time, running
 
 
 def is_standing_back(brief: DecisionBrief) -> bool:

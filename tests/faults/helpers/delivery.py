@@ -5,7 +5,7 @@ import re
 import pytest
 
 from bot.delivery import outbox as delivery
-from bot.delivery import rate_limit
+from bot.delivery import rate_limits
 from tests.faults.outbox_harness import PEOPLE
 from tests.support.simulated import list_posted
 
@@ -20,10 +20,10 @@ STORM = (
 @pytest.fixture
 def hurried(monkeypatch):
     """As many messages a second as there is time for: what is proved is who gets what, not how fast."""
-    monkeypatch.setattr(rate_limit, "MESSAGES_PER_SECOND", 5000.0)
-    monkeypatch.setattr(rate_limit, "MAX_BURST", 5000.0)
+    monkeypatch.setattr(rate_limits, "MESSAGES_PER_SECOND", 5000.0)
+    monkeypatch.setattr(rate_limits, "MAX_BURST", 5000.0)
     monkeypatch.setattr(delivery, "CHANNEL_PACE_SECONDS", 0.0)
-    monkeypatch.setattr(rate_limit, "BUSY_COMMANDS_PER_SECOND", 10**6)
+    monkeypatch.setattr(rate_limits, "BUSY_COMMANDS_PER_SECOND", 10**6)
 
 
 async def storm(office, sends, seed=20261122):

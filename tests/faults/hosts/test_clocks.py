@@ -12,10 +12,10 @@ from datetime import datetime, timedelta
 import pytest
 from apscheduler.triggers.interval import IntervalTrigger
 
-from bot import clock
-from bot.scheduler import Job, Scheduler
+from bot.demo.simulator import SlackSimulator
+from bot.jobs.scheduler import Job, Scheduler
+from bot.runtime import clock
 from bot.services.consequences import open_store
-from bot.slack_simulator import SlackSimulator
 from storage import store as store_module
 from storage.database import sqlite
 from storage.facts import Act

@@ -15,8 +15,8 @@ import psycopg
 import pytest
 from sqlalchemy import make_url
 
-from bot.doctor.database import check_database
-from bot.doctor.remark import Grade
+from bot.cli.doctor.remarks import Grade
+from bot.cli.doctor.storage import check_database
 from bot.services.consequences import open_store
 from storage.database.care import inspect_database
 from storage.database.failures import ForgetfulError

@@ -9,9 +9,9 @@ from contextlib import suppress
 
 import pytest
 
+from bot.demo.simulator import SlackSimulator
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.uploaded_files import read_file
-from bot.slack_simulator import SlackSimulator
 from tests.faults.hosts.helpers.readiness import _running
 from tests.faults.outgoing.helpers.files import READER, _asked, _called, _query
 from tests.support.cluster import open_cluster

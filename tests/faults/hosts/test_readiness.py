@@ -14,8 +14,8 @@ from pathlib import Path
 import aiohttp
 import pytest
 
-from bot.jobs import sweep
-from bot.slack_simulator import SlackSimulator
+from bot.demo.simulator import SlackSimulator
+from bot.jobs.periodic import sweep
 from bot.web import server
 from storage.database.faults import FaultSwitch, only_reads, reconnect
 from tests.faults.hosts.helpers.readiness import _running

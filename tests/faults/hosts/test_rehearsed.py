@@ -5,8 +5,8 @@ from __future__ import annotations
 import aiohttp
 import pytest
 
-from bot.slack_simulator.errors import DeskError
-from bot.web.demo_faults import WORDS
+from bot.demo.controls import WORDS
+from bot.demo.simulator.errors import DeskError
 from storage.database.faults import FAULTS
 from tests.support.databases import new_database
 from tests.support.simulated import list_dms

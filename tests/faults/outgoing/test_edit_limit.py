@@ -7,9 +7,8 @@ from dataclasses import replace
 
 import pytest
 
-from bot.delivery import outbox, rate_limit
-from bot.delivery.edit_priority import choose_priority
-from bot.delivery.rate_limit import Priority, pause_edits, reserve_edit
+from bot.delivery import outbox, rate_limits
+from bot.delivery.rate_limits import Priority, choose_priority, pause_edits, reserve_edit
 from storage.facts import Act, OutboxMessage
 from storage.facts.acts import WITHHELD, Redraw
 from storage.facts.limits import RecentEdits
@@ -153,8 +152,8 @@ async def test_refused_edits_hold_up_no_new_message(office):
 
 
 async def test_a_delayed_edit_goes_as_soon_as_its_reader_acts(office, monkeypatch):
-    monkeypatch.setattr(rate_limit, "MAX_UPDATES", 1)
-    monkeypatch.setattr(rate_limit, "UPDATE_WINDOW_SECONDS", 600)
+    monkeypatch.setattr(rate_limits, "MAX_UPDATES", 1)
+    monkeypatch.setattr(rate_limits, "UPDATE_WINDOW_SECONDS", 600)
     await redraw(office, PEOPLE[:1], by=PEOPLE[0])
     await office.idle()
     await redraw(office, PEOPLE[1:3])

@@ -8,7 +8,7 @@ import io
 import docx
 import pytest
 
-from bot.slack_simulator.workspace.world import World
+from bot.demo.simulator.workspace.world import World
 from storage import tables as t
 from tests.faults.crashing import Crashing
 from tests.faults.outgoing.helpers.files import (

@@ -8,8 +8,8 @@ from unittest.mock import AsyncMock
 import aiohttp
 import pytest
 
-from bot.clock import Clock
 from bot.delivery.retries import RetryPolicy
+from bot.runtime.clock import Clock
 
 
 @pytest.mark.parametrize(

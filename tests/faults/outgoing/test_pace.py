@@ -9,7 +9,7 @@ from unittest.mock import AsyncMock, patch
 
 import pytest
 
-from bot.delivery import outbox, rate_limit
+from bot.delivery import outbox, rate_limits
 from storage.facts import Act
 from storage.facts.limits import RecentEdits
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
@@ -46,16 +46,16 @@ async def test_many_messages_drawn_anew_wait_for_their_turn_once_and_receipts_fo
         clock.recent, result = change(clock.recent, clock.now)
         return result
 
-    limit = rate_limit.EditLimit(SimpleNamespace(change_edits=change_edits))
-    waits = {f"m{n}": await limit.reserve("T", f"m{n}", rate_limit.Priority.OTHER) for n in range(200)}
-    assert await limit.reserve("T", "receipt", rate_limit.Priority.URGENT) == 0
+    limit = rate_limits.EditLimit(SimpleNamespace(change_edits=change_edits))
+    waits = {f"m{n}": await limit.reserve("T", f"m{n}", rate_limits.Priority.OTHER) for n in range(200)}
+    assert await limit.reserve("T", "receipt", rate_limits.Priority.URGENT) == 0
     drawn = sorted(clock.now + wait for wait in waits.values())
     assert all(drawn[at + 50] - drawn[at] >= 60 for at in range(len(drawn) - 50))
     assert drawn[-1] == clock.now + 8 * 60  # 200 edits at 24 a minute.
     started = clock.now
     for name, wait in waits.items():
         clock.now = started + wait
-        assert not wait or await limit.reserve("T", name, rate_limit.Priority.OTHER) == 0
+        assert not wait or await limit.reserve("T", name, rate_limits.Priority.OTHER) == 0
 
 
 @pytest.mark.parametrize(
@@ -64,8 +64,8 @@ async def test_many_messages_drawn_anew_wait_for_their_turn_once_and_receipts_fo
 async def test_delivery_pauses_after_an_empty_claim_only_while_a_channel_is_held_back(held_for, paused, listened):
     store, sleep = SimpleNamespace(wait_for_messages=AsyncMock()), AsyncMock()
     stopped = SimpleNamespace(get_running_loop=lambda: SimpleNamespace(time=lambda: 0.0), sleep=sleep)
-    limiter = rate_limit.RateLimiter(store, lambda: False)
-    with patch.object(rate_limit, "asyncio", stopped):
+    limiter = rate_limits.RateLimiter(store, lambda: False)
+    with patch.object(rate_limits, "asyncio", stopped):
         if held_for:
             limiter.wake_after(held_for)
         await limiter.wait_for_messages()
@@ -76,7 +76,7 @@ async def test_delivery_pauses_after_an_empty_claim_only_while_a_channel_is_held
 async def test_who_has_just_tapped_sees_their_message_change_at_once(database_url, monkeypatch):
     async with post_office(database_url) as office:
         monkeypatch.setattr(outbox, "hash_message", lambda _message: secrets.token_hex())  # Each rendering differs.
-        monkeypatch.setattr(rate_limit, "MAX_UPDATES", 1)
+        monkeypatch.setattr(rate_limits, "MAX_UPDATES", 1)
         keys = {f"k{n}": person for n, person in enumerate(PEOPLE[:4])}
         await office.post(*keys.items())
         await office.idle()

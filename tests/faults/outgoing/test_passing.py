@@ -8,7 +8,7 @@ import aiohttp
 import pytest
 
 from bot.delivery import retries
-from bot.delivery.slack_answers import MEANINGS, Meaning, failed_before_sending
+from bot.delivery.slack_client import MEANINGS, Meaning, failed_before_sending
 from storage.facts import Act
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office
 from tests.support.services.world import Query

@@ -13,7 +13,7 @@ from bot.message_loading import SharedRead
 from bot.rules.facts.record import Choice
 from bot.services.bodies.channels import ChannelBack, channel_back
 from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.meetings.moving import MoveMeeting, move_meeting
+from bot.services.meetings.rescheduling import MoveMeeting, move_meeting
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import Act
 from tests.faults.outbox_harness import CHANNEL, PEOPLE, post_office

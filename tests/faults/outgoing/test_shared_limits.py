@@ -11,12 +11,12 @@ import pytest
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.slack_response import SlackResponse
 
-from bot.clock import Clock
-from bot.delivery import outbox, rate_limit
+from bot.delivery import outbox, rate_limits
 from bot.rules.facts.record import Channel, Choice
+from bot.runtime.clock import Clock
 from bot.services.consequences import open_store
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
-from bot.services.decisions.proposal import OpenDecision
 from bot.services.meetings.agenda_editing import MoveItem, move_item
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import Act, ItemKind
@@ -67,7 +67,7 @@ class Replicas:
         story = Story(self.stores[0], self.clock, self._create_delivery(self.stores[0]), members)
         with (
             patch.object(outbox, "CHANNEL_PACE_SECONDS", 0.0),
-            patch.multiple(rate_limit, MESSAGES_PER_SECOND=UNLIMITED, MAX_BURST=UNLIMITED),
+            patch.multiple(rate_limits, MESSAGES_PER_SECOND=UNLIMITED, MAX_BURST=UNLIMITED),
         ):
             await story.adopt()
             yield story
@@ -102,7 +102,7 @@ async def _wait_for_round(loop):
 
 @pytest.fixture
 async def replicas(database_url, monkeypatch):
-    monkeypatch.setattr(rate_limit, "BUSY_COMMANDS_PER_SECOND", UNLIMITED)
+    monkeypatch.setattr(rate_limits, "BUSY_COMMANDS_PER_SECOND", UNLIMITED)
     replicas = Replicas(database_url)
     async with AsyncExitStack() as stack:
         for store in replicas.stores:
@@ -182,7 +182,7 @@ async def test_new_messages_continue_if_the_clock_goes_back(replicas):
 
 
 async def test_edits_that_ask_at_once_are_each_counted_in_their_own_workspace(replicas):
-    limits = [rate_limit.EditLimit(store) for store in replicas.stores]
+    limits = [rate_limits.EditLimit(store) for store in replicas.stores]
     for team in ("T1", "T2"):
-        asking = (limits[number % 2].reserve(team, str(number), rate_limit.Priority.OTHER) for number in range(40))
+        asking = (limits[number % 2].reserve(team, str(number), rate_limits.Priority.OTHER) for number in range(40))
         assert (await asyncio.gather(*asking)).count(0) == 24

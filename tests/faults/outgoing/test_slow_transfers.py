@@ -13,7 +13,7 @@ from aiohttp import web
 from slack_sdk.web.async_client import AsyncWebClient
 
 from bot.delivery import outbox, uploading
-from bot.delivery.rate_limit import MAX_IN_FLIGHT
+from bot.delivery.rate_limits import MAX_IN_FLIGHT
 from bot.handlers.core import uploaded_files
 from tests.faults.outbox_harness import PEOPLE
 from tests.faults.outgoing.helpers.files import (

@@ -9,8 +9,8 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Channel
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
-from bot.services.decisions.proposal import OpenDecision
 from storage import tables as t
 from storage.facts import Act
 from tests.faults.crashing import Crashing, posts

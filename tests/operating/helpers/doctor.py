@@ -5,10 +5,10 @@ import io
 
 import pytest
 
-from bot import manifests
-from bot.doctor.run import doctor
-from bot.settings import Settings
-from bot.slack_simulator import SlackSimulator
+from bot.cli.doctor.run import doctor
+from bot.demo.simulator import SlackSimulator
+from bot.runtime import manifests
+from bot.runtime.settings import Settings
 from tests.bench import SECRET
 
 

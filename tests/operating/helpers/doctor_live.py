@@ -7,10 +7,10 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from bot.doctor.live import checks, cleanup, client, screens
-from bot.doctor.live.run import run_self_test
-from bot.slack_simulator.api.methods import METHODS
-from bot.slack_simulator.workspace.state import Channel
+from bot.cli.doctor.live import checks
+from bot.cli.doctor.live.run import run_self_test
+from bot.demo.simulator.api.methods import METHODS
+from bot.demo.simulator.workspace.world import Channel
 
 ADMIN, CHANNEL = "U0SECRETARY", "C0SELFTEST"
 
@@ -27,19 +27,19 @@ class Report:
 
 
 SAMPLES = [
-    screens.Screen("Home", "view", {"type": "home", "blocks": [{"type": "divider"}]}),
-    screens.Screen("Message (card)", "message", {"blocks": [{"type": "divider"}]}),
+    checks.Screen("Home", "view", {"type": "home", "blocks": [{"type": "divider"}]}),
+    checks.Screen("Message (card)", "message", {"blocks": [{"type": "divider"}]}),
 ]
 
 
 @pytest.fixture(autouse=True)
 def short_waits(monkeypatch):
     """Also replace the private demo, which `test_doctor_screens` runs, with two samples."""
-    monkeypatch.setattr(screens, "collect_screens", AsyncMock(return_value=SAMPLES))
-    monkeypatch.setattr(screens, "VALIDATE_SECONDS", 0)
-    monkeypatch.setattr(client, "POST_SECONDS", 0)
+    monkeypatch.setattr(checks, "collect_screens", AsyncMock(return_value=SAMPLES))
+    monkeypatch.setattr(checks, "VALIDATE_SECONDS", 0)
+    monkeypatch.setattr(checks, "POST_SECONDS", 0)
     monkeypatch.setattr(checks, "POLL_SECONDS", 0.01)
-    monkeypatch.setattr(cleanup, "RETRY_SECONDS", 0)
+    monkeypatch.setattr(checks, "RETRY_SECONDS", 0)
 
 
 def add_test_channel(slack):

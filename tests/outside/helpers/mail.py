@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.delivery import mail_rate_limit, outbox
+from bot.delivery import mail_server, outbox
 from tests.support.outside.post_room import open_post_room
 from tests.support.services.world import SECRETARY, Query
 
@@ -10,7 +10,7 @@ from tests.support.services.world import SECRETARY, Query
 @pytest.fixture(autouse=True)
 def no_waiting(monkeypatch):
     monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
-    monkeypatch.setattr(mail_rate_limit, "WINDOW_SECONDS", 0)
+    monkeypatch.setattr(mail_server, "WINDOW_SECONDS", 0)
 
 
 @pytest.fixture

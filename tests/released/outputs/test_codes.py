@@ -9,12 +9,12 @@ from dataclasses import replace
 
 import pytest
 
-from bot.papers.kept import packed, said_in, unpacked
+from bot.documents.model.kept import packed, said_in, unpacked
+from bot.documents.writers import written
 from bot.rules.facts.findings import Result
-from bot.services.record.how_reached import HowReached, SetAside
+from bot.services.results.how_reached import HowReached, SetAside
 from bot.text import words
-from bot.views.papers.documents import drawn
-from bot.writers import written
+from bot.views.papers.downloads import drawn
 from tests.released.outputs.commands import HERE
 from tests.released.outputs.vocabulary import list_cases as list_released_cases
 

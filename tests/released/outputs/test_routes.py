@@ -9,11 +9,11 @@ import aiohttp
 import openpyxl
 import pytest
 
+from bot.documents.writers import written
 from bot.imports.earlier import lines_in
 from bot.imports.files import read_workbook
 from bot.text import words
-from bot.views.papers.documents import drawn
-from bot.writers import written
+from bot.views.papers.downloads import drawn
 from tests.released.outputs.commands import HEADING_ROW
 from tests.released.outputs.samples import read_samples
 from tests.support.outside.phone import Phone

@@ -14,13 +14,13 @@ from types import SimpleNamespace
 from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.rules.terms.interests import KINDS
+from bot.services.briefs import documents
 from bot.services.consequences import open_store
-from bot.services.people.came import Came
-from bot.services.read_models import documents
-from bot.services.record.disputes import Dispute
-from bot.services.record.spending import SpendingStatus
+from bot.services.ledger.spending import SpendingStatus
+from bot.services.participants.attendance_history import Came
+from bot.services.results.disputes import Dispute
 from bot.text import words
-from bot.views.papers.documents import drawn, file_name
+from bot.views.papers.downloads import drawn, file_name
 from storage.facts import Act, DecisionState, MandateKind, MinutesState, OfferState
 
 from .commands import DOCUMENTS, NOW, fixed_clock

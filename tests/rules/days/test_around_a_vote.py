@@ -4,9 +4,9 @@ from datetime import UTC, date, datetime
 
 import pytest
 
+from bot.rules.calendar.duties import clause_on, yearly
 from bot.rules.calendar.notice import check_notice, earliest
-from bot.rules.calendar.yearly import clause_on, yearly
-from bot.rules.conduct.acting import asks_for_authority, may_act, may_be_free
+from bot.rules.conduct.actors import asks_for_authority, may_act, may_be_free
 from bot.rules.conduct.meetings import may_set_agenda, sets_agenda, stands_down
 from bot.rules.decision.stages import can_block, find_objectors, is_consensus_first
 from bot.rules.facts.record import Channel

@@ -5,9 +5,9 @@ from datetime import date, timedelta
 import pytest
 
 from bot.rules.calendar import duties
-from bot.rules.calendar.yearly import clause_on, duty_of
+from bot.rules.calendar.duties import clause_on, duty_of
 from bot.rules.days import dates
-from bot.rules.days.ladder import Ladder, RungKind, rungs, said_again
+from bot.rules.days.reminders import Ladder, RungKind, rungs, said_again
 from bot.rules.terms.interests import Confirms
 from tests.rules.written.helpers.terms import problems, text_of
 from tests.support.rules.bodies import cluster, pcpg, pmg

@@ -9,9 +9,9 @@ from datetime import UTC, date, datetime, time
 import pytest
 from pydantic import ValidationError
 
-from bot.rules.calendar.rhythm import Diary, latest_next, proposals
-from bot.rules.schema.meeting_slots import RhythmForm
-from bot.terms.bank_holidays import bank_holidays
+from bot.rules.calendar.frequency import Diary, latest_next, proposals
+from bot.rules.schema.calendar import RhythmForm
+from bot.terms.countries import bank_holidays
 from tests.support.rules import bodies
 
 on = date.fromisoformat

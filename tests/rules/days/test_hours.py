@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.rules.days.hours import by_day, is_quiet, morning, next_morning, woken, working_day
+from bot.rules.days.reminders import by_day, is_quiet, morning, next_morning, woken, working_day
 
 LONDON, NEW_YORK, SYDNEY = map(ZoneInfo, ("Europe/London", "America/New_York", "Australia/Sydney"))
 CHRISTMAS = {date(2026, 12, 25), date(2026, 12, 28)}

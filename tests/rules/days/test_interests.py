@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from bot.rules.calendar.yearly import clause_on, yearly
+from bot.rules.calendar.duties import clause_on, yearly
 from bot.rules.terms.interests import Confirms, concerns
 from bot.terms.reading import load_terms
 

@@ -4,9 +4,15 @@ from datetime import date
 
 import pytest
 
-from bot.rules.conduct.meetings import may_call_meeting
-from bot.rules.conduct.support import Asked, check_named_support, enough_ask, last_day_to_call, may_stop
-from bot.rules.terms.supporting import MEETING
+from bot.rules.conduct.meetings import (
+    Asked,
+    check_named_support,
+    enough_ask,
+    last_day_to_call,
+    may_call_meeting,
+    may_stop,
+)
+from bot.rules.terms.building import MEETING
 from tests.support.rules.proof.primitives import rule
 from tests.support.rules.proof.small import body, ready
 

@@ -7,8 +7,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.rules.days.dates import DAY
-from bot.rules.days.local_times import begins, day_of, ends, in_summer, meant, moment_at
+from bot.rules.days.dates import DAY, begins, day_of, ends, in_summer, meant, moment_at
 from tests.rules.days.helpers.local_times import AT_MIDNIGHT, HOUR, MINUTE, SECOND, ZONES, changes, offset
 
 

@@ -5,15 +5,14 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from bot.rules.calendar.frequency import last_for_notice
 from bot.rules.calendar.notice import check_notice, earliest
-from bot.rules.calendar.rhythm import last_for_notice
-from bot.rules.conduct.periods import earliest_close, latest_close, open_for
-from bot.rules.conduct.votes import may_open
+from bot.rules.conduct.votes import earliest_close, latest_close, may_open, open_for
 from bot.rules.days.dates import DaysOff, is_working
 from bot.rules.facts.record import Channel
-from bot.rules.schema.period_slots import OpenFor
+from bot.rules.schema.calendar import OpenFor
 from bot.rules.terms.reading import TermsError
-from bot.terms.bank_holidays import bank_holidays
+from bot.terms.countries import bank_holidays
 from bot.terms.strict_yaml import ReadingError
 from tests.rules.small_body import OPENED, changed, small
 

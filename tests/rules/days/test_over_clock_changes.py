@@ -11,11 +11,10 @@ import pytest
 
 from bot.rules.calendar.duties import from_meeting
 from bot.rules.calendar.notice import check_notice, given_on
-from bot.rules.conduct.periods import earliest_close, usual_close
-from bot.rules.days.dates import DAY
-from bot.rules.days.ladder import Ladder, rungs
-from bot.rules.days.local_times import begins, day_of, ends, moment_at
-from bot.rules.schema.slots import OpenFor
+from bot.rules.conduct.votes import earliest_close, usual_close
+from bot.rules.days.dates import DAY, begins, day_of, ends, moment_at
+from bot.rules.days.reminders import Ladder, rungs
+from bot.rules.schema.calendar import OpenFor
 from tests.rules.days.helpers.local_times import AT_MIDNIGHT, ZONES, changes
 from tests.support.rules import bodies
 

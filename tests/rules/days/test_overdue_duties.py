@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from bot.rules.calendar.duties import overdue
-from bot.rules.days.ladder import Rung, RungKind, list_chasers
+from bot.rules.days.reminders import Rung, RungKind, list_chasers
 from bot.terms.reading import load_terms
 
 

@@ -6,8 +6,8 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 
 from bot.rules.calendar.notice import short_notice
-from bot.rules.conduct.putting import Lost, out_of_turn, wrong_meeting
-from bot.rules.schema.period_slots import NotAgainForm, NoticeForm
+from bot.rules.conduct.actors import Lost, out_of_turn, wrong_meeting
+from bot.rules.schema.calendar import NotAgainForm, NoticeForm
 from tests.support.rules.bodies import cluster
 
 HELD = datetime(2026, 3, 12, 10, tzinfo=UTC)

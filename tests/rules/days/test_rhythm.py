@@ -9,11 +9,11 @@ from pathlib import Path
 import pytest
 
 import bot.terms
+from bot.rules.calendar.frequency import Diary, last_for_notice, latest_next, proposals, usual_day
 from bot.rules.calendar.notice import earliest
-from bot.rules.calendar.rhythm import Diary, last_for_notice, latest_next, proposals, usual_day
-from bot.rules.parsing.usual_days import LAST, UsualDay, read_usual
+from bot.rules.parsing.days import LAST, UsualDay, read_usual
 from bot.rules.terms.reading import TermsError, read_terms
-from bot.terms.bank_holidays import bank_holidays
+from bot.terms.countries import bank_holidays
 from bot.terms.strict_yaml import read_yaml
 from tests.support.rules import bodies
 

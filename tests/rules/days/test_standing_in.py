@@ -2,8 +2,7 @@
 
 import pytest
 
-from bot.rules.conduct.acting import can_deputies_vote
-from bot.rules.conduct.actors import SECRETARIAT, get_own_seat, name_secretary
+from bot.rules.conduct.actors import SECRETARIAT, can_deputies_vote, get_own_seat, name_secretary
 from bot.rules.conduct.meetings import may_take_chair
 from bot.rules.conduct.votes import find_barring_seat, may_deputise_from
 from tests.support.rules.proof.small import body, ready

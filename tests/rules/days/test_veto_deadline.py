@@ -5,8 +5,8 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from bot.rules.conduct.periods import veto_ends
-from bot.rules.schema.after_slots import SignatureForm
+from bot.rules.conduct.votes import veto_ends
+from bot.rules.schema.counting import SignatureForm
 from tests.support.rules.bodies import cluster
 
 FRIDAY = datetime(2026, 7, 3, 9, tzinfo=UTC)

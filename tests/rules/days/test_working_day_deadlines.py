@@ -8,7 +8,7 @@ import pytest
 
 from bot.rules.calendar.duties import from_meeting
 from bot.rules.terms.reading import read_terms
-from bot.terms.bank_holidays import bank_holidays
+from bot.terms.countries import bank_holidays
 from bot.terms.strict_yaml import read_yaml
 from tests.rules.lint_example import changed
 

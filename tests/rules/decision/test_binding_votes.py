@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from bot.rules.decision.entitled import list_entitled, set_aside_lost_votes
 from bot.rules.decision.franchise import build_roll, find_voteless
+from bot.rules.decision.participation import list_entitled, set_aside_lost_votes
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Choice, Proxy, Record, UnnamedCount
 from bot.rules.terms.reading import read_terms

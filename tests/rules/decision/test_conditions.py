@@ -2,8 +2,7 @@ from fractions import Fraction
 
 import pytest
 
-from bot.rules.facts.comparing import Count, Op, written
-from bot.rules.facts.conditions import AllOf, AnyOf, NotOf, counts, weigh
+from bot.rules.facts.conditions import AllOf, AnyOf, Count, NotOf, Op, counts, weigh, written
 
 SHARE, HALF = Fraction(3, 4), Fraction(1, 2)
 

@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from bot.rules.decision.entitled import set_aside_lost_votes
-from bot.rules.engine.count_check import could_missing_hands_matter, has_head_count, judge_count
+from bot.rules.decision.participation import set_aside_lost_votes
+from bot.rules.engine.decide import could_missing_hands_matter, has_head_count, judge_count
 from bot.rules.facts.findings import Outcome, Result
 from bot.rules.facts.record import Entry, UnnamedCount
 from tests.rules.small_body import RULES, SEATS, small

@@ -1,6 +1,6 @@
 import pytest
 
-from bot.rules.decision.lodged import can_cast_free_proxy
+from bot.rules.decision.rights import can_cast_free_proxy
 
 
 @pytest.mark.parametrize(

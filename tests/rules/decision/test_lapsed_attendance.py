@@ -1,6 +1,6 @@
 """Attending a meeting ends a member's exclusion for absence."""
 
-from bot.rules.decision.missed import Lapses
+from bot.rules.decision.participation import Lapses
 
 
 def test_only_lapsed_members_who_stay_away_remain_excluded():

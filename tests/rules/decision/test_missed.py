@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.rules.decision.missed import Lapses, Missed, exclude_lapsed, find_lapses, find_triggered_rules
+from bot.rules.decision.participation import Lapses, Missed, exclude_lapsed, find_lapses, find_triggered_rules
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel, Choice, Proxy

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.rules.decision.in_person import find_needed_in_person
+from bot.rules.decision.quorum_questions import find_needed_in_person
 from tests.rules.small_body import small
 
 

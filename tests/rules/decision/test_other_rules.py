@@ -6,8 +6,7 @@ from fractions import Fraction
 import pytest
 
 from bot.rules.engine.decide import decide
-from bot.rules.facts.comparing import Count, Measure, Op
-from bot.rules.facts.conditions import AllOf, AnyOf, NotOf, negated
+from bot.rules.facts.conditions import AllOf, AnyOf, Count, Measure, NotOf, Op, negated
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import FIRST_EDITION, Channel
 from bot.terms.strict_yaml import ReadingError

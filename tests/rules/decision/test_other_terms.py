@@ -6,11 +6,11 @@ import pytest
 
 from bot.rules.conduct import votes as conduct
 from bot.rules.decision.franchise import build_roll
-from bot.rules.decision.people import find_section_for_reason
+from bot.rules.decision.participation import find_section_for_reason
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Refusal, Result
 from bot.rules.facts.record import Ruling
-from bot.rules.terms.filling import filled_with
+from bot.rules.terms.blanks import filled_with
 from bot.rules.terms.reading import TermsError, read_terms
 from bot.terms.strict_yaml import ReadingError
 from tests.rules.small_body import NONE, changed, small

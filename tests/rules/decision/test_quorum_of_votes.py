@@ -12,14 +12,13 @@ import pytest
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms
 from bot.rules.decision.franchise import build_roll, build_sets
-from bot.rules.decision.quorum_of_votes import count_attendance, find_votes_needed
-from bot.rules.decision.who_counts import describe_who_counts
+from bot.rules.decision.participation import describe_who_counts
+from bot.rules.decision.quorum_questions import count_attendance, find_votes_needed
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Channel, MeetingVote, UnnamedCount
 from bot.rules.forecast.certainty import ANSWERS, same_result
-from bot.rules.forecast.missing import out_of_reach
-from bot.rules.forecast.ratified import ratified_there
-from bot.rules.forecast.standing import outlook
+from bot.rules.forecast.progress import out_of_reach, outlook
+from bot.rules.forecast.ratification import ratified_there
 from bot.rules.lint.run import lint
 from bot.rules.terms.reading import TermsError
 from bot.text import words

@@ -7,11 +7,11 @@ import pytest
 
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms
-from bot.rules.decision.stand_in import allows_stand_in, lacks_chair
-from bot.rules.engine.alike import make_seat_key
+from bot.rules.decision.money import allows_stand_in, lacks_chair
 from bot.rules.engine.decide import decide
+from bot.rules.engine.scenarios import make_seat_key
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Proxy, Record
-from bot.rules.forecast.standing import outlook
+from bot.rules.forecast.progress import outlook
 from bot.rules.terms.reading import read_terms
 from tests.support.evidence.random_records import written
 from tests.support.rules.proof.small import MAJORITY, body

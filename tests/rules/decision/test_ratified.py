@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import MeetingVote
-from bot.rules.forecast.ratified import ratified_there
+from bot.rules.forecast.ratification import ratified_there
 from tests.rules.small_body import NONE, changed, small
 from tests.support.rules.bodies import cluster
 

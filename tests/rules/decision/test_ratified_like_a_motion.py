@@ -18,7 +18,7 @@ from bot.rules.facts.record import (
     Proxy,
     Record,
 )
-from bot.rules.forecast import ratified
+from bot.rules.forecast import ratification
 from tests.rules.small_body import SEATS, changed
 
 EXCUSED = {
@@ -67,9 +67,9 @@ def test_every_field_of_a_record_is_taken_or_excused(monkeypatch):
         had_quorum=True,
     )
     records = []
-    monkeypatch.setattr(ratified, "judge_votes", lambda _terms, record: records.append(record))
+    monkeypatch.setattr(ratification, "judge_votes", lambda _terms, record: records.append(record))
     for answer in (vote, replace(vote, needs_majority=True)):
-        ratified.judge_ratification_vote(
+        ratification.judge_ratification_vote(
             make_terms(), "ordinary", answer, opened_as="x", edition=FIRST_EDITION, cost_pence=1
         )
     blank, names = Record(decision_class=""), {field.name for field in fields(Record)}
@@ -103,6 +103,6 @@ def test_equal_attendance_and_votes_give_the_same_count(present, had_quorum, is_
         had_quorum=had_quorum,
         needs_majority=True,
     )
-    outcome = ratified.judge_ratification_vote(terms, "ordinary", vote)
+    outcome = ratification.judge_ratification_vote(terms, "ordinary", vote)
     assert outcome == judge_votes(terms, motion)
     assert outcome.quorate is is_quorate

@@ -4,8 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.cases.reading import read_case_file
-from bot.cases.run import check
+from bot.terms.cases.run import check, read_case_file
 from bot.terms.reading import load_terms
 
 HERE = Path(__file__).parents[1] / "cases"

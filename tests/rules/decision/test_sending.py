@@ -5,8 +5,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.rules.conduct.acting import may_send, named_until
-from bot.terms.bank_holidays import bank_holidays
+from bot.rules.conduct.actors import may_send, named_until
+from bot.terms.countries import bank_holidays
 from bot.terms.strict_yaml import ReadingError
 from tests.rules.small_body import changed
 

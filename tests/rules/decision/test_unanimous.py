@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.facts.record import EDITION, THIRD_EDITION, Alternate, Choice, MeetingVote, Proxy
-from bot.rules.forecast.ratified import find_ratification_question, ratified_there
+from bot.rules.forecast.ratification import find_ratification_question, ratified_there
 from tests.rules.small_body import small
 from tests.support.rules.bodies import cluster
 

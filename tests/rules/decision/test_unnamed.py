@@ -6,10 +6,9 @@ from dataclasses import replace
 
 import pytest
 
-from bot.rules.decision.entitled import list_entitled, set_aside_lost_votes
-from bot.rules.engine import unnamed
-from bot.rules.engine.count_check import check_count
-from bot.rules.engine.decide import decide
+from bot.rules.decision.participation import list_entitled, set_aside_lost_votes
+from bot.rules.engine import scenarios
+from bot.rules.engine.decide import check_count, decide
 from bot.rules.facts.record import Alternate, Channel, Choice, Entry, UnnamedCount
 from bot.rules.terms.reading import read_terms
 from tests.rules import small_body
@@ -160,7 +159,7 @@ def test_someone_who_is_ruled_out_afterwards_may_have_cast_any_of_the_votes(hand
 def test_thirty_equal_members_are_decided_once():
     terms, facts = large(30)
     tried = []
-    outcome = unnamed.decide_count(
+    outcome = scenarios.decide_count(
         terms, facts, count(13, 9, 5), lambda named: tried.append(named) or decide(terms, named)
     )
     assert (outcome.result, len(tried)) == ("carried", 1)
@@ -169,7 +168,7 @@ def test_thirty_equal_members_are_decided_once():
 @pytest.mark.parametrize(("limit", "problem"), [(14, "weights"), (15, None), (16, None)])
 def test_names_are_needed_if_there_are_too_many_ways_to_try(monkeypatch, limit, problem):
     """There are 15 ways to choose the two of six who were against, and each is carried."""
-    monkeypatch.setattr(unnamed, "MAX_ASSIGNMENTS", limit)
+    monkeypatch.setattr(scenarios, "MAX_ASSIGNMENTS", limit)
     assert why(*large(6, weights=range(20, 26)), count(4, 2)) == problem
 
 

@@ -7,14 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from bot.cases.answers import record_of
-from bot.cases.reading import read_case_file
-from bot.cases.run import check
 from bot.cli.explained import facts_of
 from bot.rules.engine.decide import MAX_MISSING_ANSWERS, decide
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Alternate, Channel, Record
-from bot.rules.forecast.standing import outlook
+from bot.rules.forecast.progress import outlook
+from bot.terms.cases.answers import record_of
+from bot.terms.cases.run import check, read_case_file
 from bot.text import words
 from tests.rules.small_body import NOW, small, stands
 from tests.support.rules.bodies import (

@@ -12,10 +12,9 @@ from bot.evidence.verifier.terms import Terms
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Alternate, Channel, MeetingVote, UnnamedCount
 from bot.rules.forecast.certainty import ANSWERS, same_result
-from bot.rules.forecast.ratified import ratified_there
-from bot.rules.forecast.standing import outlook
-from bot.rules.lint.trials import trials
-from bot.rules.lint.verdicts import Judge
+from bot.rules.forecast.progress import outlook
+from bot.rules.forecast.ratification import ratified_there
+from bot.rules.lint.trials import Judge, trials
 from bot.text import words
 from tests.rules.proof.helpers.certainty import every_way
 from tests.rules.written.helpers.verdicts import ask_engine

@@ -5,8 +5,7 @@ import pytest
 from bot.rules.engine.decide import decide
 from bot.rules.facts.conditions import counts
 from bot.rules.facts.record import EDITION, FIRST_EDITION, Ballot, Choice, Record
-from bot.rules.terms.editions import in_edition
-from bot.rules.terms.reading import from_canonical, read_terms
+from bot.rules.terms.reading import from_canonical, in_edition, read_terms
 from tests.support.rules.proof.primitives import HEAVY, HOMES, against, present, votes
 from tests.support.rules.proof.small import body
 from tests.support.rules.terms_text import canonical

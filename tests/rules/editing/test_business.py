@@ -7,11 +7,11 @@ import pytest
 from bot.rules.decision.money import find_current_class
 from bot.rules.editing.edit import edit_rule
 from bot.rules.facts.record import Channel, Choice, MeetingVote
-from bot.rules.forecast.ratified import ratified_there
-from bot.rules.parsing.shares import Share, parse_exact_share
+from bot.rules.forecast.ratification import ratified_there
+from bot.rules.parsing.numbers import Share, parse_exact_share
 from bot.rules.terms.reading import TermsError
 from bot.text import words
-from bot.views.bodies.rule_topics import compare_topics
+from bot.views.bodies.rule_changes import compare_topics
 from tests.support.rules.editing.editing import change, get_answers, load, read, refuse, start_own, summarise, vote
 
 CHARTER, REMOVAL = "business-changing-the-charter", "business-removing-a-member"

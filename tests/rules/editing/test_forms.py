@@ -8,9 +8,9 @@ import pytest
 
 from bot.rules.calendar.duties import from_calendar
 from bot.rules.calendar.notice import check_notice
-from bot.rules.editing.between_meetings import is_agreement_rule
 from bot.rules.editing.edit import Written, list_unset, separate_limits
-from bot.rules.editing.sense import list_faults
+from bot.rules.editing.examples import list_faults
+from bot.rules.editing.procedure import is_agreement_rule
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Channel, Choice, Proxy, Record
 from bot.text import words

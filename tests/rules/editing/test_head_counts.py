@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.editing.edit import Written
-from bot.rules.editing.head_counts import correct_head_counts
+from bot.rules.editing.tidying import correct_head_counts
 from bot.rules.facts.record import Alternate, Channel, Choice, Proxy
 from tests.support.rules.editing.editing import change, get_answers, load, read, start_own, vote
 from tests.support.rules.editing.head_counts import PRACTICES, as_released, of_all, of_present

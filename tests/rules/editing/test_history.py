@@ -7,7 +7,7 @@ import pytest
 from bot.rules.editing.history import load_history
 from bot.rules.editing.questions import UnfitAnswerError
 from bot.text import body_words, words
-from bot.views.bodies.rule_topics import describe_topics
+from bot.views.bodies.rule_changes import describe_topics
 from tests.rules.editing.answers import ADDING, FORMS, STARTS, show, start, submit
 from tests.support.rules.editing.editing import change, get_answers, load, read, refuse, start_own
 

@@ -3,7 +3,7 @@
 import pytest
 
 from bot.rules.editing.edit import replace_roles
-from bot.rules.editing.listed_roles import ListedRole, Membership
+from bot.rules.editing.members import ListedRole, Membership
 from bot.rules.editing.questions import UnfitAnswerError
 from tests.support.rules.editing.editing import change, load, read
 

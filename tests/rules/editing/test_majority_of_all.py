@@ -11,7 +11,7 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
 from bot.rules.lint.run import lint
 from bot.text import words
-from bot.views.bodies.rule_topics import describe_topics
+from bot.views.bodies.rule_changes import describe_topics
 from tests.support.evidence.random_records import written as as_evidence
 from tests.support.rules.editing.editing import change, read, start_own
 from tests.support.rules.terms_text import canonical

@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from bot.rules.editing.officers import name_line
+from bot.rules.editing.roles import name_line
 from tests.rules.editing.helpers.organisation_names import hold_vote
 from tests.support.rules.editing.editing import change, get_answers, load, read, refuse, start_own
 

@@ -5,8 +5,8 @@ from random import Random
 
 import pytest
 
-from bot.rules.editing.business import list_business
 from bot.rules.editing.edit import TOPICS, Written, edit_rule, list_questions, list_unset
+from bot.rules.editing.majorities import list_business
 from bot.rules.editing.questions import CLAUSE, KEEP, SHARE, UnfitAnswerError
 from bot.rules.terms.differences import changes
 from bot.terms.reading import MODELS, read_terms_data

@@ -15,7 +15,7 @@ from bot.rules.engine.decide import judge_votes
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Alternate, Ballot, Capacity, Channel, Choice, Proxy, Record
 from bot.text import words
-from bot.views.bodies.rule_topics import describe_topics
+from bot.views.bodies.rule_changes import describe_topics
 from bot.views.bodies.rules import group_rules
 from tests.rules.editing.answers import STARTS, choose_pairs, complete, list_changes, show, start
 

@@ -6,7 +6,7 @@ import pytest
 
 from bot.rules.editing.edit import list_questions
 from bot.text import words
-from bot.views.bodies.rule_questions import name_option
+from bot.views.bodies.rule_changes import name_option
 from tests.support.rules.editing.editing import change, get_answers, read, start_own, vote
 
 SIZES = (8, 9, 10, 11, 12)

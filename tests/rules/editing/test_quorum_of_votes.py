@@ -9,7 +9,7 @@ from bot.rules.editing.questions import KEEP
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Choice, Record
 from bot.text import words
-from bot.views.bodies.rule_topics import describe_topics
+from bot.views.bodies.rule_changes import describe_topics
 from tests.support.rules.editing.editing import change, get_answers, load, read, refuse, start_own
 
 FOUR = {"share": "no", "least": "4", "abstainers": "no"}

@@ -4,10 +4,10 @@ from dataclasses import replace
 
 import pytest
 
+from bot.rules.editing.edit import ask_about_names
 from bot.rules.editing.history import load_history
-from bot.rules.editing.leads import has_newly_shared_vote
 from bot.rules.editing.questions import NO, UnfitAnswerError
-from bot.rules.editing.renaming import ask_about_names
+from bot.rules.editing.roles import has_newly_shared_vote
 from bot.terms.reading import MODELS
 from tests.rules.editing.answers import show, start, submit
 from tests.rules.editing.helpers.organisation_names import hold_vote

@@ -5,9 +5,9 @@ import pytest
 from bot.rules.editing.edit import Written
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
-from bot.rules.terms.office_edits import assign_offices
+from bot.rules.terms.offices import assign_offices
 from bot.text import words
-from bot.views.bodies.rule_topics import describe_topics
+from bot.views.bodies.rule_changes import describe_topics
 from tests.support.rules.editing.editing import change, get_answers, read, refuse, start_own
 
 SCHOOL = "Chair\nVice Chair\nHeadteacher\n2 x Parent governor\n4 x Governor"

@@ -2,8 +2,7 @@
 
 from copy import deepcopy
 
-from bot.rules.editing.edit import Written, list_questions
-from bot.rules.editing.renaming import ask_about_names
+from bot.rules.editing.edit import Written, ask_about_names, list_questions
 from tests.support.rules.editing.editing import change, load, read, refuse, start_own
 
 

@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.editing.edit import list_questions
-from bot.rules.editing.officers import ask_again
 from bot.rules.editing.questions import UnfitAnswerError
-from bot.rules.editing.required import rename_roles
+from bot.rules.editing.quorum import rename_roles
+from bot.rules.editing.roles import ask_again
 from tests.rules.editing.sections import cite, vary_own
 from tests.support.rules.editing.editing import change, get_answers, load, read, refuse, start_own
 

@@ -4,11 +4,10 @@ from dataclasses import replace
 
 import pytest
 
-from bot.rules.editing.history import load_history
-from bot.rules.editing.settled import choose_again, list_settled
+from bot.rules.editing.history import choose_again, list_settled, load_history
 from bot.terms.reading import MODELS
 from bot.text import words
-from bot.views.bodies.rule_topics import describe_topics
+from bot.views.bodies.rule_changes import describe_topics
 from tests.rules.editing.answers import show, start, submit
 from tests.support.rules.editing.editing import load
 

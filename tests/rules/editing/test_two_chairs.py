@@ -3,8 +3,8 @@
 import pytest
 
 from bot.rules.conduct.actors import is_one_of
-from bot.rules.editing.classes import SAME
-from bot.rules.editing.required import GROUPS
+from bot.rules.editing.questions import SAME
+from bot.rules.editing.quorum import GROUPS
 from bot.rules.facts.record import Channel
 from tests.support.rules.editing.editing import change, get_answers, load, read
 

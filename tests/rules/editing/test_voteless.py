@@ -5,9 +5,9 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.editing.history import History, save_answers
-from bot.rules.editing.voteless import has_more_voteless_counted
+from bot.rules.editing.quorum import has_more_voteless_counted
 from bot.text import words
-from bot.views.bodies.rule_topics import describe_topics
+from bot.views.bodies.rule_changes import describe_topics
 from tests.support.rules.editing.editing import change, get_answers, load, read, refuse, start_own, vote
 
 FOUR = {"share": "no", "least": "4"}

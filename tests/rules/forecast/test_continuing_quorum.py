@@ -3,7 +3,7 @@
 import pytest
 
 from bot.rules.facts.record import EDITION
-from bot.rules.forecast.reckoning import plan_of
+from bot.rules.forecast.certainty import plan_of
 from tests.rules.small_body import small
 from tests.support.rules.bodies import MEETING, REMOTE
 

@@ -4,8 +4,8 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.rules.forecast.early import may_close_early
-from bot.rules.forecast.standing import outlook
+from bot.rules.forecast.certainty import may_close_early
+from bot.rules.forecast.progress import outlook
 from tests.rules.small_body import (
     EVERY,
     LAZY,

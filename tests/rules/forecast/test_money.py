@@ -8,15 +8,14 @@ from pathlib import Path
 
 import pytest
 
-from bot.rules.conduct.periods import open_for, put_off
+from bot.rules.conduct.votes import open_for, put_off
 from bot.rules.decision.money import find_current_class, find_money_class, is_at_least_as_strict, reclassify_as_money
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel
-from bot.rules.forecast.early import may_close_early
-from bot.rules.forecast.reckoning import is_plain
-from bot.rules.forecast.standing import outlook
-from bot.rules.schema.slots import OpenFor
+from bot.rules.forecast.certainty import is_plain, may_close_early
+from bot.rules.forecast.progress import outlook
+from bot.rules.schema.calendar import OpenFor
 from bot.rules.terms.reading import read_terms
 from bot.terms.reading import load_terms
 from tests.support.rules.bodies import AGAINST, REMOTE, cluster, finding, first, pcpg, pmg, record

@@ -3,7 +3,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.rules.forecast.standing import outlook
+from bot.rules.forecast.progress import outlook
 from tests.support.rules.bodies import (
     AGAINST,
     FOR,

@@ -7,7 +7,7 @@ import pytest
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Alternate, Choice
-from bot.rules.forecast.standing import outlook
+from bot.rules.forecast.progress import outlook
 from tests.rules.small_body import (
     BODIES,
     CLOSES,

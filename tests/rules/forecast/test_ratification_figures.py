@@ -3,7 +3,7 @@
 import pytest
 
 from bot.rules.facts.record import Alternate, MeetingVote
-from bot.rules.forecast.ratified import count_present, count_proxy_votes, count_votes, find_voteless_in
+from bot.rules.forecast.ratification import count_present, count_proxy_votes, count_votes, find_voteless_in
 from tests.rules.small_body import SEATS, changed, small
 from tests.support.rules.bodies import ABSTAIN, AGAINST, FOR, proxy
 

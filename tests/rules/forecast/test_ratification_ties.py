@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.facts.record import Alternate, CastingVote, Choice, MeetingVote, Proxy
-from bot.rules.forecast.ratified import RULING_NEEDED, find_casting_seat, ratified_there
+from bot.rules.forecast.ratification import RULING_NEEDED, find_casting_seat, ratified_there
 from tests.model.counting import PCPG, Roll, count_vote
 from tests.rules.small_body import HALF, RULES, SEATS, TEXT
 from tests.support.rules.bodies import pcpg

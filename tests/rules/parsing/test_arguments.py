@@ -2,8 +2,7 @@
 
 import pytest
 
-from bot.rules.parsing.arguments import split_argument
-from bot.rules.parsing.commands import find_cancelling_command, is_misspelling
+from bot.rules.parsing.commands import find_cancelling_command, is_misspelling, split_argument
 
 COMMITTEES = {"cluster": "Afon Cluster", "cluster-north": "North", "pmg": "Partnership Management Group"}
 LINK = "https://nhs.slack.com/archives/C01/p1798650000123456"

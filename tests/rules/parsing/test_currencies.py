@@ -2,16 +2,16 @@
 
 import pytest
 
-from bot.rules.parsing.currencies import (
+from bot.documents.writers.layout import known
+from bot.rules.parsing.money import (
     find_country_currency,
     find_currency,
     format_sum,
     get_sign,
     list_currencies,
     names_other_currency,
+    sum_typed,
 )
-from bot.rules.parsing.sums import sum_typed
-from bot.writers.font import known
 
 OWN = {
     "AUD": ("$5,000", "A$5,000", "AU$ 5000", "AUD 5000", "aud5000", "AUD $5,000", "5000 AUD", "5000 dollars", "$5k"),

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.rules.parsing.shares import parse_exact_share
+from bot.rules.parsing.numbers import parse_exact_share
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.rules.parsing.letters import beginning, plainly, seen
+from bot.rules.parsing.text import beginning, plainly, seen
 from tests.support.rules.parsing.letters import FAMILY, NURSE, WALES, WHOLE
 
 

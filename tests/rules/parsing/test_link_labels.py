@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.rules.parsing.links import get_host, strip_credentials
+from bot.rules.parsing.text import get_host, strip_credentials
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rules.parsing.links import link_typed, links_typed
+from bot.rules.parsing.text import link_typed, links_typed
 
 ROTA, MAP = "https://example.org/rota", "https://example.org/map"
 

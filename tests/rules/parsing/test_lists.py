@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rules.parsing.lists import lines_typed
+from bot.rules.parsing.text import lines_typed
 
 
 @pytest.mark.parametrize(

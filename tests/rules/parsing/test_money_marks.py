@@ -2,8 +2,7 @@
 
 import pytest
 
-from bot.rules.parsing.currencies import get_marks, is_own_mark
-from bot.rules.parsing.sums import sum_typed
+from bot.rules.parsing.money import get_marks, is_own_mark, sum_typed
 
 
 @pytest.mark.parametrize("mark", ["$", "A$", "AUD", "dollars"])

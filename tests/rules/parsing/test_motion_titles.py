@@ -6,7 +6,7 @@ import copy
 
 import pytest
 
-from bot.rules.parsing.motion_titles import MotionTitle, get_full_title, get_stored_title, repeats_title
+from bot.rules.parsing.text import MotionTitle, get_full_title, get_stored_title, repeats_title
 
 
 @pytest.mark.parametrize(("length", "fits"), [(149, True), (150, True), (151, False)])

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rules.parsing.mutations import changed_names
+from bot.rules.parsing.text import changed_names
 from bot.rules.terms.interests import concerns
 
 

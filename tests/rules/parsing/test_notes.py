@@ -7,7 +7,7 @@ import re
 
 import pytest
 
-from bot.rules.parsing.notes import MAX_COLUMNS, PastedList, PastedTable, blank_layout, clean_notes, split_notes
+from bot.rules.parsing.text import MAX_COLUMNS, PastedList, PastedTable, blank_layout, clean_notes, split_notes
 
 
 def read(text):

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rules.parsing.commands import command_typed
-from bot.rules.parsing.references import Named, body_typed, decision_typed
+from bot.rules.parsing.commands import Named, body_typed, command_typed, decision_typed
 
 REF = Named(refs=("cluster-2026-1",))
 

@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from bot.rules.parsing.money import Unclear, sum_typed
 from bot.rules.parsing.numbers import number_in_words
-from bot.rules.parsing.sums import Unclear, sum_typed
 
 
 @pytest.mark.parametrize(

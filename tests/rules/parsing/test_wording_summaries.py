@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.rules.parsing.motion_titles import MotionTitle, summarise_wording
+from bot.rules.parsing.text import MotionTitle, summarise_wording
 
 LONG = f"That the application for {'a house and ' * 20}a garage be refused"
 

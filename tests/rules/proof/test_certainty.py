@@ -4,9 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from bot.rules.forecast.certainty import ANSWERS, Tried, same_result
-from bot.rules.forecast.reckoning import is_plain
-from bot.rules.forecast.standing import outlook
+from bot.rules.forecast.certainty import ANSWERS, Tried, is_plain, same_result
+from bot.rules.forecast.progress import outlook
 from tests.rules.proof.helpers.certainty import every_way, situations, ways_of
 from tests.support.rules.bodies import FOR, REMOTE, cluster, first, proxy
 from tests.support.rules.bodies import record as facts_of

@@ -7,7 +7,7 @@ import pytest
 
 from bot.rules.calendar import duties
 from bot.rules.calendar.notice import check_notice, earliest
-from bot.terms.bank_holidays import COUNTRIES
+from bot.terms.countries import COUNTRIES
 from tests.rules.proof.helpers.every_day import CLEAR, ONE, at, days_off, each_day, terms_of, working
 
 pytestmark = pytest.mark.e2e

@@ -7,10 +7,10 @@ import pytest
 
 from bot.rules.calendar import duties
 from bot.rules.calendar.notice import earliest
-from bot.rules.conduct.periods import earliest_close, latest_close
+from bot.rules.conduct.votes import earliest_close, latest_close
 from bot.rules.days.dates import WEEKDAYS, weekday_before
-from bot.rules.schema.slots import OpenFor
-from bot.terms.bank_holidays import COUNTRIES
+from bot.rules.schema.calendar import OpenFor
+from bot.terms.countries import COUNTRIES
 from tests.rules.proof.helpers.every_day import FIRST, LAST, LONDON, ONE, at, days_off, each_day, terms_of, working
 from tests.support.rules.proof.small import body, ready
 

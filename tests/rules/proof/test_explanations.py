@@ -9,9 +9,9 @@ import pytest
 
 from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.engine.decide import decide
+from bot.rules.facts.conditions import set_of
 from bot.rules.facts.findings import Result
-from bot.rules.facts.sets import set_of
-from bot.rules.terms.editions import in_edition
+from bot.rules.terms.reading import in_edition
 from bot.text import words
 from tests.proofs import tries
 from tests.rules.proof.helpers.explanations import chance_terms

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from bot.cases.run import check
 from bot.rules.engine.decide import decide
 from bot.rules.forecast.certainty import same_result
+from bot.terms.cases.run import check
 from tests.rules.proof.helpers.certainty import every_way, situations, ways_of
 from tests.support.rules.proof.brute import gather, reckon
 from tests.support.rules.proof.small import RICH, STATES, body, every, plain, ready, record, rich

@@ -15,7 +15,7 @@ from bot.evidence.verifier.terms import Terms
 from bot.rules.decision.franchise import build_roll
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Capacity, Channel, Choice, UnnamedCount
-from bot.rules.terms.by_class import as_for
+from bot.rules.terms.parts import as_for
 from bot.rules.terms.reading import read_terms
 from tests.support.evidence.counting import BODIES, SMALL
 from tests.support.evidence.random_records import record, some, written

@@ -2,8 +2,8 @@
 
 import pytest
 
-from bot.rules.terms.contractors import find_mentioned, find_registered
 from bot.rules.terms.differences import Change, changes
+from bot.rules.terms.interests import find_mentioned, find_registered
 from bot.rules.terms.reading import read_terms
 from bot.terms.reading import read_terms_data
 

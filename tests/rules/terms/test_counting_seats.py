@@ -4,13 +4,7 @@ import pytest
 
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import FOURTH_EDITION
-from bot.rules.terms.counting_seats import (
-    list_officer_seats,
-    list_own_seats,
-    map_rival_seats,
-    map_second_seats,
-    rank_seats,
-)
+from bot.rules.terms.offices import list_officer_seats, list_own_seats, map_rival_seats, map_second_seats, rank_seats
 from tests.support.rules.bodies import FOR, MEETING, record, votes
 from tests.support.rules.terms_text import parse_terms
 

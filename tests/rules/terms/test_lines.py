@@ -4,13 +4,13 @@ from collections import defaultdict
 
 import pytest
 
-from bot.cases.answers import record_of
-from bot.cases.form import DecisionCase
-from bot.cases.reading import read_case_file
 from bot.rules.decision.franchise import build_roll, build_sets
 from bot.rules.decision.quorum import get_quorum_rules
 from bot.rules.facts.conditions import counts
-from bot.rules.terms.by_class import as_for
+from bot.rules.terms.parts import as_for
+from bot.terms.cases.answers import record_of
+from bot.terms.cases.form import DecisionCase
+from bot.terms.cases.run import read_case_file
 from tests.rules.terms.helpers.other_bodies import CASES
 
 

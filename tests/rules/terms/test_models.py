@@ -8,15 +8,15 @@ from pathlib import Path
 
 import pytest
 
-from bot.cases.run import check
 from bot.cli.lint import run_lint
 from bot.rules.conduct.meetings import may_rule
 from bot.rules.facts.record import Channel
 from bot.rules.terms.reading import TermsError, read_terms
+from bot.terms.cases.run import check
 from bot.terms.reading import MODELS, SHIPPED, load_terms, read_terms_document
 from bot.terms.strict_yaml import ReadingError, read_yaml
 from bot.text import words
-from bot.views.bodies.model_gaps import describe_model_gaps
+from bot.views.bodies.rule_changes import describe_model_gaps
 from bot.views.bodies.rules import list_rules
 
 NAMES = [name for name in MODELS if name not in SHIPPED]

@@ -7,9 +7,9 @@ from pathlib import Path
 import yaml
 
 import bot.terms
-from bot.rules.terms.numbered import RoleGroup, find_role_group, group_roles
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.reading import read_terms
+from bot.rules.terms.titles import RoleGroup, find_role_group, group_roles
 
 
 def read_council(*seats: dict[str, object]) -> Terms:

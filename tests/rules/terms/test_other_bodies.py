@@ -2,9 +2,9 @@ from io import StringIO
 
 import pytest
 
-from bot.cases.run import check
 from bot.cli.lint import run_lint
 from bot.rules.terms.reading import from_canonical
+from bot.terms.cases.run import check
 from bot.terms.reading import load_terms
 from tests.rules.terms.helpers.other_bodies import CASES, HERE
 from tests.support.rules.terms_text import canonical

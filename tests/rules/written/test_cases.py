@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 import bot.terms
-from bot.cases.run import check, run_check
-from bot.rules.schema.duty_slots import CALENDAR_DUTIES, MEETING_DUTIES
+from bot.rules.schema.calendar import CALENDAR_DUTIES, MEETING_DUTIES
+from bot.terms.cases.run import check, run_check
 from bot.terms.reading import MODELS
 from tests.support.docs.pages import ROOT
 

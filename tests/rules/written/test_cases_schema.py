@@ -5,8 +5,8 @@ import re
 
 import pytest
 
-from bot.cases.schema import schema, schema_text
 from bot.cli.command import main
+from bot.terms.cases.schema import schema, schema_text
 from bot.terms.strict_yaml import read_yaml
 from tests.rules.json_schema import fits
 from tests.support.docs.pages import ROOT

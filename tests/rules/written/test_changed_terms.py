@@ -3,7 +3,7 @@
 import pytest
 
 from bot.rules.terms.differences import Change, changes
-from bot.rules.terms.following import fitting, proposed
+from bot.rules.terms.reading import fitting, proposed
 from tests.rules.written.club import OFFICERS, blank, club, club_data, trustees
 
 

@@ -5,7 +5,7 @@ import pytest
 from bot.rules.facts.conditions import AllOf
 from bot.rules.schema.basics import ABOVE_LIMIT, ABOVE_OWN_LIMIT
 from bot.rules.terms.bands import at_cost, get_class_title
-from bot.rules.terms.by_class import has_secret_ballots
+from bot.rules.terms.parts import has_secret_ballots
 from bot.rules.terms.titles import elsewhere_of
 from tests.rules.written.club import MAJORITY, club, decision_class, rule
 

@@ -10,7 +10,7 @@ from bot.rules.terms.differences import _COMPARED_WHOLE, _REPORTED_AS, Change, c
 from bot.rules.terms.reading import read_terms
 from bot.terms.reading import read_terms_data
 from bot.text import words
-from bot.views.bodies.renewal import change_lines
+from bot.views.bodies.draft_summary import change_lines
 
 
 def after(change, name="cluster"):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.rules.schema.duty_slots import DueForm
+from bot.rules.schema.calendar import DueForm
 
 
 @pytest.mark.parametrize("due", [{"days_after": 0}, {"days_after": 7}, {"working_days_after": 2}])

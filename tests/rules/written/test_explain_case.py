@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from bot.cases.reading import read_case_file
 from bot.cli import command as cli
 from bot.cli.explained import explain_case
+from bot.terms.cases.run import read_case_file
 
 CASES = Path(__file__).parents[1] / "cases"
 OWN = """

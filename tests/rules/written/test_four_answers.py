@@ -8,17 +8,15 @@ from pathlib import Path
 
 import pytest
 
-from bot.cases.form import DecisionCase
-from bot.cases.outcomes import local, outcome_of, record_of
-from bot.cases.reading import read_case_file
-from bot.cases.run import check
-from bot.cli import explained, whatif
-from bot.rules.conduct.periods import voting_begins
-from bot.rules.conduct.votes import check_voting_period
+from bot.cli import explained, recounts
+from bot.rules.conduct.votes import check_voting_period, voting_begins
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Channel
-from bot.services.record import rules_input
-from bot.terms.bank_holidays import bank_holidays
+from bot.services.results import rules_input
+from bot.terms.cases.answers import local, outcome_of, record_of
+from bot.terms.cases.form import DecisionCase
+from bot.terms.cases.run import check, read_case_file
+from bot.terms.countries import bank_holidays
 from bot.text import words
 from tests.rules.live import on_record
 
@@ -48,15 +46,15 @@ def test_check_explain_whatif_and_the_live_service_give_one_answer(path, monkeyp
     for number, (case, verdict) in enumerate(cases, start=1):
         picked = explained.Picked(terms=terms, case=case, number=number)
         monkeypatch.setattr(explained, "pick", lambda *_, one=picked: one)
-        monkeypatch.setattr(whatif, "pick", lambda *_, one=picked: one)
+        monkeypatch.setattr(recounts, "pick", lambda *_, one=picked: one)
         assert said_by(explained.explain_case, path, "") == (0 if verdict.agrees else 1, None)
         if isinstance(case, DecisionCase):
             result = words().result(outcome_of(terms, record_of(case, terms)))
             assert str(outcome_of(terms, record_of(case, terms)).result) == verdict.got["result"]
             assert said_by(explained.explain_case, path, "", f"Result: {result}.") == (0 if verdict.agrees else 1, 1)
-            unchanged = whatif.Changes(ballots={})
-            assert said_by(whatif.whatif_case, path, "", unchanged, f"Current result: {result}.") == (0, 1), case.name
-            assert said_by(whatif.whatif_case, path, "", unchanged, f"Result: {result}.") == (0, 1), case.name
+            unchanged = recounts.Changes(ballots={})
+            assert said_by(recounts.whatif_case, path, "", unchanged, f"Current result: {result}.") == (0, 1), case.name
+            assert said_by(recounts.whatif_case, path, "", unchanged, f"Result: {result}.") == (0, 1), case.name
             if opens_live(terms, case):
                 assert live(terms, case) == {name: verdict.got[name] for name in NUMBERS}, case.name
             else:

@@ -8,13 +8,12 @@ from typing import get_args, get_type_hints
 import pytest
 from pydantic import BaseModel
 
-from bot.rules.days.ladder import Ladder
-from bot.rules.schema.basics import BlankRef, Said
-from bot.rules.schema.blank_slots import AnswerForm, BlankForm
-from bot.rules.schema.duty_slots import BodyLadderForm, LadderForm
+from bot.rules.days.reminders import Ladder
+from bot.rules.schema.basics import AnswerForm, BlankForm, BlankRef, Said
+from bot.rules.schema.calendar import BodyLadderForm, LadderForm
+from bot.rules.schema.counting import ConditionForm, FallbackForm, QuorumForm, RuleForm, TableRow, WhoForm
 from bot.rules.schema.form import TermsForm
-from bot.rules.schema.rule_slots import ConditionForm, FallbackForm, QuorumForm, RuleForm, TableRow, WhoForm
-from bot.rules.schema.slots import (
+from bot.rules.schema.membership import (
     AttendeeForm,
     ClassForm,
     EachForm,
@@ -24,10 +23,7 @@ from bot.rules.schema.slots import (
     SeatForm,
 )
 from bot.rules.terms import building, reading
-from bot.rules.terms.blanks import Blank
-from bot.rules.terms.parts import DecisionClass, Terms
-from bot.rules.terms.requirements import Fallback, Quorums, Rule
-from bot.rules.terms.seats import Attendee, Seat
+from bot.rules.terms.parts import Attendee, Blank, DecisionClass, Fallback, Quorums, Rule, Seat, Terms
 from tests.support.type_graph import field_names
 
 REBUILT = {

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from bot.rules.lint.numbers import numbers
 from bot.rules.lint.run import lint
+from bot.rules.lint.wording import numbers
 from bot.rules.schema.form import TermsForm
 from bot.terms.strict_yaml import read_yaml
 from tests.rules.lint_example import TERMS, TWO_THIRDS

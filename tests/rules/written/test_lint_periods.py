@@ -6,8 +6,8 @@ import json
 
 import pytest
 
-from bot.rules.lint.periods import check_periods
 from bot.rules.lint.run import lint
+from bot.rules.lint.wording import check_periods
 from bot.rules.schema.form import TermsForm
 from bot.terms.strict_yaml import read_yaml
 from tests.rules.lint_example import TERMS, changed

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.rules.lint.ignored import check_ignored
+from bot.rules.lint.settings import check_ignored
 from bot.rules.schema.form import TermsForm
 from tests.support.rules.proof.small import body
 

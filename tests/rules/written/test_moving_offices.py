@@ -2,8 +2,13 @@
 
 import pytest
 
-from bot.rules.terms.office_edits import assign_offices
-from bot.rules.terms.offices import find_office_seat, has_distinct_roles, map_attached_offices, may_move_to
+from bot.rules.terms.offices import (
+    assign_offices,
+    find_office_seat,
+    has_distinct_roles,
+    map_attached_offices,
+    may_move_to,
+)
 from bot.rules.terms.reading import read_terms
 from tests.rules.written.club import OFFICERS, blank, club, rule, trustees
 

@@ -9,10 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from bot.cases.reading import read_case_file
 from bot.rules.lint.run import lint
 from bot.rules.terms.parts import Terms
 from bot.rules.terms.reading import from_canonical
+from bot.terms.cases.run import read_case_file
 from bot.terms.strict_yaml import MAX_BYTES, ReadingError
 from tests.proofs import tries
 from tests.support.rules.terms_text import canonical, parse_terms

@@ -6,13 +6,13 @@ from dataclasses import replace
 
 import pytest
 
-from bot.cases.outcomes import record_of
-from bot.cases.reading import read_case_file
 from bot.cli.explained import explain_case
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import EDITION, THIRD_EDITION, Alternate
+from bot.terms.cases.answers import record_of
+from bot.terms.cases.run import read_case_file
 from tests.support.evidence.random_records import written
 from tests.support.rules.terms_text import canonical
 

@@ -8,10 +8,8 @@ from pathlib import Path
 import pytest
 
 from bot.rules.lint import trials as trials_module
-from bot.rules.lint import verdicts
 from bot.rules.lint.run import lint
-from bot.rules.lint.trials import Stance, alike, trials
-from bot.rules.lint.verdicts import Judge
+from bot.rules.lint.trials import Judge, Stance, alike, trials
 from bot.rules.terms.reading import read_terms
 from bot.terms.strict_yaml import read_yaml
 from tests.rules.written.helpers.verdicts import ask_engine
@@ -168,7 +166,7 @@ def work(monkeypatch):
         monkeypatch.setattr(module, name, counting)
 
     count_calls(trials_module, "judge_votes")
-    count_calls(verdicts, "build_roll")
+    count_calls(trials_module, "build_roll")
     return calls
 
 

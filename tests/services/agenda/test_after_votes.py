@@ -7,12 +7,11 @@ from datetime import datetime, timedelta
 import pytest
 
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
-from bot.services.agenda.agenda import LeaveOut, leave_out
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.agenda.adding_items import BringToMeeting, LeaveOut, bring_to_meeting, leave_out
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.text import words
-from bot.views.meetings.after_votes import brought
+from bot.views.meetings.agenda import brought
 from storage.facts import ItemKind, ItemState
 from tests.support.services.meeting_world import LEAD, agree, attended, called, put
 from tests.support.services.world import ATTENDING, DEADLINE, MEETING, PEOPLE, SECRETARY, SIGNATORY, STRANGER, refused

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.services.agenda.agenda import LeaveOut, leave_out
+from bot.services.agenda.adding_items import LeaveOut, leave_out
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemKind, ItemState, SittingState
 from tests.support.services.meeting_world import LEAD, SEVEN, add, agree, called, gathered, here, look, matters

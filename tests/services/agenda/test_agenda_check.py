@@ -7,11 +7,11 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.meetings.agenda_check import UNCHECKED, LineAnswers
 from bot.services.meetings.agenda_editing import AddItems, add_items
-from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import SettleItem, settle_item
 from bot.views.components.blocks import get_options
 from storage.facts import ItemKind, ItemState

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.views.console.missing_item_form import render_missing_item
+from bot.views.console.forms import render_missing_item
 from tests.services.agenda.helpers.pasted import EN, paste, write_up
 from tests.support.services.meeting_world import add, called, look
 from tests.support.services.secrecy.months import accepted

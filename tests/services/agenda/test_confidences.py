@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.bodies.matters import MarkMatter, MattersQuery, mark_matter, matters
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.bodies.risks import MarkMatter, MattersQuery, mark_matter, matters
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.result import result

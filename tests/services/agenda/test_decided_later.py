@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemState
 from tests.services.agenda.helpers.unfinished import list_titles

@@ -8,11 +8,11 @@ import pytest
 
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
 from bot.services.bodies.appointments import EndAppointment, end_appointment
-from bot.services.common.fields import FieldErrors
+from bot.services.briefs.meeting import meeting_brief
+from bot.services.checks.fields import FieldErrors
 from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.meetings.running import SettleItem, settle_item
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meeting import meeting_brief
+from bot.services.participants.meeting_facts import MeetingQuery
 from storage.facts import ItemKind, ItemState
 from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called, gathered, look, matters, put
 from tests.support.services.world import PEOPLE

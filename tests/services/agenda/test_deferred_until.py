@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.services.console.commands import FinishItem, finish_item
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from storage.facts import ItemState
 from tests.support.services.meeting_world import HELD, LEAD, called, gathered, matters

@@ -6,7 +6,7 @@ import pytest
 
 from bot.cli.command import main
 from bot.rules.facts.record import Ruling
-from bot.services.agenda import carried_parts, sub_items
+from bot.services.agenda import sub_items
 from bot.services.meetings.agenda_editing import AddItems, add_items
 from tests.services.agenda.helpers import sub_items as parts
 from tests.services.agenda.helpers.pasted import finish
@@ -27,7 +27,7 @@ pytestmark = pytest.mark.real_codes
 def upgrade(world, monkeypatch):
     """Store no headings until the returned function is called."""
     with monkeypatch.context() as earlier:
-        for module in (sub_items, carried_parts):
+        for module in (sub_items, sub_items):
             earlier.setattr(module, "set_heading", lambda *_: None)
 
         async def run():

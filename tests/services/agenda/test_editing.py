@@ -6,17 +6,17 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.meetings.agenda_editing import (
     AddItems,
     MoveItem,
     RemoveItem,
+    Sent,
     add_items,
     move_item,
     remove_item,
 )
-from bot.services.meetings.agenda_sending import Sent
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemKind, ItemState
 from tests.services.agenda.helpers.leftovers import extraordinary, refused_once

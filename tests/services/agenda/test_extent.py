@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.conflicts.covering import ExtendRuling, extend_ruling
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.conflicts.declaring_and_ruling import ExtendRuling, extend_ruling
 from bot.services.meetings.agenda_editing import EditItem, edit_item
 from tests.services.agenda.helpers.agenda_check import show
 from tests.services.agenda.helpers.sub_items import find, list_confidential, list_rulings, mark, read_headings

@@ -5,11 +5,10 @@ from __future__ import annotations
 import pytest
 from slack_sdk.errors import SlackApiError
 
-from bot.delivery.guests import GUEST_KINDS, invite_or_remove_guest
-from bot.services.agenda.guests import SettleGuests, guests_due, settle_guests
-from bot.services.agenda.invitations import Invite, TakeBack, invite, take_back
+from bot.delivery.sending import GUEST_KINDS, invite_or_remove_guest
+from bot.services.agenda.guests import Invite, SettleGuests, TakeBack, guests_due, invite, settle_guests, take_back
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.bodies.outside_addresses import add_outside_person
+from bot.services.bodies.profiles import add_outside_person
 from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
 from storage.facts import ItemState
 from storage.facts.around_meetings import PassState

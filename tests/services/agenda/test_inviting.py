@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.agenda.agenda import LeaveOut, leave_out
-from bot.services.agenda.invitations import Invite, TakeBack, invite, take_back, why_not_invite
+from bot.services.agenda.adding_items import LeaveOut, leave_out
+from bot.services.agenda.guests import Invite, TakeBack, invite, take_back, why_not_invite
 from bot.services.meetings.attendance import NoteSelf, note_self
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.participants.meeting_facts import MeetingQuery
 from storage.facts import ItemState, PresenceState
 from tests.support.services.meeting_world import HELD, LEAD, agree, called, gathered, here, look, matters, put
 from tests.support.services.world import ATTENDING, COLLEAGUE, GUEST, PEOPLE, SECRETARY, STRANGER, refused

@@ -10,21 +10,20 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.papers.kept import said_in
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.agenda.paper_dates import list_links
-from bot.services.agenda.uploads import RemovePaper, remove_paper
-from bot.services.bodies.paper_erasure import ErasePaper, erase_paper
-from bot.services.meetings.agenda_editing import EditItem, edit_item
-from bot.services.meetings.agenda_sending import SendAgenda, Sent, send_agenda
-from bot.services.meetings.beginning import Begin, begin
+from bot.documents.model.kept import said_in
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.agenda.items import list_links
+from bot.services.agenda.papers import RemovePaper, remove_paper
+from bot.services.bodies.erasure import ErasePaper, erase_paper
+from bot.services.briefs.papers import meeting_uploads
+from bot.services.meetings.agenda_editing import EditItem, SendAgenda, Sent, edit_item, send_agenda
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.uploads import meeting_uploads
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.emails import write_text
 from bot.views.meetings import pages
-from bot.views.meetings.uploads import render_papers
+from bot.views.meetings.papers import render_papers
 from bot.views.messages import AT_MEETINGS
 from bot.views.papers import agenda, minutes
 from tests.support.services.agenda.papers import adds, sends

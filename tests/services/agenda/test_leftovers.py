@@ -5,11 +5,11 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.rules.facts.record import Choice
-from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.motions import PutDecision, put_decision
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.text import words
 from bot.views.meetings.pages import agenda as render_agenda

@@ -6,12 +6,12 @@ from datetime import timedelta
 
 import pytest
 
-from bot.jobs import sweep
+from bot.jobs.periodic import sweep
 from bot.rules.facts.record import Channel, Choice, Ruling
-from bot.services.conflicts.declaration_options import DeclarationQuery
-from bot.services.decisions.amounts import NONE
+from bot.services.conflicts.subjects import DeclarationQuery
+from bot.services.decisions.costs import NONE
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.text import words
 from bot.views.decisions.wording import following
 from bot.views.meetings import pages

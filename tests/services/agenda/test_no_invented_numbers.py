@@ -5,16 +5,16 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.matters.labels import label_items
+from bot.services.matters.headings import label_items
 from bot.services.meetings.agenda_editing import RemoveItem, remove_item
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.text import plainly, words
 from bot.views.components.blocks import get_options
 from bot.views.meetings.agenda import agenda as agenda_message
-from bot.views.meetings.edit_agenda import edit_item
+from bot.views.meetings.agenda_editing import edit_item
 from bot.views.meetings.items import cite_item, cite_items
 from bot.views.papers.agenda import agenda
-from bot.views.papers.in_short import in_short
+from bot.views.papers.minute_summaries import in_short
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemKind, ItemState, Sitting
 from tests.services.agenda.helpers.agenda_check import show

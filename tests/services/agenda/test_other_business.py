@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import TakeItem, take_item
 from storage.facts import ItemState, StandingItem
 from tests.services.meetings.helpers.one_line_each import close

@@ -10,13 +10,13 @@ from alembic.operations import Operations
 from sqlalchemy import text
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
-from bot.services.matters.labels import list_headings
+from bot.services.agenda.pasting import LastAgendaQuery, find_last_agenda
+from bot.services.briefs.redacted import split_notice
+from bot.services.matters.headings import list_headings
 from bot.services.meetings.agenda_check import KEEP, ROW_PREFIX, UNCHECKED, LineAnswers
 from bot.services.meetings.agenda_editing import AddItems, add_items
 from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.read_models.withheld import split_notice
-from bot.views.meetings.agenda_lines import add_last_agenda
+from bot.views.meetings.agenda_editing import add_last_agenda
 from storage.facts import ItemKind
 from storage.facts.proposals import PUBLIC
 from storage.migrations.versions import r0154_notice_dividers as notice_dividers

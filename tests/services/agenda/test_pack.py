@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from bot.papers import Heading, Table
-from bot.papers.kept import said_in
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.documents.model import Heading, Table
+from bot.documents.model.kept import said_in
+from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from tests.services.between.helpers import sending_up as sending
 from tests.services.between.helpers.sending_up import two
 from tests.services.minutes import stored_world as minutes

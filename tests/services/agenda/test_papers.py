@@ -7,10 +7,10 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.common.fields import FieldErrors
-from bot.services.people.meeting_facts import ItemQuery
-from bot.services.read_models.meeting import meeting_of_item
-from bot.services.record.frozen import text_digest
+from bot.services.briefs.meeting import meeting_of_item
+from bot.services.checks.fields import FieldErrors
+from bot.services.decisions.opening import text_digest
+from bot.services.participants.meeting_facts import ItemQuery
 from tests.services.duties.owing import named, owed
 from tests.support.services.agenda.papers import adds, sends
 from tests.support.services.meeting_world import HELD, LEAD, add, agree, called, gathered, look, matters, put

@@ -8,17 +8,16 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.agenda.items import not_in_notice
-from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
-from bot.services.matters.labels import label_in_order
-from bot.services.meetings.agenda_editing import EditItem, edit_item
-from bot.services.meetings.agenda_heading import EditHeading, edit_heading
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.agenda.pasting import LastAgendaQuery, find_last_agenda
+from bot.services.matters.headings import label_in_order
+from bot.services.meetings.agenda_editing import EditHeading, EditItem, edit_heading, edit_item
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import SettleItem, settle_item
-from bot.services.people.at_meeting import load_meeting
+from bot.services.participants.meeting_roles import load_meeting
 from bot.text import plainly
-from bot.views.meetings.agenda_lines import add_last_agenda
+from bot.views.meetings.agenda_editing import add_last_agenda
 from bot.views.papers.agenda import agenda
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemKind, ItemState

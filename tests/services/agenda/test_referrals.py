@@ -6,10 +6,10 @@ from dataclasses import replace
 
 import pytest
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.console.entering_again import RemoveMotion, remove_motion
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.console.changing_motions import RemoveMotion, remove_motion
 from bot.services.decisions import opening
-from bot.services.meetings import tabling
+from bot.services.meetings import motions
 from bot.services.meetings.running import SettleItem, settle_item
 from storage.facts import ItemState
 from tests.services.agenda.helpers.referrals import AGREE, REFUSE, SPLIT, Partnership
@@ -118,11 +118,11 @@ async def test_a_motion_about_which_no_one_was_asked_settles_the_item_as_in_earl
     def write_old_row(tx, body, draft, *args, **kwargs):
         return opening.enter(tx, body, replace(draft, was_asked=None), *args, **kwargs)
 
-    monkeypatch.setattr(tabling, "enter", write_old_row)
+    monkeypatch.setattr(motions, "enter", write_old_row)
     await group.vote("beds", SPLIT)
     assert await group.comes_back()
     if is_asked:
-        monkeypatch.setattr(tabling, "enter", opening.enter)
+        monkeypatch.setattr(motions, "enter", opening.enter)
     await group.vote("a car", AGREE)
     assert await group.comes_back() is comes_back
 

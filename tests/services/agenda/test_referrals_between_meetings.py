@@ -9,7 +9,7 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.services.decisions.chairs_action import ActionHeld
 from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.record.referrals import is_referred
+from bot.services.results.referrals import is_referred
 from tests.services.agenda.helpers.unfinished import list_titles
 from tests.services.matters.helpers.typed_again import REWORDED, answer_as, rule_lead_out_of_item
 from tests.services.votes.helpers.seconding import CHAIR, EAST, NORTH, SOUTH, opened, proposes, seconds

@@ -6,8 +6,8 @@ import pytest
 
 from bot.services.agenda.sub_items import set_heading
 from bot.services.matters.interests import has_interest
-from bot.services.meetings.untouched import sort_unfinished
-from bot.services.people.at_meeting import load_meeting
+from bot.services.meetings.running import sort_unfinished
+from bot.services.participants.meeting_roles import load_meeting
 from tests.services.agenda.helpers.referrals import AGREE, REFUSE, SPLIT, Partnership
 from tests.services.agenda.helpers.unfinished import finish, list_titles
 from tests.services.conflicts.helpers.heading_interests import declare

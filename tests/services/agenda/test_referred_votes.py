@@ -6,7 +6,7 @@ import pytest
 
 from bot.rules.editing.edit import Written
 from bot.rules.facts.record import Choice
-from bot.services.agenda.coming import has_outdated_agendas
+from bot.services.agenda.automatic_items import has_outdated_agendas
 from storage.facts import ItemKind, ItemState
 from tests.support.rules.editing.editing import change
 from tests.support.services.cost_world import banded_terms, with_bands

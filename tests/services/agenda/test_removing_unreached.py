@@ -7,12 +7,12 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Channel, Ruling
-from bot.services.agenda.agenda import LeaveOut, leave_out
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.agenda.adding_items import LeaveOut, leave_out
+from bot.services.briefs.interest_notes import Reason, list_interest_notes
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.meetings.agenda_editing import RemoveItem, remove_item
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.record.interest_notes import Reason, list_interest_notes
 from storage.facts import ItemState
 from tests.support.services.meeting_world import LEAD, attended, called, gathered, matters, put
 from tests.support.services.secrecy.months import accepted

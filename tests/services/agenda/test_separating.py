@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
+from bot.services.conflicts.declaring_and_ruling import ChangeRuling, change_ruling
 from bot.services.meetings.agenda_editing import EditItem, edit_item
 from tests.services.agenda.helpers.agenda_check import KEPT, list_codes, show
 from tests.services.agenda.helpers.pasted import titles

@@ -9,16 +9,15 @@ from random import Random
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
+from bot.services.agenda.pasting import LastAgendaQuery, find_last_agenda
 from bot.services.agenda.summons import AnswerSummons, answer_summons
-from bot.services.console.opening_items import OpenItem
-from bot.services.console.undoing import undo_deferral
-from bot.services.matters.labels import label_items
+from bot.services.console.commands import OpenItem, undo_deferral
+from bot.services.matters.headings import label_items
 from bot.services.meetings.agenda_editing import MoveItem, RemoveItem, move_item, remove_item
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import SettleItem, settle_item
 from bot.services.restore.protections import Protections, keep_protections
-from bot.views.meetings.agenda_lines import add_last_agenda
+from bot.views.meetings.agenda_editing import add_last_agenda
 from bot.views.papers.agenda import agenda
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemState

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.agenda.items import enter_item
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from bot.services.meetings.running import SettleItem, settle_item
-from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.people.at_meeting import load_meeting
+from bot.services.participants.meeting_roles import load_meeting
 from bot.text import words
 from bot.views.decisions.wording import following
 from storage.facts import ItemKind, ItemState

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.agenda.last_agenda import LastAgendaQuery, find_last_agenda
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.agenda.pasting import LastAgendaQuery, find_last_agenda
 from bot.services.meetings.agenda_editing import EditItem, edit_item
-from bot.views.meetings.agenda_lines import add_last_agenda
+from bot.views.meetings.agenda_editing import add_last_agenda
 from bot.views.papers.minutes import minutes
 from tests.services.agenda.helpers.agenda_check import KEPT, list_codes, show
 from tests.services.agenda.helpers.next_agenda import get_first_meeting

@@ -12,25 +12,24 @@ from zipfile import ZipFile
 import pytest
 from pypdf import PdfReader
 
+from bot.documents.model.kept import said_in, unpacked
+from bot.documents.writers import uploads as pdf_checks
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify
-from bot.papers.kept import said_in, unpacked
 from bot.rules.facts.record import Ruling
-from bot.services.agenda import pack_contents
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.agenda.invitations import Invite, invite
-from bot.services.agenda.uploads import MAX_UPLOADS, RemovePaper, UploadPaper, remove_paper, upload_paper
-from bot.services.bodies.erasure import Erase, preview_erasure
-from bot.services.bodies.paper_erasure import ErasePaper, erase_paper, list_erasable
-from bot.services.common.visibility import Readers
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.agenda import papers
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.agenda.guests import Invite, invite
+from bot.services.agenda.papers import MAX_UPLOADS, RemovePaper, UploadPaper, remove_paper, upload_paper
+from bot.services.bodies.erasure import Erase, ErasePaper, erase_paper, list_erasable, preview_erasure
+from bot.services.briefs.documents import Document
+from bot.services.briefs.papers import meeting_uploads
+from bot.services.checks.visibility import Readers
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.documents import Document
-from bot.services.read_models.uploads import meeting_uploads
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
-from bot.views.meetings.uploads import render_papers
-from bot.writers import uploads as pdf_checks
+from bot.views.meetings.papers import render_papers
 from tests.support.services.agenda.uploads import ROTA, download, list_titles, read_pages, upload
 from tests.support.services.meeting_world import HELD, LEAD, add, called, gathered, matters
 from tests.support.services.secrecy.months import accepted
@@ -171,11 +170,11 @@ async def test_a_pdf_that_the_pack_has_no_room_for_is_marked_and_reported_once(
     meeting = (await world.look(lambda tx: tx.item(item))).meeting
     await upload(world, (await add(world, meeting, title="Parking")).item, "First")
     world.now += timedelta(minutes=1)
-    monkeypatch.setattr(pack_contents, "MAX_JOINED_BYTES", 2 * len(ROTA) - is_full_at_upload)
+    monkeypatch.setattr(papers, "MAX_JOINED_BYTES", 2 * len(ROTA) - is_full_at_upload)
     await upload(world, item, "Second", by=GP)
     expected = (["Second"], ["no-room"])
     assert await read_gaps(world, meeting) == (expected if is_full_at_upload else ([], []))
-    monkeypatch.setattr(pack_contents, "MAX_JOINED_BYTES", len(ROTA))
+    monkeypatch.setattr(papers, "MAX_JOINED_BYTES", len(ROTA))
     text = " ".join(read_pages(await download(world, DENTIST, meeting, Document.PACK)))
     assert ("First (in this pack)" in text, "Second (PDF, download" in text) == (True, True)
     assert await read_gaps(world, meeting) == expected

@@ -7,18 +7,18 @@ from datetime import timedelta
 
 import pytest
 
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.duties.owed import owed_by
+from bot.services.duties.tasks import owed_by
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, Preside, begin, preside
+from bot.services.meetings.chairing import Begin, Preside, begin, preside
 from bot.text import words
 from bot.views.meetings.closing import closing
-from bot.views.papers import first_minutes
+from bot.views.papers import original_minutes
 from storage.facts import PresenceState
 from tests.services.meetings.helpers.meeting_told import end, minuted
 from tests.support.services.alternates.acting_here import acts
@@ -114,7 +114,7 @@ async def test_the_minutes_follow_the_answer_on_a_deputy_who_was_not_decisive(wo
     (question,) = await world.parcels("alternate-noted")
     await world.do(answer_sending, AnswerSending, PEOPLE["medicines"], sending=question["data"]["sending"], **answer)
     assert f"RESOLVED ({votes} for, 1 against)" in " ".join(await minuted(world, meeting))
-    assert "For 8," in said_in(first_minutes.minutes(await look(world, meeting), words("en").as_released()))
+    assert "For 8," in said_in(original_minutes.minutes(await look(world, meeting), words("en").as_released()))
     assert await sound(world)
 
 

@@ -10,7 +10,7 @@ from bot.services.alternates.nominations import (
     AlternateNominated,
     NominationAnswered,
 )
-from bot.services.record.rules_input import build_record, load_facts
+from bot.services.results.rules_input import build_record, load_facts
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from storage.facts import LodgedProxy, OfferState
 from tests.support.services.alternates.alternates import answer, nominate

@@ -5,14 +5,14 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.rules.facts.findings import Refusal
-from bot.services.alternates.candidates import CandidatesQuery, who_can_be_sent
+from bot.services.alternates.cover_list import ActingQuery, acting_in
+from bot.services.alternates.mandates import CandidatesQuery, who_can_be_sent
 from bot.services.alternates.nominations import (
     AnswerNomination,
     NominateAlternate,
     answer_nomination,
     nominate_alternate,
 )
-from bot.services.alternates.overview import ActingQuery, acting_in
 from storage.facts import PersonKind
 from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SIGNATORY, Query

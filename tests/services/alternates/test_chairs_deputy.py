@@ -6,38 +6,37 @@ from datetime import timedelta
 
 import pytest
 
-from bot.jobs import sweep
+from bot.jobs.periodic import sweep
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel, Choice
-from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
-from bot.services.alternates.members_choice import (
+from bot.services.alternates.chairs_deputy import (
     AnswerProposedDeputy,
     ProposeDeputy,
     answer_proposed_deputy,
     propose_deputy,
 )
-from bot.services.common.permissions import check_role
-from bot.services.decision_routes import read_routes
-from bot.services.decisions import committed
+from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
+from bot.services.briefs.available_actions import read_routes
+from bot.services.briefs.register import BodiesQuery
+from bot.services.checks.permissions import check_role
+from bot.services.decisions import spending_notices
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.proposals import Propose, propose
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.duties.owed import to_do
-from bot.services.duties.single_task import RemindOwners, remind_owners
-from bot.services.meetings.agenda_sending import SendAgenda, send_agenda
-from bot.services.meetings.coming_back import EndUncoveredAbsence, end_uncovered_absence
-from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.people.confidence import can_read_decision
-from bot.services.people.in_body import roles_in
-from bot.services.petitions.single_requests import list_answerers, list_open_requests, store_request
-from bot.services.read_models.register import BodiesQuery
-from bot.services.setup.offers import OfferTerms, offer_terms
+from bot.services.duties.lists import RemindOwners, remind_owners
+from bot.services.duties.tasks import to_do
+from bot.services.meetings.absences import EndUncoveredAbsence, end_uncovered_absence
+from bot.services.meetings.agenda_editing import SendAgenda, send_agenda
+from bot.services.meetings.rescheduling import StandDown, stand_down
+from bot.services.participants.body_roles import roles_in
+from bot.services.participants.confidentiality import can_read_decision
+from bot.services.petitions.meeting_requests import list_answerers, list_open_requests, store_request
+from bot.services.setup.terms_updates import OfferTerms, offer_terms
 from bot.text import words
-from bot.views.bodies.renewal import terms_offer
-from bot.views.decisions.new_decision import render_chooser
-from bot.views.meetings.agenda import agenda_asked
-from bot.views.meetings.agenda_status import describe_next
-from bot.views.meetings.meeting import notice
+from bot.views.bodies.draft_summary import terms_offer
+from bot.views.decisions.opening import render_chooser
+from bot.views.meetings.agenda import agenda_asked, describe_next
+from bot.views.meetings.notice import notice
 from tests.support.services import reminded
 from tests.support.services.alternates.naming import answer, name
 from tests.support.services.alternates.naming import meeting as next_meeting
@@ -208,9 +207,9 @@ async def test_a_draft_with_a_part_two_goes_only_to_a_deputy_who_covers_that_mee
 
 async def test_the_secretary_is_also_asked_what_was_spent_while_the_chair_is_away(world):
     vote = await world.opened()
-    assert await world.look(lambda tx: committed.list_asked(tx, tx.decision(vote))) == (LEAD,)
+    assert await world.look(lambda tx: spending_notices.list_asked(tx, tx.decision(vote))) == (LEAD,)
     await fall_ill(world)
-    assert await world.look(lambda tx: committed.list_asked(tx, tx.decision(vote))) == (LEAD, SECRETARY)
+    assert await world.look(lambda tx: spending_notices.list_asked(tx, tx.decision(vote))) == (LEAD, SECRETARY)
 
 
 async def test_the_members_are_asked_only_while_she_is_away_without_a_deputy(world):

@@ -5,12 +5,12 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.alternates.overview import ActingQuery, acting_in
+from bot.services.alternates.cover_list import ActingQuery, acting_in
 from bot.services.bodies import appointments
 from bot.services.bodies.members import MembersQuery, members
-from bot.services.common.looking import get_viewer_roles
-from bot.services.common.messages import list_deputies
-from bot.services.people.at_meeting import list_meeting_deputies, load_meeting, roles_at
+from bot.services.participants.meeting_roles import list_meeting_deputies, load_meeting, roles_at
+from bot.services.participants.viewers import get_viewer_roles
+from bot.services.shared_writes.messages import list_deputies
 from bot.text import words
 from bot.views.votes.receipts import render_own_vote
 from tests.support.services.alternates.naming import answer, appoint, end, meeting, name

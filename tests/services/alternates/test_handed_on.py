@@ -5,13 +5,12 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.rules.facts.record import Choice
-from bot.services.agenda.agenda import LeaveOut, leave_out
-from bot.services.agenda.invitations import Invite, invite
+from bot.services.agenda.adding_items import LeaveOut, leave_out
+from bot.services.agenda.guests import Invite, invite
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.moving import MoveMeeting, move_meeting
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.rescheduling import MoveMeeting, StandDown, move_meeting, stand_down
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.text import words
 from bot.views.meetings.agenda import agenda_asked
 from storage.facts import ItemKind, ItemState

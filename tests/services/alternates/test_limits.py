@@ -7,10 +7,10 @@ from datetime import timedelta
 
 import pytest
 
+from bot.services.briefs.absences import AwayQuery, read_away_options
 from bot.services.meetings.attendance import NoteActing, note_acting
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.read_models.away import AwayQuery, read_away_options
 from bot.text import words
 from bot.views.messages import render
 from storage.facts import PresenceState

@@ -6,6 +6,7 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Capacity
+from bot.services.alternates.cover_list import ActingQuery, acting_in
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
 from bot.services.alternates.mandates import MandateGiven, NameAlternate, name_alternate
 from bot.services.alternates.nominations import (
@@ -14,8 +15,7 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
-from bot.services.alternates.overview import ActingQuery, acting_in
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.votes.consensus import AnswerConsensus, answer_consensus
 from storage.facts import Act, Said
 from tests.support.examples import each

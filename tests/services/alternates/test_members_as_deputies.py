@@ -9,11 +9,11 @@ import pytest
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms
 from bot.rules.facts.record import Capacity
-from bot.services.alternates.candidates import candidates
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.record.rules_input import build_record, load_facts
+from bot.services.alternates.mandates import candidates
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.results.rules_input import build_record, load_facts
 from bot.text import words
 from storage.facts import Person, PresenceState
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.jobs import sweep
+from bot.jobs.periodic import sweep
 from bot.rules.facts.record import Choice
 from bot.services.alternates.nominations import NominateAlternate, nominate_alternate
 from bot.text import words
-from bot.views.votes.ended import alternate_ended, proxy_void
+from bot.views.votes.receipts import alternate_ended, proxy_void
 from tests.services.votes.helpers.proxy_votes import choose
 from tests.support.services.alternates.naming import answer, lodge, name
 from tests.support.services.conflicts.conflicts import declare, rule

@@ -7,9 +7,9 @@ from datetime import timedelta
 import pytest
 
 from bot.services.alternates.mandate_answers import EndMandate, end_mandate
-from bot.services.common.cover import is_absence_recorded, list_cover_ended_after
 from bot.services.meetings.officer_cover import RecordAbsence, record_absence
-from bot.services.people.meeting_cover import list_ended_since
+from bot.services.participants.cover import is_absence_recorded, list_cover_ended_after
+from bot.services.participants.meeting_roles import list_ended_since
 from tests.support.services.alternates.naming import answer, end, name
 from tests.support.services.meeting_world import HELD, gathered
 from tests.support.services.secrecy.months import accepted

@@ -3,11 +3,8 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Capacity, Choice
-from bot.services.alternates.overview import ActingQuery, acting_in
-from bot.services.alternates.returns import (
-    ReturnAnswered,
-    ReturnAsked,
-)
+from bot.services.alternates.at_meetings import ReturnAnswered, ReturnAsked
+from bot.services.alternates.cover_list import ActingQuery, acting_in
 from bot.services.meetings.attendance import NoteActing, note_acting
 from tests.services.alternates.helpers.returning import ask, at_the_meeting, give_leave, there
 from tests.services.mandate_acts import sit

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.text import words
-from bot.views.meetings import alternate_confirmations
+from bot.views.meetings import apologies
 from bot.views.votes import answers as telling
 from bot.views.votes import explanation as pages
 from tests.support.services.alternates.acting_here import acts
@@ -22,7 +22,7 @@ async def asks(world, meeting):
     """The question as the member finds it."""
     brief = await look(world, meeting, MEMBER)
     data = [p["data"] for p in await world.parcels("alternate-noted") if p["to"] == MEMBER][-1]
-    return alternate_confirmations.noted(brief, data, SAY).blocks
+    return apologies.noted(brief, data, SAY).blocks
 
 
 async def test_a_vote_of_whom_the_member_did_not_send_is_left_out_for_that_reason(world):
@@ -56,7 +56,7 @@ async def test_all_who_heard_that_it_was_open_hear_how_it_ended(either, sent):
     told = [p for p in await either.parcels("alternate-confirmed") if p["to"].startswith("U")]
     assert {p["to"] for p in told} == heard
     meeting = told[0]["data"]["meeting"]
-    message = alternate_confirmations.confirmed(await look(either, meeting, LEAD), told[0]["data"], SAY)
+    message = apologies.confirmed(await look(either, meeting, LEAD), told[0]["data"], SAY)
     assert ("Not carried" if not sent else "Carried") in "\n".join(read(message.blocks))
     assert ("Not carried" if not sent else "Carried") in "\n".join(read(await asks(either, meeting)))
     notice = "\n".join(read(telling.result_notice(await either.brief(decision), {}, SAY).blocks))

@@ -7,15 +7,15 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import FOURTH_EDITION, Choice
-from bot.services.console.reading import read_console
+from bot.services.console.screen import read_console
 from bot.services.decisions.casting_vote import DeclineCastingVote, decline_casting_vote
-from bot.services.duties.owed import owed_by
-from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
-from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.duties.tasks import owed_by
+from bot.services.meetings.closing_votes import RecordCastingVote, record_casting_vote
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.console.screen import render_console
 from bot.views.meetings.closing import closing
-from bot.views.votes.steps import casting_request
+from bot.views.votes.stage_messages import casting_request
 from tests.services.corrections.helpers.waiting_ties import cast
 from tests.support.services.alternates.acting_here import acts
 from tests.support.services.alternates.alternate_confirmations import answers, sound

@@ -14,17 +14,22 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
-from bot.services.alternates.vote_stand_ins import NameVoteStandIn, VoteStandInNamed, name_vote_stand_in
+from bot.services.alternates.stand_ins import NameVoteStandIn, VoteStandInNamed, name_vote_stand_in
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.decisions.extending import ExtendVote, extend_vote
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
+from bot.services.decisions.editing import ExtendVote, extend_vote
 from bot.services.votes.consensus import AnswerConsensus, answer_consensus
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.emails import write_text
-from bot.views.votes.vote_details import render_details
+from bot.views.votes.details import render_details
 from storage.facts import Said
 from tests.support.services.bodies.late_departures import appoint_from, resign, settle
 from tests.support.services.deciding import adopt, seeking_agreement

@@ -13,12 +13,12 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
-from bot.services.common.looking import can_see_in_body
-from bot.services.common.visibility import Shown
-from bot.services.decisions.reminding import RemindNow, remind_now
+from bot.services.checks.visibility import Shown
+from bot.services.decisions.reminders import RemindNow, remind_now
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.meetings.running import CloseMeeting, close_meeting
+from bot.services.participants.viewers import can_see_in_body
 from bot.text import words
 from tests.services.alternates.helpers.what_deputies_get import read_home
 from tests.services.meetings.helpers.everybody_heard import sits

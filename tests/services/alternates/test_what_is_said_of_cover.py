@@ -7,15 +7,15 @@ from datetime import timedelta
 import pytest
 
 from bot.services.alternates.applied_mandates import BeginMandates
-from bot.services.common.cover import list_meeting_cover
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.deadlines.cover_periods import update_cover
 from bot.services.meetings.absences import NO_ONE, ReportAbsence, report_absence
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.officer_cover import RecordAbsence, record_absence
+from bot.services.participants.cover import list_meeting_cover
 from bot.text import words
 from bot.views.messages import render
-from bot.views.people.officer_cover import render_absence_confirmation
+from bot.views.people.absences import render_absence_confirmation
 from storage.facts import PresenceState
 from tests.services.meetings.helpers.proxy_holder_apologies import read_message
 from tests.support.services.alternates.naming import answer, lodge, name

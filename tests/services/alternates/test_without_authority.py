@@ -8,20 +8,20 @@ import pytest
 
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.duties.owed import owed_by
-from bot.services.duties.single_task import TaskQuery, find_task
+from bot.services.duties.lists import TaskQuery, find_task
+from bot.services.duties.tasks import owed_by
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.votes.statements import LackAuthority, lack_authority
 from bot.text import words
 from bot.views.decisions.consensus import rows
 from bot.views.decisions.result import reasons
 from bot.views.duties.home import home
-from bot.views.duties.task import render_task
-from bot.views.meetings import alternate_confirmations
-from bot.views.minutes.drafted import minutes_blocks
+from bot.views.duties.lists import render_task
+from bot.views.meetings import apologies
+from bot.views.minutes.minutes import minutes_blocks
 from storage.facts import PresenceState
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
 from tests.support.services.alternates.acting_here import acts
@@ -59,7 +59,7 @@ async def test_a_member_is_told_that_a_yes_delegates_the_vote_to_whoever_was_not
     await world.do(begin, Begin, CHIEF, meeting=meeting)
     await acts(world, meeting, "ccg-chief-finance-officer", by=CHIEF)
     (asked,) = await world.parcels("alternate-noted")
-    message = alternate_confirmations.noted(await look(world, meeting, FINANCE), asked["data"], words())
+    message = apologies.noted(await look(world, meeting, FINANCE), asked["data"], words())
     assert any(
         line.startswith("Confirm only if you gave") and "authority to vote" in line for line in read(message.blocks)
     )
@@ -126,7 +126,7 @@ async def test_who_was_sent_to_attend_votes_no_more_until_the_member_gives_the_a
 async def test_the_third_answer_stands_wherever_the_member_is_asked_where_the_vote_needs_authority(world):
     meeting, _ = await deputised(world)
     (asked,) = await world.parcels("alternate-noted")
-    message = alternate_confirmations.noted(await look(world, meeting, FINANCE), asked["data"], words())
+    message = apologies.noted(await look(world, meeting, FINANCE), asked["data"], words())
     home_page = home(await world.ask(home_of, HomeQuery, FINANCE), words())
     owed = await world.look(lambda tx: owed_by(tx, tx.body(world.body), tx.now(), tx.now() + timedelta(days=14)))
     (duty,) = [one for one in owed if one.name == "confirm-alternate"]

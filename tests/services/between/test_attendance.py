@@ -8,10 +8,10 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.terms.reading import read_terms
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.briefs.attendance import AttendanceQuery, attendance
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.came import Came
-from bot.services.read_models.attendance import AttendanceQuery, attendance
+from bot.services.participants.attendance_history import Came
 from tests.services.between.helpers.attendance import met
 from tests.services.duties.owing import named, owed
 from tests.support.databases import sqlite_url

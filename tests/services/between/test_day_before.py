@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime
 
 from bot.services.meetings.attendance import NoteSelf, note_self
-from bot.services.meetings.moving import MoveMeeting, move_meeting
+from bot.services.meetings.rescheduling import MoveMeeting, move_meeting
 from storage.facts import PresenceState
 from tests.support.services.meeting_world import LEAD, called
 from tests.support.services.reminded import goes_to

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from bot.cli.adopt_form import BodyEntry
-from bot.cli.adopting import adopt
-from bot.services.common.fields import FieldErrors
-from bot.services.people.parents import parent_here
+from bot.adoption import BodyEntry, adopt
+from bot.services.checks.fields import FieldErrors
+from bot.services.participants.parents import parent_here
 from tests.support.services.duties.confirming import FILL as GROUP_FILL
 from tests.support.services.world import FILL, PEOPLE, SECRETARY, TEAM
 

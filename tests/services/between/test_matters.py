@@ -7,7 +7,7 @@ from datetime import date, timedelta
 import pytest
 
 from bot.rules.facts.findings import Refusal
-from bot.services.bodies.matters import CloseMatter, MarkMatter, MattersQuery, close_matter, mark_matter, matters
+from bot.services.bodies.risks import CloseMatter, MarkMatter, MattersQuery, close_matter, mark_matter, matters
 from bot.services.bodies.sub_groups import (
     EndSubGroup,
     KeepSubGroup,
@@ -16,7 +16,7 @@ from bot.services.bodies.sub_groups import (
     keep_sub_group,
     sub_groups,
 )
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from tests.services.duties.owing import owed
 from tests.support.services.meeting_world import LEAD, called, look
 from tests.support.services.meeting_world import matters as items_of

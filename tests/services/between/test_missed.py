@@ -12,7 +12,7 @@ from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel, Choice
-from bot.services.people.missed import lapsed_by
+from bot.services.participants.attendance_history import lapsed_by
 from bot.services.votes.proxies import GiveProxy, give_proxy
 from tests.services.between.helpers.attendance import met
 from tests.services.duties.owing import named, owed

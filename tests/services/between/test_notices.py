@@ -7,10 +7,10 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.duties.single_task import TaskQuery, find_task
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.duties.lists import TaskQuery, find_task
 from bot.services.reminders.digests import digest, digest_query
-from bot.services.reminders.notices import (
+from bot.services.reminders.preferences import (
     ChooseNotices,
     NoticesQuery,
     Way,
@@ -21,7 +21,7 @@ from bot.services.reminders.notices import (
     way_of,
 )
 from bot.text import words
-from bot.views.duties.digest import digest as view
+from bot.views.duties.digests import digest as view
 from storage.facts import Notices, Person
 from storage.transaction import Transaction
 from tests.support.services.world import PEOPLE, SEATS, SECRETARY, TEAM

@@ -7,10 +7,10 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.findings import Refusal
-from bot.services.duties.sending_up import SendingQuery, sending
-from bot.services.read_models.documents import Document, DocumentBrief, DocumentQuery, document
+from bot.services.briefs.documents import Document, DocumentBrief, DocumentQuery, document
+from bot.services.duties.parent_reports import SendingQuery, sending
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from tests.services.between.helpers.sending_up import UPDATE, above, send
 from tests.services.duties.owing import owed
 from tests.support.services.planning import CHAIR

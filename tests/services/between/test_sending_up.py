@@ -9,13 +9,13 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import THIRD_EDITION, Choice
-from bot.services.agenda.leftovers import last_tried
-from bot.services.bodies.parent_naming import NamedParent, NameParent, name_parent
-from bot.services.common.fields import FieldErrors
+from bot.services.agenda.unfinished_business import last_tried
+from bot.services.bodies.parents import NamedParent, NameParent, name_parent
+from bot.services.checks.fields import FieldErrors
 from bot.services.decisions.casting_vote import EndTie, GiveCastingVote, give_casting_vote
-from bot.services.duties.sending_up import SendingQuery, WentUp, sending
+from bot.services.duties.parent_reports import SendingQuery, WentUp, sending
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemState
 from storage.transaction import Transaction

@@ -6,7 +6,7 @@ from copy import deepcopy
 
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
-from bot.services.common.roles import Role
+from bot.services.checks.permissions import Role
 from tests.support.services.meeting_world import LEAD
 from tests.support.services.world import (
     ATTENDING,

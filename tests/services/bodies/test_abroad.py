@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.read_models.decision_log import LogQuery, Search, search_log
-from bot.services.read_models.typed_cover import TypedCoverQuery, read_typed_cover
+from bot.services.briefs.absences import TypedCoverQuery, read_typed_cover
+from bot.services.briefs.search import LogQuery, Search, search_log
 from bot.text import words
-from bot.views.decisions.log_search import render_modal
+from bot.views.decisions.log import render_modal
 from tests.support.services.world import PEOPLE, SECRETARY, terms_data
 
 US, CANADA = ("United States", "America/Chicago"), ("Canada", "America/Toronto")

@@ -7,19 +7,19 @@ from __future__ import annotations
 
 import pytest
 
-from bot.handlers.core.stored_minutes import use_own_and_store
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
+from bot.handlers.core.meeting_answers import use_own_and_store
 from bot.rules.facts.findings import Refusal
-from bot.services import own_minutes
-from bot.services.agenda.invitations import Invite, invite
-from bot.services.common.fields import FieldErrors
-from bot.services.corrections.late_proxies import lodge_and_recount
-from bot.services.meetings.recorded_apologies import RecordApologies, record_apologies
-from bot.services.meetings.recorded_nominations import RecordNomination, record_nomination
-from bot.services.meetings.recorded_proxy_votes import RecordProxyVotes
+from bot.services.agenda.guests import Invite, invite
+from bot.services.briefs.absences import ProxyVotesQuery, read_proxy_votes_form
+from bot.services.checks.fields import FieldErrors
+from bot.services.corrections.late_entries import lodge_and_recount
+from bot.services.documents import own_minutes
+from bot.services.meetings.chairing import RecordNomination, record_nomination
+from bot.services.meetings.officer_cover import RecordApologies, record_apologies
+from bot.services.meetings.proxy_votes import RecordProxyVotes
 from bot.services.minutes import actions
 from bot.services.minutes.action_log import ActionsQuery, read_action_log
-from bot.services.read_models.proxy_votes import ProxyVotesQuery, read_proxy_votes_form
 from storage.facts import ReceivedBy
 from tests.services.bodies.every_role import TREASURER, WHO, adopt_with_every_role
 from tests.services.bodies.helpers.authority import probe

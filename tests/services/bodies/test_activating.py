@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.services.read_models.drafts import DraftsQuery, my_drafts
+from bot.services.briefs.setup import DraftsQuery, my_drafts
 from bot.services.setup.activation import (
     AnswerDraft,
     DraftAnswered,
@@ -11,8 +11,7 @@ from bot.services.setup.activation import (
     answer_draft,
     submit_draft,
 )
-from bot.services.setup.blanks import FillBlanks, fill_blanks
-from bot.services.setup.drafts import DraftSaved
+from bot.services.setup.drafts import DraftSaved, FillBlanks, fill_blanks
 from bot.services.setup.people import NameOfficers, name_officers
 from storage.facts import Draft, DraftState
 from tests.support.services.bodies.founding import ready

@@ -5,8 +5,8 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.services.bodies.adoption import Adopted
-from bot.services.bodies.known_people import LanguageQuery, RememberPerson, language_of, remember_person
-from bot.services.common.fields import FieldErrors
+from bot.services.bodies.profiles import LanguageQuery, RememberPerson, language_of, remember_person
+from bot.services.checks.fields import FieldErrors
 from storage.facts import Person
 from tests.services.bodies.helpers.adopting import PCPG
 from tests.support.databases import sqlite_url

@@ -5,16 +5,16 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.agenda.appointment_motions import find_elected_office, looks_like_appointment
+from bot.services.agenda.order import find_elected_office, looks_like_appointment
 from bot.services.bodies.handover_requests import seconders
 from bot.services.bodies.handovers import AnswerHandover, answer_handover
 from bot.services.bodies.members import MembersQuery, members
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.meetings.beginning import Preside, preside
-from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.meetings.chairing import Preside, preside
+from bot.services.meetings.closing_votes import RecordCastingVote, record_casting_vote
 from bot.services.meetings.running import TakeItem, take_item
-from bot.services.record.confirmers import list_confirmers
-from bot.services.record.rules_input import load_facts
+from bot.services.results.rules_input import load_facts
+from bot.services.results.second_person import list_confirmers
 from bot.text import words
 from bot.views.people.members import members as render_members
 from storage.facts.bodies import Handover

@@ -12,8 +12,8 @@ from bot.services.bodies.appointments import (
     appoint,
 )
 from bot.services.bodies.members import MembersQuery, members
-from bot.services.common.fields import FieldErrors
-from bot.services.people.terms_days import chair_since
+from bot.services.checks.fields import FieldErrors
+from bot.services.participants.duty_dates import chair_since
 from storage.facts import PlaceKind
 from tests.services.bodies.helpers.appointing import AGREED, day, end, give, holder, settled
 from tests.support.examples import each

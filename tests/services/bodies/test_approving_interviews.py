@@ -6,13 +6,12 @@ from dataclasses import replace
 
 import pytest
 
-from bot.interview.cases import build_cases, list_checks
-from bot.interview.terms import build_terms
-from bot.services.bodies.interviews import find_interview, list_cases
-from bot.services.read_models.drafts import DraftQuery, draft_brief
+from bot.services.bodies.terms import find_interview, list_cases
+from bot.services.briefs.setup import DraftQuery, draft_brief
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
-from bot.views.bodies.review import review
+from bot.terms.interview.terms import build_cases, build_terms, list_checks
+from bot.views.bodies.activation import review
 from bot.views.messages import RENDER
 from storage.facts import Draft
 from tests.support.interview.secretary import EN

@@ -9,27 +9,37 @@ import bot.services
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice, Ruling
 from bot.rules.terms.reading import read_terms
-from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
+from bot.services.agenda.adding_items import BringToMeeting, bring_to_meeting
 from bot.services.alternates.nominations import (
     AnswerNomination,
     NominateAlternate,
     answer_nomination,
     nominate_alternate,
 )
-from bot.services.alternates.vote_stand_ins import NameVoteStandIn, name_vote_stand_in
-from bot.services.common.permissions import PERMISSIONS, check_role
-from bot.services.common.roles import Matter, Phase, Role
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.decisions.disclosure import Disclose, disclose
-from bot.services.decisions.extending import ExtendVote, extend_vote
+from bot.services.alternates.stand_ins import NameVoteStandIn, name_vote_stand_in
+from bot.services.checks.permissions import PERMISSIONS, Matter, Phase, Role, check_role
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
+from bot.services.decisions.confidentiality import Disclose, disclose
+from bot.services.decisions.editing import ChangeVote, EditTitle, ExtendVote, change_vote, edit_title, extend_vote
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
-from bot.services.decisions.titles import EditTitle, edit_title
 from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.vote_changes import ChangeVote, change_vote
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from bot.services.votes.proxies import AnswerProxy, GiveProxy, RevokeProxy, answer_proxy, give_proxy, revoke_proxy
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.votes.proxies import (
+    AnswerProxy,
+    CastForProxy,
+    GiveProxy,
+    RevokeProxy,
+    answer_proxy,
+    cast_for_proxy,
+    give_proxy,
+    revoke_proxy,
+)
 from tests.authority import COMMITTEE, PAGE, written
 from tests.services import body_acts, deciding_acts, duty_acts, interest_acts, mandate_acts
 from tests.services.bodies.helpers.authority import EVERYBODY, probe

@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.common.fields import FieldErrors
-from bot.services.decisions.entry_answers import AnswerEntries, answer_entries
+from bot.services.checks.fields import FieldErrors
+from bot.services.decisions.confirming import AnswerEntries, answer_entries
 from bot.services.decisions.signature import Sign, sign
-from bot.services.record.confirmers import list_confirmers
-from bot.services.record.rules_input import load_facts
+from bot.services.results.rules_input import load_facts
+from bot.services.results.second_person import list_confirmers
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.meetings.closing import money_lines

@@ -9,7 +9,7 @@ import pytest
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
-from bot.services.meetings.beginning import Preside, preside
+from bot.services.meetings.chairing import Preside, preside
 from bot.services.meetings.running import TakeItem, take_item
 from tests.services.bodies.helpers.elections import move, read_minutes
 from tests.support.services import meeting_world as m

@@ -15,7 +15,7 @@ from bot.services.bodies.channels import (
     move_body,
     undelivered,
 )
-from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.services.bodies.profiles import RememberPerson, remember_person
 from storage.facts import PersonKind
 from tests.support.services.world import CHANNEL, COLLEAGUE, PEOPLE, SEATS, SECRETARY, refused
 

@@ -6,9 +6,8 @@ from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandat
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.attendance import NoteActing, note_acting
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.setup.blanks import FillBlanks, fill_blanks
-from bot.services.setup.drafts import StartDraft, start_draft
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.setup.drafts import FillBlanks, StartDraft, fill_blanks, start_draft
 from bot.text import words
 from bot.views.messages import render
 from storage.facts import Draft

@@ -2,10 +2,10 @@
 
 import pytest
 
-from bot.services.agenda.appointment_motions import find_elected_office
+from bot.services.agenda.order import find_elected_office
 from bot.services.bodies.members import MembersQuery, members
-from bot.services.registers.asked import Asked
 from bot.services.registers.registers import Register, registers
+from bot.services.registers.scope import Asked
 from bot.terms.reading import read_terms_data
 from bot.text import words
 from bot.views.bodies.handovers import asked, receipt

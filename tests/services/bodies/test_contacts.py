@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.services.bodies.contacts import ContactKept, KeepContact, keep_contact
-from bot.services.common.fields import FieldErrors
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.bodies.members import ContactKept, KeepContact, keep_contact
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.checks.fields import FieldErrors
 from tests.support.examples import each
 from tests.support.services.world import PEOPLE, SECRETARY, refused
 

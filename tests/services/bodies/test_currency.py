@@ -14,40 +14,40 @@ from openpyxl import load_workbook
 from pypdf import PdfReader
 
 from bot.delivery.files import make_file
+from bot.documents.model.kept import said_in
 from bot.imports.earlier import lines_in
 from bot.imports.earlier_layout import is_wanted
 from bot.imports.files import read_workbook
-from bot.papers.kept import said_in
 from bot.rules.editing.edit import Written, edit_rule
 from bot.rules.editing.questions import UnfitAnswerError
-from bot.rules.parsing.currencies import find_currency, format_sum
+from bot.rules.parsing.money import find_currency, format_sum
 from bot.rules.terms.reading import TermsError, read_terms
-from bot.services.bodies.parent_naming import NameParent, name_parent
+from bot.services.bodies.parents import NameParent, name_parent
 from bot.services.bodies.publishing import SetPublic, set_public
-from bot.services.bodies.terms_versions import NewVersion, add_version, check_currency
-from bot.services.decisions.amounts import garbled, money_named, pounds_named
+from bot.services.bodies.terms import NewVersion, add_version, check_currency
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.briefs.search import LogQuery, Search, search_log
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
-from bot.services.decisions.money import SayMoney, say_money
+from bot.services.decisions.costs import garbled, money_named, pounds_named
 from bot.services.decisions.signature import Sign, sign
+from bot.services.decisions.spending_flags import SayMoney, say_money
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.imports.preview import PreviewQuery, preview_earlier
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.imports.record_imports import PreviewQuery, preview_earlier
+from bot.services.ledger.spending import NO_BUDGET
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.read_models.decision_log import LogQuery, Search, search_log
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.record.chosen_budget import NO_BUDGET
-from bot.services.registers.published import SiteQuery, site
+from bot.services.registers.public_site import SiteQuery, site
 from bot.terms.reading import read_terms_data
 from bot.text import words
 from bot.views.bodies.budgets import budgets as render_budgets
-from bot.views.bodies.earlier_preview import render_preview
+from bot.views.bodies.record_imports import render_preview
 from bot.views.decisions.funding import list_balances
-from bot.views.decisions.log_search import render_modal
+from bot.views.decisions.log import render_modal
 from bot.views.duties.home import home
 from bot.views.emails import write_text
 from bot.views.messages import AT_MEETINGS, RENDER
-from bot.views.papers.documents import DOCUMENTS
-from bot.views.papers.site_pages import render_lists
+from bot.views.papers.downloads import DOCUMENTS
+from bot.views.papers.public_site import render_lists
 from bot.views.votes.explanation import explanation
 from tests.services.minutes.random_meeting import succeed
 from tests.support.imports.workbooks import save

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.services.read_models.drafts import DraftQuery, draft_brief
+from bot.services.briefs.setup import DraftQuery, draft_brief
 from bot.text import words
-from bot.views.bodies.review import review
+from bot.views.bodies.activation import review
 from tests.support.services.bodies.founding import ready
 from tests.support.services.world import SECRETARY, terms_data
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.common.fields import FieldErrors
-from bot.services.read_models.drafts import DraftQuery, draft_brief
+from bot.services.briefs.setup import DraftQuery, draft_brief
+from bot.services.checks.fields import FieldErrors
 from bot.services.setup.activation import DraftSubmitted, SubmitDraft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, DraftSaved, DropDraft, choose_terms, digest_of, drop_draft
 from storage.facts import Draft

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 
 import pytest
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.bodies.parent_naming import NameParent, name_parent
-from bot.services.decisions.disclosure import Disclose, disclose
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.bodies.parents import NameParent, name_parent
+from bot.services.decisions.confidentiality import Disclose, disclose
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import saved
 from bot.upgrades.records import KIND

@@ -8,8 +8,8 @@ import pytest
 from bot.rules.terms.offices import find_office_seat, map_attached_offices, map_offices
 from bot.rules.terms.reading import read_terms
 from bot.services.bodies.handovers import HandoverAsked
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.common.fields import FieldErrors
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.checks.fields import FieldErrors
 from bot.terms.reading import MODELS, read_terms_data
 from storage.facts import Person, PersonKind
 from tests.services.bodies.helpers.elections import day

@@ -9,23 +9,27 @@ import pytest
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.bodies.appointments import Appointed
-from bot.services.bodies.double_roles import CheckMembers, check_members, read_double_roles
 from bot.services.bodies.handovers import AnswerHandover, answer_handover
 from bot.services.bodies.holders import Place, Term, current, enrol, leave
-from bot.services.bodies.members import MembersQuery, members
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.console.entering_again import RemoveMotion, remove_motion
+from bot.services.bodies.members import CheckMembers, MembersQuery, check_members, members, read_double_roles
+from bot.services.briefs.attendance import AttendanceQuery, attendance
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
+from bot.services.console.changing_motions import RemoveMotion, remove_motion
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
-from bot.services.duties.owed import to_do
-from bot.services.duties.settled import SayDutyDone, say_duty_done
+from bot.services.duties.marking_done import SayDutyDone, say_duty_done
+from bot.services.duties.tasks import to_do
+from bot.services.meetings.closing_votes import RecordCastingVote, record_casting_vote
 from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.attendance import load_attendance_list
-from bot.services.people.came import Came
-from bot.services.read_models.attendance import AttendanceQuery, attendance
+from bot.services.participants.attendance import load_attendance_list
+from bot.services.participants.attendance_history import Came
 from bot.terms.reading import read_terms_data
 from storage.facts import PlaceKind, PresenceState
 from tests.services.bodies.helpers.elections import FIVE, day, leave_role, move, read_minutes

@@ -4,12 +4,12 @@ from random import Random
 
 import pytest
 
-from bot.rules.editing.officers import find_chair_word
+from bot.rules.editing.roles import find_chair_word
 from bot.rules.terms.offices import is_named_after_office
 from bot.services.bodies.handovers import HandoverAsked
 from bot.services.bodies.members import MembersQuery, members
 from bot.services.bodies.seating import Election, seat_elected
-from bot.services.imports.known import find_ordinary_role
+from bot.services.imports.name_matching import find_ordinary_role
 from bot.terms.reading import read_terms_data
 from bot.text import words
 from bot.views.bodies.handovers import asked

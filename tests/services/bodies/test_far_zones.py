@@ -8,18 +8,18 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.briefs.register import build_lines
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.read_models.register_lines import build_lines
-from bot.services.record.restored import Freeze, freeze
+from bot.services.shared_writes.restored_bodies import Freeze, freeze
 from bot.text import words
-from bot.views.decisions.register import entry
+from bot.views.decisions.log import entry
 from bot.views.duties.home import home
 from bot.views.messages import AT_MEETINGS, RENDER
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from bot.views.votes.explanation import explanation
 from storage.database.failures import FrozenError
 from tests.services.minutes.random_meeting import succeed

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.setup.activation import AnswerDraft, DraftAnswered, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, DraftSaved, choose_terms
 from bot.services.setup.people import SeatPeople, SetFirstDays, seat_people, set_first_days

@@ -4,14 +4,14 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
-from bot.services.decisions.disclosure import Disclose, disclose
+from bot.services.decisions.confidentiality import Disclose, disclose
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.meeting_refusals import MayQuery, why_not
+from bot.services.shared_writes.refusals import MayQuery, why_not
 from storage.facts import ItemKind
 from tests.support.services.meeting_world import LEAD, attended, gathered
 from tests.support.services.world import MEETING, SEATS, SECRETARY, refused

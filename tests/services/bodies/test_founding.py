@@ -3,18 +3,19 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.findings import Refusal
-from bot.services.common.fields import FieldErrors
+from bot.services.briefs.setup import DraftQuery, DraftsQuery, draft_brief, my_drafts, remarks_on
+from bot.services.checks.fields import FieldErrors
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.read_models.drafts import DraftQuery, DraftsQuery, draft_brief, my_drafts, remarks_on
 from bot.services.setup.activation import SubmitDraft, submit_draft
-from bot.services.setup.blanks import FillBlanks, fill_blanks
 from bot.services.setup.drafts import (
     ChooseTerms,
     DraftSaved,
     DropDraft,
+    FillBlanks,
     StartDraft,
     choose_terms,
     drop_draft,
+    fill_blanks,
     keep_answers,
     start_draft,
 )

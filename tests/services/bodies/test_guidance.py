@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.services.bodies.guidance import EnterGuidance, enter_guidance
 from bot.services.bodies.members import MembersQuery, members
+from bot.services.bodies.terms import EnterGuidance, enter_guidance
 from bot.text import words
-from bot.views.bodies.written_terms import written_terms
+from bot.views.bodies.terms import written_terms
 from bot.views.votes import explanation as pages
 from tests.support.services.meeting_world import matters, put
 from tests.support.services.planning import CHAIR, PCPG, planning_group

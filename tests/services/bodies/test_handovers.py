@@ -8,7 +8,7 @@ import pytest
 
 from bot.services.bodies.appointments import Appoint, Appointed, AppointmentEnded, EndAppointment, appoint
 from bot.services.bodies.handovers import AnswerHandover, HandoverAsked, answer_handover, change_places, with_power
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from tests.services.bodies.helpers.appointing import holder
 from tests.services.duties.owing import owed
 from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, refused

@@ -9,7 +9,7 @@ import pytest
 
 from bot.evidence.bundle import Export, export
 from bot.services.bodies.erasure import Erase, erase
-from bot.services.bodies.interviews import find_interview, keep_interview, list_cases
+from bot.services.bodies.terms import find_interview, keep_interview, list_cases
 from tests.services.bodies.helpers.versions import change, smaller
 from tests.support.services.world import SECRETARY, Query
 

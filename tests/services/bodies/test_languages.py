@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.bodies.known_people import LanguageQuery, RememberPerson, language_of, remember_person
 from bot.services.bodies.languages import (
     ChannelLanguage,
     ChannelLanguageQuery,
@@ -18,6 +17,7 @@ from bot.services.bodies.languages import (
     languages_of,
     set_channel_language,
 )
+from bot.services.bodies.profiles import LanguageQuery, RememberPerson, language_of, remember_person
 from storage.facts import Person
 from tests.support.services.world import CHANNEL, GUEST, PEOPLE, SECRETARY, TEAM, refused
 

@@ -7,15 +7,15 @@ from datetime import timedelta
 import pytest
 
 from bot.services.bodies.handovers import AnswerHandover, answer_handover
-from bot.services.console.reading import read_closing, read_console
+from bot.services.console.screen import read_closing, read_console
 from bot.services.console.starting import StartMeeting, start_meeting
-from bot.services.meetings.beginning import Preside, preside
+from bot.services.meetings.chairing import Preside, preside
 from bot.text import words
 from bot.views.bodies.handovers import _list_changes
-from bot.views.console.business import _describe_expected, render_end
 from bot.views.console.forms import describe_appointment
 from bot.views.console.screen import render_console
-from bot.views.console.write_up_closing import render_closing
+from bot.views.console.steps import _describe_expected, render_end
+from bot.views.console.write_up import render_closing
 from bot.views.meetings.closing import closing
 from bot.views.papers.minute_attendance import _describe_role
 from tests.services.bodies.helpers.annual_meeting import AGAINST, VICE, cast

@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.services.bodies.appointments import EndAppointment
-from bot.services.bodies.meeting_elections import record_change
+from bot.services.bodies.handovers import record_change
 from tests.support.services.bodies.boards import ANN, EVE, MEMBERS, agree, get_errors, make_board, read_seats, sweep
 from tests.support.services.inbox import Inbox
 from tests.support.services.secrecy.months import accepted

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.briefs.explanation import VerifyQuery, verify
 from tests.services.bodies.helpers.appointing import give, settled
 from tests.support.services.meeting_world import HELD, SEVEN, close, gathered, here, put
 from tests.support.services.world import OTHER, refused

@@ -7,11 +7,11 @@ from datetime import timedelta
 import pytest
 
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.read_models.meeting import meeting_brief
-from bot.services.record.roll import list_mandates
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.briefs.meeting import meeting_brief
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.results.roll import list_mandates
 from bot.text import words
 from bot.views.meetings.apologies import absent_asked
 from storage.facts import PresenceState

@@ -6,10 +6,16 @@ from datetime import timedelta
 
 from bot.services.bodies.appointments import settle
 from bot.services.bodies.holders import SettlePlaces
-from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
-from bot.services.setup.blanks import FillBlanks, fill_blanks, told_blanks
-from bot.services.setup.checks import terms_of
-from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
+from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft, terms_of
+from bot.services.setup.drafts import (
+    ChooseTerms,
+    FillBlanks,
+    StartDraft,
+    choose_terms,
+    fill_blanks,
+    start_draft,
+    told_blanks,
+)
 from storage.facts import Draft
 from tests.services.bodies.helpers.appointing import AGREED, day, give
 from tests.services.bodies.helpers.versions import change

@@ -8,13 +8,13 @@ import pytest
 
 from bot.rules.terms.offices import map_attached_offices
 from bot.rules.terms.reading import read_terms
-from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.bodies.members import MembersQuery, members
-from bot.services.bodies.terms_versions import BringIntoForce, NewVersion, add_version, bring_into_force
-from bot.services.console.reading import read_console
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.bodies.terms import BringIntoForce, NewVersion, add_version, bring_into_force
+from bot.services.console.screen import read_console
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Preside, preside
-from bot.services.people.places import as_written
+from bot.services.meetings.chairing import Preside, preside
+from bot.services.participants.body_roles import as_written
 from bot.services.setup.drafts import StartDraft, start_draft
 from bot.text import words
 from bot.views.bodies.handovers import asked

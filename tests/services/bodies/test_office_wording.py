@@ -6,7 +6,7 @@ import pytest
 
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.text import words
-from bot.views.bodies.changes import appointment_over
+from bot.views.bodies.announcements import appointment_over
 from tests.services.bodies.helpers.elections import day, move, read_minutes
 from tests.support.services.bodies.boards import CAT, ask, elect, make_board, start, sweep
 from tests.support.services.secrecy.months import accepted

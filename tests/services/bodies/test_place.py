@@ -9,11 +9,11 @@ import pytest
 from bot.rules.editing.edit import Written, edit_rule, list_questions, list_unset, start_from_nothing
 from bot.rules.editing.questions import UnfitAnswerError
 from bot.rules.terms.reading import read_terms
-from bot.services.setup.place import read_place
-from bot.terms.bank_holidays import bank_holidays, list_countries, list_regions, name_calendar, split_calendar
+from bot.services.setup.rule_changes import read_place
+from bot.terms.countries import bank_holidays, list_countries, list_regions, name_calendar, split_calendar
 from bot.terms.reading import read_terms_data
 from bot.text import words
-from bot.views.bodies.place import describe_place, render_calendar
+from bot.views.bodies.rule_changes import describe_place, render_calendar
 from bot.views.components.blocks import get_options
 
 

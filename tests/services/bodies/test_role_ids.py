@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bot.interview.terms import build_terms
 from bot.rules.terms.reading import read_terms
-from bot.services.setup.role_ids import keep_role_ids
+from bot.services.setup.activation import keep_role_ids
+from bot.terms.interview.terms import build_terms
 from tests.support.interview.secretary import EN, PLAIN, answer_topics, begin
 
 

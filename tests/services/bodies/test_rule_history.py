@@ -4,17 +4,18 @@ import pytest
 
 from bot.rules.terms.reading import read_terms
 from bot.services.bodies.members import MembersQuery, members
-from bot.services.imports.known import KnownPlaces
+from bot.services.briefs.setup import DraftQuery, draft_brief
+from bot.services.imports.name_matching import KnownPlaces
 from bot.services.meetings.calling import CallingQuery, calling
-from bot.services.read_models.drafts import DraftQuery, draft_brief
-from bot.services.setup.blanks import FillBlanks, fill_blanks
 from bot.services.setup.drafts import (
     ChooseTerms,
     DraftSaved,
     DropDraft,
+    FillBlanks,
     StartDraft,
     choose_terms,
     drop_draft,
+    fill_blanks,
     start_draft,
 )
 from bot.services.setup.rule_changes import ChangeRule, change_rule

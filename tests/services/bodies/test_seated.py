@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.services.people.seated import SeatedQuery, seated
+from bot.services.participants.viewers import SeatedQuery, seated
 from tests.support.services.world import CHANNEL, PEOPLE, STRANGER
 
 

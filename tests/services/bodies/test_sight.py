@@ -5,11 +5,16 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.invitations import Invite, invite
+from bot.services.agenda.guests import Invite, invite
 from bot.services.bodies.members import MembersQuery, members
-from bot.services.common.roles import Role
-from bot.services.common.visibility import VISIBILITY, Shown
-from bot.services.conflicts.declaration_options import DeclarationQuery
+from bot.services.briefs.attendance import AttendanceQuery, attendance
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.briefs.meeting import meeting_brief
+from bot.services.briefs.meeting_lists import MeetingsQuery, minutes_meant
+from bot.services.briefs.register import BriefQuery, brief
+from bot.services.checks.permissions import Role
+from bot.services.checks.visibility import VISIBILITY, Shown
+from bot.services.conflicts.subjects import DeclarationQuery
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.interests.declarations import DeclareInterest, declare_interest
@@ -18,12 +23,7 @@ from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.minutes.action_log import ActionsQuery
 from bot.services.minutes.actions import AddAction, add_action
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.attendance import AttendanceQuery, attendance
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.read_models.meeting import meeting_brief
-from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
-from bot.services.read_models.register import BriefQuery, brief
+from bot.services.participants.meeting_facts import MeetingQuery
 from storage.facts import ItemState
 from tests.services.bodies.every_role import TREASURER, WHO, adopt_with_every_role
 from tests.support.services.alternates.alternates import answer, nominate

@@ -13,15 +13,13 @@ from bot.rules.terms.differences import changes
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.services.bodies.holders import SettlePlaces, settle_places
 from bot.services.bodies.members import MembersQuery, members
-from bot.services.bodies.terms_versions import BringIntoForce, bring_into_force
-from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
-from bot.services.setup.approval import list_leavers
-from bot.services.setup.checks import terms_of
+from bot.services.bodies.terms import BringIntoForce, bring_into_force
+from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, list_leavers, submit_draft, terms_of
 from bot.services.setup.drafts import DraftSaved, StartDraft, start_draft
 from bot.services.setup.rule_changes import ChangeRule, DateChange, change_rule, date_change
 from bot.text import words
 from bot.text.naming import numbered_title_of, title_of
-from bot.views.bodies.renewal import change_lines
+from bot.views.bodies.draft_summary import change_lines
 from bot.views.people import members as member_views
 from storage.facts import Appointment, Draft
 from tests.support.rules.editing.editing import change, load, read

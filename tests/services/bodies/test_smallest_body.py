@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.rules.facts.findings import Result
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.terms.strict_yaml import read_yaml
 from storage.facts import SittingState

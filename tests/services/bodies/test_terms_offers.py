@@ -5,13 +5,13 @@ from __future__ import annotations
 import copy
 import json
 
-from bot.doctor.terms import check_shipped_terms
-from bot.services.read_models.drafts import DraftQuery, draft_brief
+from bot.cli.doctor.records import check_shipped_terms
+from bot.services.briefs.setup import DraftQuery, draft_brief
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
-from bot.services.setup.offers import OfferTerms, offer_terms
+from bot.services.setup.terms_updates import OfferTerms, offer_terms
 from bot.text import words
-from bot.views.bodies.renewal import terms_offer
+from bot.views.bodies.draft_summary import terms_offer
 from storage.snapshot import open_snapshot
 from tests.services.bodies.helpers.appointing import AGREED, day
 from tests.storage.released import kept

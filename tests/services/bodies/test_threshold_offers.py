@@ -2,14 +2,13 @@
 
 import pytest
 
-from bot.doctor.terms import check_shipped_terms
-from bot.services.bodies.interviews import find_interview, keep_interview
+from bot.cli.doctor.records import check_shipped_terms
+from bot.services.bodies.terms import find_interview, keep_interview
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
-from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
-from bot.services.setup.offers import OfferTerms, offer_terms
-from bot.services.setup.title_bands import add_title_bands
+from bot.services.setup.drafts import ChooseTerms, StartDraft, add_title_bands, choose_terms, start_draft
+from bot.services.setup.terms_updates import OfferTerms, offer_terms
 from bot.text import words
-from bot.views.bodies.renewal import terms_offer
+from bot.views.bodies.draft_summary import terms_offer
 from tests.support.services.cost_world import banded_terms, with_bands
 from tests.support.services.world import PEOPLE, SECRETARY, Query
 

@@ -8,8 +8,8 @@ from datetime import date, timedelta
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.text import tongues, words
-from bot.views.duties.digest import digest as drawn_digest
-from bot.views.duties.pages import duties
+from bot.views.duties.digests import digest as drawn_digest
+from bot.views.duties.lists import duties
 from bot.views.messages import render
 from tests.services.bodies.helpers.appointing import give
 from tests.services.duties.helpers.settling_duties import say

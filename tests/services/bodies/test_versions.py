@@ -5,11 +5,10 @@ from datetime import timedelta
 import pytest
 
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
-from bot.services.bodies.terms_versions import BringIntoForce, bring_into_force, version_due
-from bot.services.people.terms_days import chair_since
+from bot.services.bodies.terms import BringIntoForce, bring_into_force, version_due
+from bot.services.participants.duty_dates import chair_since
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
-from bot.services.setup.blanks import FillBlanks, fill_blanks
-from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
+from bot.services.setup.drafts import ChooseTerms, FillBlanks, StartDraft, choose_terms, fill_blanks, start_draft
 from storage.facts import AppointmentState
 from tests.services.bodies.helpers.adopting import PCPG
 from tests.services.bodies.helpers.versions import change, smaller

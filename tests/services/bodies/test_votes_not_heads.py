@@ -6,21 +6,21 @@ import io
 
 import pytest
 
-from bot.doctor.terms import check_shipped_terms
+from bot.cli.doctor.records import check_shipped_terms
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier import main as auditor
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandates import NameAlternate, name_alternate
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.decisions.closing import CloseEarly, close_early
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
-from bot.services.setup.offers import OfferTerms, offer_terms
 from bot.services.setup.rule_changes import DateChange, date_change
+from bot.services.setup.terms_updates import OfferTerms, offer_terms
 from bot.text import words
-from bot.views.bodies.renewal import terms_offer
-from bot.views.decisions.prospects import prospects
+from bot.views.bodies.draft_summary import terms_offer
+from bot.views.decisions.turnout import prospects
 from tests.support.evidence import tampering
 from tests.support.rules.editing.editing import change, read, start_own
 from tests.support.rules.editing.head_counts import PRACTICES, as_released, of_all, of_present

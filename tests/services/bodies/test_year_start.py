@@ -8,10 +8,10 @@ import pytest
 
 from bot.rules.editing.edit import Written, edit_rule
 from bot.rules.terms.reading import TermsError, read_terms
-from bot.services.read_models.asking import OfferQuery, offered
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.documents.downloads import OfferQuery, offered
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from tests.support.services.deciding import adopt
 from tests.support.services.world import FILL, SECRETARY, terms_data
 

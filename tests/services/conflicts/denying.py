@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.services.decisions.presence_denied import Deny, deny
-from bot.services.meetings.beginning import Preside, preside
-from bot.services.meetings.show_of_hands import record_show_of_hands
+from bot.services.decisions.objections import Deny, deny
+from bot.services.meetings.chairing import Preside, preside
+from bot.services.meetings.motions import record_show_of_hands
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from storage.facts.around_meetings import Denies
 from tests.services.meetings.helpers.everybody_heard import sits

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.rules.facts.record import Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.interests.declarations import DeclareInterest, declare_interest
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.text import words

@@ -6,15 +6,15 @@ from datetime import timedelta
 
 import pytest
 
+from bot.services.briefs.documents import DocumentQuery, document
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.minutes import SendMinutes, send_minutes
-from bot.services.read_models.documents import DocumentQuery, document
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
-from bot.views.papers.documents import drawn
-from bot.views.votes.objection import render_objection
+from bot.views.papers.downloads import drawn
+from bot.views.votes.objections import render_objection
 from storage.facts.around_meetings import Denies
 from tests.services.conflicts.denying import MONEY, hands, is_stopped, says
 from tests.services.meetings.helpers.everybody_heard import sits

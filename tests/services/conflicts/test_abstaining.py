@@ -4,9 +4,14 @@ from __future__ import annotations
 
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
-from bot.services.conflicts.abstaining import AskToAbstain, ask_to_abstain
-from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
-from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
+from bot.services.conflicts.declaring_and_ruling import (
+    AskToAbstain,
+    RuleOnConflict,
+    RuleOnItem,
+    ask_to_abstain,
+    rule_on_conflict,
+    rule_on_item,
+)
 from tests.support.services.meeting_world import LEAD, gathered, look, matters, put
 from tests.support.services.world import PEOPLE, SECRETARY, refused
 

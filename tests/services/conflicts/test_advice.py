@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.read_models.ruling_request import RequestQuery, read_ruling_request
+from bot.services.briefs.messages import RequestQuery, read_ruling_request
 from bot.text import words
-from bot.views.votes.ruling_request import conflict_ruling
-from bot.views.votes.vote_details import render_details
+from bot.views.votes.details import render_details
+from bot.views.votes.rulings import conflict_ruling
 from tests.support.services.meeting_world import LEAD
 from tests.support.services.participation.routes import set_up
 from tests.support.services.world import PEOPLE, SECRETARY

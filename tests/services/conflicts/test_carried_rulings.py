@@ -6,10 +6,10 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.agenda.coming import update_agendas
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.agenda.automatic_items import update_agendas
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.standing_down import StandDown, stand_down
 from tests.support.services.conflicts.item_conflicts import declare, rule
 from tests.support.services.meeting_world import HELD, LEAD, attended, called, matters
 from tests.support.services.meetings.proxy_world import write

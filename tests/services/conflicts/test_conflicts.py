@@ -9,14 +9,11 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
-from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.on_decisions import (
-    ConflictDeclared,
-    ConflictRuled,
-)
+from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.declaring_and_ruling import ConflictDeclared, ConflictRuled
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from bot.text import words
-from bot.views.decisions.conflicts import many_recused
+from bot.views.decisions.interests import many_recused
 from bot.views.messages import render
 from storage.facts import LodgedProxy, OfferState
 from tests.support.services.conflicts.conflicts import declare, rule

@@ -6,19 +6,24 @@ import pytest
 
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel, Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.alternates.nominations import (
     AnswerNomination,
     NominateAlternate,
     answer_nomination,
     nominate_alternate,
 )
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.decisions.money import SayMoney, say_money
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
+from bot.services.decisions.spending_flags import SayMoney, say_money
 from bot.services.meetings.running import TakeItem, take_item
-from bot.services.votes.calling import CallVote, call_vote
+from bot.services.votes.full_votes import CallVote, call_vote
 from bot.text import words
-from bot.views.votes.vote_details import render_details
+from bot.views.votes.details import render_details
 from tests.services.conflicts.sidesteps import (
     MINIBUS,
     OTHER_ITEM,

@@ -9,7 +9,7 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.services.meetings.running import TakeItem, take_item
 from bot.text import words
-from bot.views.minutes.drafted import minutes
+from bot.views.minutes.minutes import minutes
 from tests.support.services.conflicts.item_conflicts import declare, item_of, rule
 from tests.support.services.meeting_world import LEAD, gathered, look
 from tests.support.views.meetings.consoles import motion_step, read_screen

@@ -6,9 +6,9 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.meetings.chairing import Begin, begin
 from bot.text import words
 from bot.views.decisions.result import result
 from storage.facts import PresenceState

@@ -6,16 +6,15 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.decisions.presence_denied import Denied
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.decisions.objections import Denied
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, SendMinutes, approve_minutes, send_minutes
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.decisions.result import result
 from bot.views.votes import explanation as pages
-from bot.views.votes.objection import render_objection
-from bot.views.votes.presence_denied import counted
+from bot.views.votes.objections import counted, render_objection
 from storage.facts import MinutesState, Sitting
 from storage.facts.around_meetings import Denies
 from tests.services.conflicts.denying import MONEY, by_the_secretary, says

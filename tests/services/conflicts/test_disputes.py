@@ -7,10 +7,10 @@ import json
 import pytest
 
 from bot.rules.facts.record import Choice
+from bot.services.briefs.explanation import ExplainQuery, VerifyQuery, explain, verify
 from bot.services.decisions.signature import Signed
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.ratification import Ratified
-from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
 from tests.services.conflicts.helpers.disputes import closed, dispute
 from tests.services.duties.owing import owed
 from tests.support.services.deciding import with_casting_vote

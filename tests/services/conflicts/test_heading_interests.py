@@ -5,17 +5,25 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.common.visibility import WITHHELD
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.checks.visibility import WITHHELD
+from bot.services.conflicts.declaring_and_ruling import (
+    AnswerWithdrawal,
+    DeclareConflict,
+    RuleOnConflict,
+    WithdrawInterest,
+    answer_withdrawal,
+    declare_conflict,
+    rule_on_conflict,
+    withdraw_interest,
+)
 from bot.services.conflicts.recording import RecordInterest, record_interest
-from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
 from bot.services.console.commands import FinishItem, finish_item
 from bot.services.corrections.late_entries import BackdateInterest, backdate_interest
 from bot.services.matters.interests import has_interest, list_ruled_out
-from bot.services.meetings.beginning import Preside, preside
+from bot.services.meetings.chairing import Preside, preside
 from bot.services.meetings.running import TakeItem, take_item
-from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.participants.confidentiality import decision_told, is_item_hidden
 from storage.facts import ItemState
 from storage.facts.record_corrections import InterestChange
 from tests.services.bodies.helpers.elections import read_minutes

@@ -6,13 +6,13 @@ from datetime import timedelta
 
 import pytest
 
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
 from bot.rules.facts.record import Choice
-from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, declare_on_item
 from bot.services.interests.register import declared_on
 from bot.text import words
 from bot.views.papers.minutes import minutes
-from bot.views.votes.recorded_votes import render_late_interest
+from bot.views.votes.objections import render_late_interest
 from tests.services.conflicts.helpers.recorded_interests import DENTIST, GP, OTHERS, record, start
 from tests.services.meetings.helpers.ratification_roll import carry, convene
 from tests.support.services.meeting_world import HELD, LEAD, called, close, look, put

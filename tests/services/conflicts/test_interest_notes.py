@@ -6,21 +6,25 @@ from datetime import timedelta
 
 import pytest
 
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
 from bot.rules.facts.record import Channel, Choice, Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
+from bot.services.conflicts.declaring_and_ruling import (
+    AnswerWithdrawal,
+    WithdrawInterest,
+    answer_withdrawal,
+    withdraw_interest,
+)
 from bot.services.conflicts.recording import RecordInterest, record_interest
-from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
-from bot.services.corrections.drafts import DraftVotes, draft_votes
+from bot.services.corrections.drafts import DraftVotes, DraftWording, draft_votes, draft_wording
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
-from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from bot.services.votes.consensus import AnswerConsensus, answer_consensus
 from bot.text import words
-from bot.views.corrections.overview import render_overview
-from bot.views.decisions.unchecked_rules import MET
+from bot.views.corrections.screen import render_overview
+from bot.views.decisions.confirming import MET
 from bot.views.emails import write_text
 from bot.views.papers.minutes import minutes
 from storage.facts import Said

@@ -5,19 +5,20 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.declaration_options import DeclarationQuery, read_declaration_options
-from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
-from bot.services.conflicts.on_items import (
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.declaring_and_ruling import (
     ItemConflictDeclared,
     ItemConflictRuled,
+    RuleOnConflict,
+    rule_on_conflict,
 )
+from bot.services.conflicts.subjects import DeclarationQuery, read_declaration_options
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.interests.register import InterestsQuery, interests_of
 from bot.services.meetings.running import TakeItem, take_item
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
-from bot.views.people.declaration_form import render_form
+from bot.views.people.interests import render_form
 from tests.support.services.conflicts.item_conflicts import conflicts, declare, item_of, rule
 from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called, close, gathered, look, matters, put
 from tests.support.services.shown import list_declarable_items

@@ -7,13 +7,13 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.conflicts.on_decisions import ConflictRuled
+from bot.services.briefs.explanation import ExplainQuery, VerifyQuery, explain, verify
+from bot.services.briefs.search import LogQuery
+from bot.services.conflicts.declaring_and_ruling import ConflictRuled
+from bot.services.decisions.reminders import Remind, remind
 from bot.services.decisions.signature import Sign, Signed, sign
-from bot.services.decisions.vote_reminders import Remind, remind
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.duties.owed import owed_by
-from bot.services.read_models.decision_log import LogQuery
-from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
+from bot.services.duties.tasks import owed_by
 from tests.services.conflicts.helpers.late_rulings import OTHERS, closed
 from tests.services.decisions.helpers.casting import gives
 from tests.support.services.alternates.alternates import answer as answer_nomination

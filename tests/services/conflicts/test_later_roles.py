@@ -7,12 +7,11 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.coming import CheckAgendas, check_agendas
+from bot.services.agenda.automatic_items import CheckAgendas, check_agendas
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.people.at_meeting import load_meeting
-from bot.services.record.ratification_roll import asked_at
-from bot.services.record.roll import take_roll
-from bot.services.record.rules_input import load_facts
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.results.roll import asked_at, take_roll
+from bot.services.results.rules_input import load_facts
 from storage.facts import ItemKind
 from tests.support.services.deciding import adopt
 from tests.support.services.meeting_world import HELD, LEAD

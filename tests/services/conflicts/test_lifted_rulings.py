@@ -8,9 +8,8 @@ from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, give_standing_proxy
-from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
-from bot.services.votes.proxies import RevokeProxy, revoke_proxy
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.conflicts.declaring_and_ruling import ChangeRuling, change_ruling
+from bot.services.votes.proxies import CastForProxy, RevokeProxy, cast_for_proxy, revoke_proxy
 from storage.facts import OfferState
 from tests.services.conflicts.helpers.matters import (
     DENTAL,

@@ -8,28 +8,38 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel, Ruling
-from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
-from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
-from bot.services.corrections.settling import SettleDoubt, settle_doubt
-from bot.services.corrections.waiting import DropCorrection, drop_correction
-from bot.services.duties.owed import to_do
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
+from bot.services.briefs.interest_notes import list_interest_notes
+from bot.services.briefs.messages import RequestQuery, read_ruling_request
+from bot.services.conflicts.declaring_and_ruling import (
+    AnswerWithdrawal,
+    ChangeRuling,
+    DeclareOnItem,
+    RuleOnConflict,
+    RuleOnItem,
+    WithdrawInterest,
+    answer_withdrawal,
+    change_ruling,
+    declare_on_item,
+    rule_on_conflict,
+    rule_on_item,
+    withdraw_interest,
+)
+from bot.services.corrections.confirming import DropCorrection, drop_correction
+from bot.services.corrections.doubts import SettleDoubt, settle_doubt
+from bot.services.duties.tasks import to_do
 from bot.services.interests.register import declared_on
-from bot.services.matters.ruling_sources import is_mistaken_entry
-from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
-from bot.services.read_models.ruling_request import RequestQuery, read_ruling_request
-from bot.services.record.confirmation_requests import map_other_entries
-from bot.services.record.interest_notes import list_interest_notes
-from bot.services.record.settlements import CORRECTIONS
+from bot.services.matters.interests import is_mistaken_entry
+from bot.services.meetings.chairing import Begin, Preside, begin, preside
+from bot.services.results.meeting_records import CORRECTIONS
+from bot.services.shared_writes.confirmations import map_other_entries
 from bot.text import words
 from bot.views.corrections.messages import render_request
-from bot.views.decisions.entries import render_entry_request
-from bot.views.meetings.item_conflicts import ruling_asked
+from bot.views.decisions.confirming import render_entry_request
+from bot.views.meetings.interests import ruling_asked
 from bot.views.messages import render
-from bot.views.votes.decided import render_modal
-from bot.views.votes.ruling_request import conflict_ruling
+from bot.views.votes.explanation import render_modal
+from bot.views.votes.rulings import conflict_ruling
 from storage.facts import ItemConflict
 from storage.facts.record_corrections import InterestChange
 from tests.support.services.conflicts.lifting import (

@@ -7,20 +7,19 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.alternates.vote_stand_ins import NameVoteStandIn, name_vote_stand_in
+from bot.services.alternates.stand_ins import NameVoteStandIn, name_vote_stand_in
 from bot.services.bodies.holders import Place, Term, current, enrol, leave
-from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
-from bot.services.corrections.settling import SettleDoubt, settle_doubt
-from bot.services.corrections.waiting import AnswerCorrections, answer_corrections
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, declare_on_item
+from bot.services.corrections.confirming import AnswerCorrections, answer_corrections
+from bot.services.corrections.doubts import SettleDoubt, settle_doubt
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.motions import record_count
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.show_of_hands import record_count
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
-from bot.services.record.settlements import CORRECTIONS
-from bot.services.votes.counts import RecordCount, find_count_form
-from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
+from bot.services.results.meeting_records import CORRECTIONS
+from bot.services.votes.show_of_hands import HandsQuery, RecordCount, find_count_form, find_show_of_hands
 from bot.text import words
-from bot.views.corrections.overview import render_waiting
+from bot.views.corrections.screen import render_waiting
 from storage.facts import PlaceKind
 from storage.facts.record_corrections import HowDecided, InterestChange, ResultChange
 from tests.services.conflicts.sidesteps import WITHDRAWN, make_ballots_secret, read_notes, start_with_deputy

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.rules.engine import decide as deciding
-from bot.rules.engine import ends
+from bot.rules.engine import scenarios
 from bot.rules.facts.record import Choice
 from storage.facts import PresenceState
 from tests.support.services.alternates.acting_here import acts
@@ -28,8 +28,8 @@ async def doubtful(world):
 
 
 async def test_a_close_weighs_no_more_ways_than_answers_in_time(world, monkeypatch):
-    decision, tried, judged = await doubtful(world), [], ends.decide_certain
-    monkeypatch.setattr(ends, "decide_certain", lambda *facts: tried.append(1) or judged(*facts))
+    decision, tried, judged = await doubtful(world), [], scenarios.decide_certain
+    monkeypatch.setattr(scenarios, "decide_certain", lambda *facts: tried.append(1) or judged(*facts))
     assert (await close(world, decision)).result == "undetermined"
     assert 0 < len(tried) < 20
     tried.clear()

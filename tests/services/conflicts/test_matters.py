@@ -11,18 +11,25 @@ from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
-from bot.services.common.fields import FieldErrors
-from bot.services.common.visibility import WITHHELD
-from bot.services.conflicts.abstaining import AskToAbstain, ask_to_abstain
-from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.decisions.matter_interests import join_matters
+from bot.services.checks.fields import FieldErrors
+from bot.services.checks.visibility import WITHHELD
+from bot.services.conflicts.declaring_and_ruling import (
+    AskToAbstain,
+    ChangeRuling,
+    DeclareOnItem,
+    RuleOnItem,
+    ask_to_abstain,
+    change_ruling,
+    declare_on_item,
+    rule_on_item,
+)
+from bot.services.decisions.interests import join_matters
 from bot.services.decisions.opening import WithdrawDecision, Withdrawn, withdraw_decision
 from bot.services.interests.register import InterestsQuery, interests_of
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.text import words
-from bot.views.votes.further_buttons import acts
+from bot.views.votes.details import acts
 from storage.facts import Conflict, ItemState
 from tests.services.conflicts.helpers.matters import (
     DENTAL,

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, declare_on_item
 from bot.services.meetings.attendance import NoteActing, note_acting
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from tests.services.votes.helpers.one_vote import acts, moves, seated
 from tests.services.votes.helpers.proxy_votes import choose

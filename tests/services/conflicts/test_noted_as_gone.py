@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import plainly, words
-from bot.views.decisions.hindrances import objections
+from bot.views.decisions.status import objections
 from storage.facts import PresenceState
 from tests.services.conflicts.denying import says
 from tests.support.services.alternates.acting_here import acts

@@ -8,9 +8,9 @@ from datetime import timedelta
 
 import pytest
 
-from bot.doctor.rulings import check_rulings
+from bot.cli.doctor.records import check_rulings
 from bot.rules.facts.record import THIRD_EDITION, Ruling
-from bot.services.registers.overlooked_rulings import OverlookedRulingsQuery, list_overlooked_rulings
+from bot.services.registers.release_checks import OverlookedRulingsQuery, list_overlooked_rulings
 from storage.transaction import Transaction
 from tests.services.conflicts.helpers.matters import SECOND_DEADLINE, VAN, declare, lost_after_ruling, name_deputy, rule
 from tests.support.services.world import COLLEAGUE

@@ -7,12 +7,17 @@ import copy
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.abstaining import AskToAbstain, ask_to_abstain
-from bot.services.conflicts.declaration_options import DeclarationQuery, read_declaration_options
-from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
-from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
+from bot.services.conflicts.declaring_and_ruling import (
+    AskToAbstain,
+    DeclareConflict,
+    DeclareOnItem,
+    ask_to_abstain,
+    declare_conflict,
+    declare_on_item,
+)
+from bot.services.conflicts.subjects import DeclarationQuery, read_declaration_options
 from bot.text import words
-from bot.views.people.declaration_form import render_form
+from bot.views.people.interests import render_form
 from tests.support.services.meeting_world import LEAD, gathered, matters, put
 from tests.support.services.world import PEOPLE, refused, terms_data
 

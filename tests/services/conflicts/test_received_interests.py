@@ -8,10 +8,18 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.conflicts.declaring_and_ruling import (
+    AnswerWithdrawal,
+    DeclareConflict,
+    RuleOnConflict,
+    WithdrawInterest,
+    answer_withdrawal,
+    declare_conflict,
+    rule_on_conflict,
+    withdraw_interest,
+)
 from bot.services.conflicts.recording import RecordInterest, record_interest
-from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
-from bot.services.decisions.matter_interests import join_matters
+from bot.services.decisions.interests import join_matters
 from bot.text import words
 from bot.views.messages import render
 from storage.facts import ItemKind

@@ -8,19 +8,25 @@ from datetime import timedelta
 
 import pytest
 
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
-from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareOnItem,
+    RuleOnItem,
+    WithdrawInterest,
+    declare_on_item,
+    rule_on_item,
+    withdraw_interest,
+)
 from bot.services.conflicts.recording import RecordInterest, record_interest
-from bot.services.conflicts.withdrawing import WithdrawInterest, withdraw_interest
-from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.messages import render
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from bot.views.papers.minutes import minutes
-from bot.views.votes.decided import render_modal
+from bot.views.votes.explanation import render_modal
 from storage.facts import ItemConflict
 from tests.services.conflicts.helpers.recorded_interests import DENTIST, GP, NATURE, OTHERS, record, start
 from tests.services.minutes.stored_world import change

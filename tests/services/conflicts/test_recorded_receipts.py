@@ -7,8 +7,14 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
-from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
+from bot.services.conflicts.declaring_and_ruling import (
+    AnswerWithdrawal,
+    RuleOnItem,
+    WithdrawInterest,
+    answer_withdrawal,
+    rule_on_item,
+    withdraw_interest,
+)
 from tests.services.conflicts.helpers.recorded_interests import DENTIST, NATURE, record, start
 from tests.support.services.inbox import Inbox
 from tests.support.services.meeting_world import LEAD

@@ -8,10 +8,10 @@ from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.alternates.nominations import NominateAlternate, nominate_alternate
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.decisions.vote_reminders import Remind, remind
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.decisions.reminders import Remind, remind
 from bot.services.meetings.attendance import NoteActing, note_acting
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.proxies import GiveProxy, give_proxy
 from storage.facts import Nomination, OfferState
 from tests.services.votes.helpers.one_vote import acts, moves, seated, unseated

@@ -7,17 +7,25 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.console.reading import read_console
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    DeclareOnItem,
+    RuleOnConflict,
+    RuleOnItem,
+    declare_conflict,
+    declare_on_item,
+    rule_on_conflict,
+    rule_on_item,
+)
+from bot.services.console.screen import read_console
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import TakeItem, take_item
-from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.console.parts import Entered
 from bot.views.console.write_up import render_write_up
 from bot.views.emails import write_text
-from bot.views.votes.vote_details import render_details
+from bot.views.votes.details import render_details
 from tests.services.duties.helpers.interests import declare, end
 from tests.support.services.decisions.spending import carry
 from tests.support.services.inbox import Inbox

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Channel, Ruling
-from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
+from bot.services.conflicts.declaring_and_ruling import RuleOnConflict, rule_on_conflict
 from tests.services.conflicts.sidesteps import REWORDED, read_request, register
 from tests.support.services.meeting_world import LEAD
 from tests.support.services.meetings.proxy_world import GP

@@ -8,8 +8,16 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
+from bot.services.conflicts.declaring_and_ruling import (
+    AnswerWithdrawal,
+    DeclareOnItem,
+    RuleOnItem,
+    WithdrawInterest,
+    answer_withdrawal,
+    declare_on_item,
+    rule_on_item,
+    withdraw_interest,
+)
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.votes.consensus import AnswerConsensus, ConsensusAnswered, answer_consensus
 from bot.services.votes.proxies import RevokeProxy, revoke_proxy

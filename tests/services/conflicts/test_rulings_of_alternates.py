@@ -5,11 +5,19 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    DeclareOnItem,
+    RuleOnConflict,
+    RuleOnItem,
+    declare_conflict,
+    declare_on_item,
+    rule_on_conflict,
+    rule_on_item,
+)
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Preside, preside
+from bot.services.meetings.chairing import Preside, preside
 from tests.support.services.alternates.acting_here import acts
 from tests.support.services.alternates.alternate_confirmations import CHAIRS_SEAT
 from tests.support.services.meeting_world import close, matters, put

@@ -8,9 +8,18 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.conflicts.abstaining import AskToAbstain, ask_to_abstain
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
+from bot.services.conflicts.declaring_and_ruling import (
+    AnswerWithdrawal,
+    AskToAbstain,
+    DeclareOnItem,
+    RuleOnItem,
+    WithdrawInterest,
+    answer_withdrawal,
+    ask_to_abstain,
+    declare_on_item,
+    rule_on_item,
+    withdraw_interest,
+)
 from bot.services.meetings.attendance import NoteOthers, note_others
 from tests.support.services.alternates import naming
 from tests.support.services.inbox import Inbox

@@ -6,9 +6,9 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.agenda.agenda import AddItem, add_item
+from bot.services.agenda.adding_items import AddItem, add_item
+from bot.services.console.changing_motions import RemoveMotion, remove_motion
 from bot.services.console.commands import FinishItem, finish_item
-from bot.services.console.entering_again import RemoveMotion, remove_motion
 from bot.services.meetings.agenda_editing import EditItem, RemoveItem, edit_item, remove_item
 from storage.facts import ItemState
 from tests.services.conflicts.sidesteps import (

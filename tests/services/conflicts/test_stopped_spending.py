@@ -7,12 +7,12 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.decisions.objections import WithdrawObjection, withdraw_objection
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.decisions.result import result
 from bot.views.messages import RENDER
-from bot.views.votes.objection import render_objection
+from bot.views.votes.objections import render_objection
 from storage.facts.around_meetings import Denies
 from tests.services.conflicts.denying import hands, is_stopped, says
 from tests.services.conflicts.helpers.disputes import closed

@@ -7,9 +7,9 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.ratification import Ratified
-from bot.services.read_models.explanation import VerifyQuery, verify
 from tests.services.conflicts.helpers.late_rulings import OTHERS
 from tests.services.conflicts.helpers.unruled_ratification import SIX
 from tests.services.duties.owing import owed

@@ -8,13 +8,13 @@ import pytest
 
 from bot.rules.facts.record import Channel
 from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.console.changing_motions import EnterAgain, enter_again
 from bot.services.console.commands import FinishItem, finish_item, put_with_all_in_favour
-from bot.services.console.entering_again import EnterAgain, enter_again
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.meetings.agenda_editing import EditItem, RemoveItem, edit_item, remove_item
-from bot.services.meetings.beginning import Preside, preside
+from bot.services.meetings.chairing import Preside, preside
+from bot.services.meetings.motions import PutDecision
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.tabling import PutDecision
 from storage.facts import ItemState
 from tests.services.agenda.helpers.agenda_check import show
 from tests.services.conflicts.sidesteps import (

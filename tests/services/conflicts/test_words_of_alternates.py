@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from copy import deepcopy
 
-from bot.services.decisions.money import SayMoney, say_money
+from bot.services.decisions.spending_flags import SayMoney, say_money
 from bot.services.votes.statements import LackAuthority, lack_authority
 from tests.support.services.alternates.acting_here import acts
 from tests.support.services.alternates.alternate_confirmations import answers

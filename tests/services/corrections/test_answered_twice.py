@@ -12,17 +12,22 @@ from types import SimpleNamespace
 
 import pytest
 
-from bot.handlers.meetings.correcting_forms import read_change
+from bot.handlers.meetings.corrections import read_change
 from bot.rules.facts.record import Ruling
-from bot.services.common.redaction import redact
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
+from bot.services.checks.visibility import redact
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.drafts import DraftVotes, draft_votes
 from bot.services.decisions.signature import Sign, sign
-from bot.services.meetings.earlier_lists import ChooseList, choose_list, offer_lists
 from bot.services.meetings.running import SettleItem, settle_item
-from bot.services.people.at_meeting import load_meeting
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
+from bot.services.meetings.write_up_attendance import ChooseList, choose_list, offer_lists
+from bot.services.participants.meeting_roles import load_meeting
 from bot.text import words
 from bot.views.corrections.forms import ChangeForm
 from storage.facts import ItemState

@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.corrections.waiting import DropCorrection, drop_correction
-from bot.services.corrections.wording import DraftWording, draft_wording
-from bot.services.decisions.committed import RecordCommitted, record_committed
+from bot.services.corrections.confirming import DropCorrection, drop_correction
+from bot.services.corrections.drafts import DraftWording, draft_wording
 from bot.services.decisions.signature import Sign, sign
-from bot.services.record.spending import list_commitments
+from bot.services.decisions.spending_notices import RecordCommitted, record_committed
+from bot.services.ledger.spending import list_commitments
 from storage.facts import PresenceState
 from storage.facts.record_corrections import ChairChange, HowDecided, InterestChange, ResultChange
 from tests.support.services.corrections.correcting import (

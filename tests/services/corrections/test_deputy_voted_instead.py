@@ -10,21 +10,21 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.common.write_ups import MAX_HOLD
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
 from bot.services.conflicts.recording import ConfirmLateInterest, RecordInterest, confirm_late_interest, record_interest
 from bot.services.console.starting import StartMeeting, start_meeting
+from bot.services.corrections.confirming import DropCorrection, drop_correction
 from bot.services.corrections.drafts import Drafted, DraftVotes, draft_votes
 from bot.services.corrections.late_entries import BackdateInterest, backdate_interest
-from bot.services.corrections.waiting import DropCorrection, drop_correction
-from bot.services.decisions.late_interests import KIND as WARNING
+from bot.services.decisions.interests import KIND as WARNING
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.running import TakeItem, take_item
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
-from bot.services.record.rules_input import load_facts
+from bot.services.results.rules_input import load_facts
+from bot.services.results.write_ups import MAX_HOLD
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.text import words
 from bot.views.corrections.wording import describe_change
-from bot.views.meetings.who_is_there import presence
+from bot.views.meetings.quorum import presence
 from storage.facts import PresenceState
 from storage.facts.record_corrections import (
     AttendanceChange,

@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.common.write_ups import MAX_HOLD
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.corrections.late_entries import (
     BackdateInterest,
     backdate_interest,
 )
+from bot.services.results.write_ups import MAX_HOLD
 from storage.facts.record_corrections import InterestChange
 from tests.services.bodies.helpers.elections import read_minutes
 from tests.support.services.bodies.boards import sweep

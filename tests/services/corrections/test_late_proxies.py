@@ -6,12 +6,12 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.corrections.late_proxies import disown_and_withdraw
-from bot.services.meetings.recorded_proxy_votes import DisownProxyVotes
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
+from bot.services.briefs.meeting_details import record_attendance
+from bot.services.corrections.late_entries import disown_and_withdraw
+from bot.services.meetings.proxy_votes import DisownProxyVotes
 from bot.services.minutes.minutes import SendMinutes, send_minutes
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
-from bot.services.read_models.minuted import record_attendance
-from bot.services.record.ratification_roll import load_as_held
+from bot.services.results.roll import load_as_held
 from bot.text import words
 from bot.views.corrections.wording import describe_awaited
 from tests.support.services.corrections.correcting import LEAD, confirm, correct, get_count, list_told, read, voted

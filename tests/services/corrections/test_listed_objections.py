@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.corrections.objections import list_objections
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.corrections.options import list_objections
 from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
-from bot.services.record.ratification_roll import load_as_held
+from bot.services.results.roll import load_as_held
 from storage.facts.record_corrections import InterestChange
 from tests.support.services.corrections.correcting import LEAD, TEN, correct, hold_meeting
 from tests.support.services.meeting_world import gathered, matters

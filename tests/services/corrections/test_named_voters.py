@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
 from bot.text import words
 from bot.views.corrections.wording import describe_change
 from tests.support.services.alternates import naming

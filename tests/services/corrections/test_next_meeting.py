@@ -6,16 +6,16 @@ from datetime import timedelta
 
 import pytest
 
-from bot.handlers.core.stored_minutes import send_and_store
-from bot.services.console.reading import read_console
+from bot.handlers.core.meeting_answers import send_and_store
+from bot.services.console.screen import read_console
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.drafts import AcceptObjection, accept_objection
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.minutes.minutes import SendMinutes, send_minutes
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.record.disputes import is_disputed
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.results.disputes import is_disputed
 from bot.text import words
 from bot.views.console.screen import render_console
 from storage.facts.record_corrections import HowDecided, ResultChange

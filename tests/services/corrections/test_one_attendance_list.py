@@ -10,7 +10,7 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.agenda.agenda import AddItem, add_item
+from bot.services.agenda.adding_items import AddItem, add_item
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.ratification_outcomes import Answer, ItemOutcome

@@ -8,11 +8,11 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.common.interest_receipts import list_held_receipts
-from bot.services.common.write_ups import MAX_HOLD
-from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
-from bot.services.corrections.mistaken_ticks import CorrectTicks, correct_ticks, save_attendance
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, declare_on_item
+from bot.services.corrections.drafts import CorrectTicks, correct_ticks, save_attendance
 from bot.services.meetings.attendance import NoteOthers, note_others
+from bot.services.results.write_ups import MAX_HOLD
+from bot.services.shared_writes.messages import list_held_receipts
 from storage.facts import ItemConflict, PresenceState
 from tests.services.conflicts.denying import hands
 from tests.services.corrections.helpers.own_entries import SEAT, begin, record, remove

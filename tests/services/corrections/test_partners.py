@@ -6,10 +6,10 @@ from datetime import UTC, datetime
 
 from bot.rules.facts.record import Choice
 from bot.services.console.starting import StartMeeting, start_meeting
-from bot.services.corrections.settling import count_doubts
+from bot.services.corrections.doubts import count_doubts
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.record.disputes import is_disputed
+from bot.services.results.disputes import is_disputed
 from tests.model.counting import PMG
 from tests.model.reference import SECRETARY
 from tests.support.form_mode import choose_chair

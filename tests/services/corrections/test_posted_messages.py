@@ -7,7 +7,7 @@ from dataclasses import replace
 from bot.services.decisions.signature import Sign, sign
 from bot.text import plainly, words
 from bot.views.corrections.wording import describe_effects
-from bot.views.votes.decided import render_sections
+from bot.views.votes.explanation import render_sections
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.corrections.helpers.posted_messages import THREE, hold_ratification
 from tests.support.services.corrections.correcting import LEAD, confirm, correct, draft, hold_meeting, never_there

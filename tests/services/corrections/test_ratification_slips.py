@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.common.write_ups import MAX_HOLD
-from bot.services.record.confirmation_requests import WRITE_UP_REQUEST
+from bot.services.results.write_ups import MAX_HOLD
+from bot.services.shared_writes.confirmations import WRITE_UP_REQUEST
 from storage.facts import ItemState
 from storage.facts.record_corrections import HowDecided
 from tests.services.corrections.helpers.ratification_slips import enter_answer, is_slip

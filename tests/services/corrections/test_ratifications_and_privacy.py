@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.meetings.helpers.ratification_interests import records

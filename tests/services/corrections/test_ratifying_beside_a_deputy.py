@@ -10,16 +10,21 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.alternates.seat_returns import may_vote_instead
-from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.alternates.at_meetings import may_vote_instead
+from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.matters.interests import list_interests
 from bot.services.meetings.ratification_outcomes import Answer, ItemOutcome, PendingQuery, find_pending
 from bot.services.meetings.running import TakeItem, take_item
-from bot.services.record.participants import list_ratifiers
+from bot.services.results.roll import list_ratifiers
 from bot.text import words
-from bot.views.votes.outcome_form import read_beside, render_form
+from bot.views.votes.ratification import read_beside, render_form
 from storage.facts.record_corrections import ChairChange, HowDecided, ResultChange
 from tests.services.meetings.helpers.one_line_each import close
 from tests.services.meetings.helpers.record_outcome import AFTER, record

@@ -8,12 +8,12 @@ import pytest
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.rules.ledger import build_ledger
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.decisions.casting_vote import ConfirmResult, confirm_result
-from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
-from bot.services.record.ledger_facts import read_versions
+from bot.services.ledger.spending import read_versions
+from bot.services.meetings.closing_votes import RecordCastingVote, record_casting_vote
 from bot.text import words
-from bot.views.minutes.drafted import minutes
+from bot.views.minutes.minutes import minutes
 from storage.facts.record_corrections import ChairChange, HowDecided, InterestChange, ResultChange
 from tests.services.minutes.helpers.each_decision import shown
 from tests.support.services.corrections.correcting import (

@@ -11,21 +11,22 @@ from bot.rules.facts.record import Choice, Ruling
 from bot.services.corrections.drafts import (
     DiscardChange,
     DraftVotes,
+    DraftWording,
     SaveCorrections,
     discard_change,
     draft_votes,
+    draft_wording,
     save_corrections,
 )
-from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.decisions.signature import Sign, sign
-from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
-from bot.services.people.came import came
+from bot.services.meetings.closing_votes import RecordCastingVote, record_casting_vote
+from bot.services.participants.attendance_history import came
 from bot.text import words
 from bot.views.bodies.budgets import budgets
 from bot.views.decisions.next_steps import compute_signature_due
-from bot.views.votes.presence_denied import counted
+from bot.views.votes.objections import counted
 from storage.facts import DecisionState, ItemState, PresenceState
 from storage.facts.record_corrections import (
     ChairChange,

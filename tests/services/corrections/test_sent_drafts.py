@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bot.handlers.core.stored_minutes import drop_correction_and_store, send_and_store
+from bot.handlers.core.meeting_answers import drop_correction_and_store, send_and_store
+from bot.services.corrections.confirming import DropCorrection
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
-from bot.services.corrections.waiting import DropCorrection
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.minutes.minutes import SendMinutes
 from bot.services.minutes.stored import find_stored

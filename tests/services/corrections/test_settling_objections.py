@@ -8,7 +8,7 @@ from bot.services.corrections.drafts import AcceptObjection, accept_objection
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.text import words
-from bot.views.votes.presence_denied import counted
+from bot.views.votes.objections import counted
 from storage.facts.around_meetings import Denies
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.conflicts.denying import is_stopped, says

@@ -6,8 +6,8 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.corrections.wording import DraftWording, draft_wording
-from bot.services.meetings.beginning import Preside, preside
+from bot.services.corrections.drafts import DraftWording, draft_wording
+from bot.services.meetings.chairing import Preside, preside
 from tests.services.corrections.helpers.slip_limits import reword
 from tests.support.services.corrections.correcting import LEAD, draft, list_told, voted
 from tests.support.services.meeting_world import matters

@@ -7,16 +7,15 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.agenda.papers import AddPaper, add_paper
+from bot.services.console.changing_motions import EnterAgain, enter_again, list_entered
 from bot.services.console.commands import FinishItem, finish_item, put_with_all_in_favour
-from bot.services.console.entered_motions import list_entered
-from bot.services.console.entering_again import EnterAgain, enter_again
-from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
+from bot.services.decisions.opening import AnswerMatterQuestion, answer_matter_question
 from bot.services.matters.interests import list_ruled_out
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.meeting_facts import ItemQuery
+from bot.services.participants.meeting_facts import ItemQuery
 from storage.facts import ItemState
 from tests.services.corrections.helpers.slip_joins import declare, start
 from tests.services.corrections.helpers.slip_limits import MINIBUS, reword

@@ -8,13 +8,13 @@ import pytest
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.alternates.at_meetings import let_act
-from bot.services.common.write_ups import MAX_HOLD
 from bot.services.console.commands import FinishItem, finish_item
 from bot.services.corrections.drafts import DraftVotes, draft_votes, list_drafts
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.record.status_facts import read_status
-from bot.services.registers.acting import acting_lines
-from bot.services.registers.asked import Asked
+from bot.services.registers.registers import acting_lines
+from bot.services.registers.scope import Asked
+from bot.services.results.status import read_status
+from bot.services.results.write_ups import MAX_HOLD
 from bot.text import words
 from bot.views.emails import describe_news
 from bot.views.messages import render

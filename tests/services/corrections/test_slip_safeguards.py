@@ -5,13 +5,17 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.common.fields import FieldErrors
-from bot.services.corrections.interest_changes import ChangeRecordedInterest, change_recorded_interest
-from bot.services.corrections.wording import DraftWording, draft_wording
-from bot.services.record.restored import AcceptLoss, Freeze, freeze
+from bot.services.checks.fields import FieldErrors
+from bot.services.corrections.drafts import (
+    ChangeRecordedInterest,
+    DraftWording,
+    change_recorded_interest,
+    draft_wording,
+)
 from bot.services.restore.acceptance import accept_loss
+from bot.services.shared_writes.restored_bodies import AcceptLoss, Freeze, freeze
 from bot.services.votes.my_votes import VotesQuery, my_votes
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.votes.proxies import CastForProxy, cast_for_proxy
 from storage.facts.record_corrections import InterestChange
 from tests.services.corrections.helpers.own_entries import INTEREST, begin, record, remove
 from tests.services.corrections.helpers.ratification_slips import enter_answer, is_slip

@@ -8,16 +8,16 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.common.write_ups import MAX_HOLD
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.conflicts.recording import RecordInterest, record_interest
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.record.restored import AcceptLoss, Freeze, freeze
 from bot.services.restore.acceptance import accept_loss
+from bot.services.results.write_ups import MAX_HOLD
+from bot.services.shared_writes.restored_bodies import AcceptLoss, Freeze, freeze
 from bot.text import words
-from bot.views.votes.signing import signature_request
+from bot.views.votes.signature import signature_request
 from tests.support.services.corrections.correcting import LEAD, TEN, confirm, draft, get_count, list_told, save, voted
 from tests.support.services.corrections.slips import enter_spending, never_put
 from tests.support.services.meeting_world import gathered, matters, put

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.corrections.waiting import DropCorrection, drop_correction
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
+from bot.services.corrections.confirming import DropCorrection, drop_correction
 from bot.text import words
 from bot.views.corrections.wording import describe_effects
 from storage.facts.record_corrections import HowDecided, ResultChange

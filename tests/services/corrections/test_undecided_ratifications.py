@@ -7,21 +7,20 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.coming import update_agendas
-from bot.services.common.redaction import redact
-from bot.services.console.opening_items import OpenItem
-from bot.services.console.undoing import undo_deferral
+from bot.services.agenda.automatic_items import update_agendas
+from bot.services.briefs.meeting import meeting_brief
+from bot.services.checks.visibility import redact
+from bot.services.console.commands import OpenItem, undo_deferral
+from bot.services.corrections.confirming import DropCorrection, drop_correction
 from bot.services.corrections.options import list_business
-from bot.services.corrections.waiting import DropCorrection, drop_correction
 from bot.services.meetings.running import SettleItem, TakeItem, settle_item, take_item
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meeting import meeting_brief
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.participants.meeting_roles import load_meeting
 from bot.text import words
-from bot.views.console.business import render_noting
 from bot.views.console.parts import Entered
+from bot.views.console.steps import render_noting
 from bot.views.meetings.items import item_stands
-from bot.views.papers.in_short import in_short
+from bot.views.papers.minute_summaries import in_short
 from bot.views.votes.explanation import explanation
 from storage.facts import ItemKind, ItemState
 from storage.facts.record_corrections import HowDecided, InterestChange, ResultChange

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
+from bot.services.corrections.drafts import DraftWording, draft_wording
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
-from bot.services.corrections.wording import DraftWording, draft_wording
 from storage.facts.record_corrections import ChairChange, InterestChange
 from tests.services.corrections.helpers.waiting_ties import cast
 from tests.support.services.corrections.correcting import LEAD, TEN, confirm, correct, draft, never_there, save, voted

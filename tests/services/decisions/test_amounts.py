@@ -7,9 +7,9 @@ from timeit import repeat
 
 import pytest
 
-from bot.services.common.fields import FieldErrors
-from bot.services.decisions.amounts import garbled, money_named, pounds_named
-from bot.services.decisions.money import SayMoney, say_money
+from bot.services.checks.fields import FieldErrors
+from bot.services.decisions.costs import garbled, money_named, pounds_named
+from bot.services.decisions.spending_flags import SayMoney, say_money
 from bot.text import words
 from bot.views.decisions.wording import kind
 from tests.support.services.meeting_world import close, gathered, matters, put

@@ -7,11 +7,11 @@ from datetime import date, timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.decisions.budget_moves import MovableQuery, list_movable
+from bot.services.decisions.budgets import MovableQuery, list_movable
+from bot.services.ledger.spending import find_budget
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.record.chosen_budget import find_budget
 from bot.text import words
-from bot.views.decisions.details import list_background
+from bot.views.decisions.wording import list_background
 from bot.views.meetings.closing import money_lines
 from tests.services.minutes.stored_world import Held, approve, send, text
 from tests.support.services.bodies.budgets import enters

@@ -7,16 +7,16 @@ from datetime import UTC, date, datetime
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.bodies.parent_naming import NameParent, name_parent
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.bodies.parents import NameParent, name_parent
+from bot.services.briefs.meeting import meeting_of_item
+from bot.services.briefs.register import BodiesQuery, bodies_to_open_in
+from bot.services.documents.downloads import OfferQuery, offered
+from bot.services.ledger.budgets import budgets_of
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.meeting_facts import ItemQuery
-from bot.services.read_models.asking import OfferQuery, offered
-from bot.services.read_models.meeting import meeting_of_item
-from bot.services.read_models.register import BodiesQuery, bodies_to_open_in
-from bot.services.record.budgets import budgets_of
+from bot.services.participants.meeting_facts import ItemQuery
 from bot.text import words
-from bot.views.votes import filling, statement_forms
+from bot.views.votes import editing, forms
 from tests.support.services.bodies.budgets import enters
 from tests.support.services.budget_years import enter_years, list_decided, read_log
 from tests.support.services.decisions.spending import carry, finish, say_spending, start
@@ -93,14 +93,14 @@ async def test_a_new_vote_presets_its_predecessors_budget_but_the_next_motion_do
     assert await read_preset() == current
     motion = (await put(world, meeting, amount="12000", budget=coming, **AGREED)).decision
     assert await read_preset() == current
-    assert filling.to_open_again(await world.brief(motion, LEAD))["budget"] == coming
+    assert editing.to_open_again(await world.brief(motion, LEAD))["budget"] == coming
 
 
 @pytest.mark.parametrize(("chosen", "decided"), [(None, [5000, 0, 0]), (1, [0, 5000, 0])])
 async def test_a_member_who_reports_spending_can_choose_next_year(world, chosen, decided):
     years = await enter_years(world, 2026, 2027)
     decision = await start(world, decision_class="ordinary", amount="")
-    blocks = statement_forms.money(await world.brief(decision, PEOPLE["gp"]), words())["blocks"]
+    blocks = forms.money(await world.brief(decision, PEOPLE["gp"]), words())["blocks"]
     (field,) = (block["element"] for block in blocks if block.get("block_id") == "budget")
     assert [option["value"] for option in field["options"]] == [*years, "-"]
     assert field["initial_option"]["value"] == years[0]

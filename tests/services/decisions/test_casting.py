@@ -3,12 +3,12 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice
+from bot.services.briefs.explanation import ExplainQuery, VerifyQuery, explain, verify
 from bot.services.decisions.casting_vote import (
     CastingGiven,
     Confirmed,
 )
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
 from tests.services.decisions.helpers.casting import OTHERS, THREE, confirms, gives, tied
 from tests.support.services.deciding import TALKS, with_casting_vote
 from tests.support.services.meetings.following import prompted, ratifies, signs

@@ -7,22 +7,22 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot import jobs
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier import main as auditor
+from bot.jobs import periodic
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.decisions import casting_vote
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.meetings.closing_votes import RecordCastingVote, record_casting_vote
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.result import result
 from bot.views.meetings.closing import closing
-from bot.views.minutes.drafted import minutes
+from bot.views.minutes.minutes import minutes
 from bot.views.votes.explanation import explanation
-from bot.views.votes.steps import casting_given, casting_request
+from bot.views.votes.stage_messages import casting_given, casting_request
 from storage.facts import ItemConflict, PresenceState, Step, StepKind
 from tests.services.decisions.helpers.casting import OTHERS, THREE, gives
 from tests.services.decisions.helpers.casting import tied as tied_between_meetings
@@ -224,10 +224,10 @@ async def test_closing_the_meeting_warns_first_and_then_it_lapses(world):
 async def test_it_lapses_at_a_meeting_that_no_one_closes(world):
     decision = await tied(world, await planning_group(world))
     world.now = HELD + timedelta(hours=18) - TICK
-    await jobs.sweep(world.store)
+    await periodic.sweep(world.store)
     await assert_waiting(world, decision)
     world.now += TICK
-    await jobs.sweep(world.store)
+    await periodic.sweep(world.store)
     await assert_ended(world, decision, "lapsed")
 
 
@@ -245,7 +245,7 @@ async def test_between_meetings_it_can_be_given_until_the_fifth_working_day_ends
     decision, deadline = await tied_before_christmas(world)
     assert "4 Jan" in str(casting_request(await world.brief(decision), {}, ENGLISH))
     world.now = deadline - 2 * TICK  # Each act takes one tick.
-    await jobs.sweep(world.store)
+    await periodic.sweep(world.store)
     assert await has_task(world, LEAD)
     assert (await gives(world, decision)).result == "carried"
 
@@ -253,11 +253,11 @@ async def test_between_meetings_it_can_be_given_until_the_fifth_working_day_ends
 async def test_the_job_ends_it_when_the_fifth_working_day_ends(world, monkeypatch):
     decision, deadline = await tied_before_christmas(world)
     world.now = deadline - timedelta(hours=1)
-    await jobs.sweep(world.store)
+    await periodic.sweep(world.store)
     refreshed = []
     monkeypatch.setattr(casting_vote, "refresh_result", lambda _, tie: refreshed.append(tie.id))
     world.now = deadline
-    await jobs.sweep(world.store)
+    await periodic.sweep(world.store)
     await assert_ended(world, decision, "lapsed")
     assert (refreshed, await world.parcels("casting-given")) == ([decision], [])
     assert [message["to"] for message in await world.parcels("confirmation-request")] == [LEAD]

@@ -7,20 +7,20 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.console.commands import SetProgress, change_progress
-from bot.services.console.reading import read_console
+from bot.services.console.screen import read_console
 from bot.services.console.steps import Stage
 from bot.services.decisions.casting_vote import EndTie, end_due_tie
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.console.screen import render_console
 from bot.views.decisions.result import result
 from bot.views.votes.explanation import explanation
-from bot.views.votes.ruling_request import conflict_ruling
-from bot.views.votes.steps import casting_request
+from bot.views.votes.rulings import conflict_ruling
+from bot.views.votes.stage_messages import casting_request
 from storage.facts import PresenceState
 from tests.services.decisions.helpers.casting import gives, tied
 from tests.services.decisions.helpers.casting_interests import tie_with_unruled_interest

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.decisions.presence_denied import Deny, deny
+from bot.services.decisions.objections import Deny, deny
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
+from bot.services.meetings.closing_votes import RecordCastingVote, record_casting_vote
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from storage.facts.around_meetings import Denies
 from tests.services.corrections.helpers.objection_form import ABSENT, open_form

@@ -6,7 +6,7 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.decisions.closing import Closed, NotDue
-from bot.services.decisions.vote_reminders import Remind, remind
+from bot.services.decisions.reminders import Remind, remind
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from storage.facts import DecisionState
 from tests.services.decisions.helpers.closing import A_DAY_BEFORE

@@ -12,7 +12,7 @@ from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.text import words
 from bot.views.bodies.budgets import budgets
 from bot.views.papers.minutes import minutes
-from bot.views.votes import committed, decided
+from bot.views.votes import explanation, signature
 from storage.facts.around_meetings import Denies
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.conflicts.denying import says
@@ -32,11 +32,11 @@ async def read_budgets(world):
 
 
 async def read_form(world, decision, reader=LEAD):
-    return str(committed.render_form(await world.brief(decision, reader), words()))
+    return str(signature.render_form(await world.brief(decision, reader), words()))
 
 
 async def read_answers(world, decision, reader=LEAD):
-    page = str(decided.render_modal(await world.brief(decision, reader), words()))
+    page = str(explanation.render_modal(await world.brief(decision, reader), words()))
     return re.findall(r"£[\d,]+ was recorded[^.]*\.(?: A later[^.]*\.)?", page)
 
 
@@ -89,7 +89,7 @@ async def test_no_figure_is_shown_on_the_public_version_of_confidential_spending
 async def test_a_sum_that_awaits_an_answer_is_listed_under_the_decision_that_allowed_it(world):
     _, second = await stop_twice(world)
     assert "£6,000, not ratified but counted as committed (cluster-2026-2)" in await read_budgets(world)
-    request = committed.render_request(await world.brief(second, LEAD), {}, words()).text
+    request = signature.render_request(await world.brief(second, LEAD), {}, words()).text
     assert "All £6,000 counts as spent" in request
 
 

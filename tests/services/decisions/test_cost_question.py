@@ -6,12 +6,12 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Channel
-from bot.services.corrections.wording import DraftWording, draft_wording
-from bot.services.registers.decisions import decision_lines
+from bot.services.corrections.drafts import DraftWording, draft_wording
+from bot.services.registers.registers import decision_lines
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.messages import render
-from bot.views.papers.books import describe_result
+from bot.views.papers.workbooks import describe_result
 from tests.support.services.corrections.correcting import confirm, save
 from tests.support.services.cost_world import banded_terms, with_bands
 from tests.support.services.deciding import partners

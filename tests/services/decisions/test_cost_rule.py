@@ -5,11 +5,11 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Channel, Choice
-from bot.services.decision_corrections import CorrectDecision, correct_decision
-from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
-from bot.services.decisions.proposal import OpenDecision
+from bot.services.decisions.editing import CorrectDecision, correct_decision
+from bot.services.decisions.form_data import OpenDecision
+from bot.services.decisions.spending_flags import SayMoney, TakeMoneyBack, say_money, take_money_back
 from bot.text import words
-from bot.views.decisions.rule import must
+from bot.views.decisions.majorities import must
 from tests.support.services.cost_world import banded_terms, with_bands
 from tests.support.services.meeting_world import gathered, put
 from tests.support.services.meetings.following import signs

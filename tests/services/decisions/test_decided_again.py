@@ -10,7 +10,7 @@ from bot.rules.facts.record import Choice, Ruling
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Signed
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.result import result as result_message

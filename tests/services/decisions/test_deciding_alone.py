@@ -6,8 +6,8 @@ import pytest
 
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.conflicts.declaring_and_ruling import RuleOnConflict, rule_on_conflict
 from tests.services.duties.helpers.interests import declare as registers
 from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.votes.urgent import URGENT, withdraws

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.text import words
-from bot.views.decisions.presence import did_not_answer
-from bot.views.votes.decided import render_modal
+from bot.views.decisions.turnout import did_not_answer
+from bot.views.votes.explanation import render_modal
 from tests.services.bodies.helpers.appointing import give, holder, settled
 from tests.support.services.world import DEADLINE, OTHER, PEOPLE, SEATS
 from tests.support.views.reading import read

@@ -5,13 +5,13 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
-from bot.services.decision_corrections import CorrectDecision, correct_decision
-from bot.services.decisions.disclosure import Disclose, disclose
-from bot.services.decisions.proposal import OpenDecision
+from bot.services.conflicts.declaring_and_ruling import RuleOnConflict, rule_on_conflict
+from bot.services.decisions.confidentiality import Disclose, disclose
+from bot.services.decisions.editing import CorrectDecision, correct_decision
+from bot.services.decisions.form_data import OpenDecision
 from bot.text import words
-from bot.views.votes import decision_forms
-from bot.views.votes.further_buttons import acts, acts_after
+from bot.views.votes import forms
+from bot.views.votes.details import acts, acts_after
 from tests.support.services.decisions.vote_papers import (
     ATTENDEE,
     DENTIST,
@@ -34,7 +34,7 @@ async def open_with_ruling(world, member, ruler, ruling=Ruling.WITHDRAW):
 
 
 async def read_form(world, decision):
-    return str(decision_forms.disclose(await world.brief(decision, LEAD), words()))
+    return str(forms.disclose(await world.brief(decision, LEAD), words()))
 
 
 @pytest.mark.parametrize("is_closed", [False, True])

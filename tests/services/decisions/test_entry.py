@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.rules.facts.findings import Finding
-from bot.services.common.fields import Deadline, check_words, clean_text, parse_amount, parse_deadline
+from bot.services.checks.fields import Deadline, check_words, clean_text, parse_amount, parse_deadline
 
 
 @pytest.mark.parametrize(

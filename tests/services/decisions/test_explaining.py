@@ -3,7 +3,7 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
+from bot.services.briefs.explanation import ExplainQuery, VerifyQuery, explain, verify
 from tests.services.decisions.helpers.explaining import problems, tamper
 from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.meetings.following import carried, ratifies, signs

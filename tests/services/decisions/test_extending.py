@@ -9,16 +9,16 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.rules.facts.findings import Refusal, Result
-from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.declaring_and_ruling import DeclareConflict, declare_conflict
 from bot.services.decisions.closing import Closed, NotDue
-from bot.services.decisions.extending import ExtendVote, VoteExtended, extend_vote
-from bot.services.decisions.money import SayMoney, say_money
-from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.reminders.calendar_entries import _list_deadlines
+from bot.services.decisions.editing import ExtendVote, VoteExtended, extend_vote
+from bot.services.decisions.spending_flags import SayMoney, say_money
+from bot.services.reminders.calendars import _list_deadlines
 from bot.text import words
 from bot.views.decisions.card import card
-from bot.views.decisions.timeline import list_events
+from bot.views.decisions.status import list_events
 from tests.support.services.participation.routes import name_deputy
 from tests.support.services.reminded import goes_to
 from tests.support.services.world import COLLEAGUE, DEADLINE, PEOPLE, SEATS, SECRETARY, Query, refused, terms_data

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.services.read_models.decision_choices import list_choices
+from bot.services.briefs.register import list_choices
 from bot.services.votes.my_votes import MeantQuery
 from tests.support.services.world import PEOPLE, SEATS
 

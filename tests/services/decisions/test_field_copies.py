@@ -10,17 +10,16 @@ from types import SimpleNamespace
 import pytest
 
 from bot.handlers.decisions import opening as opening_handlers
-from bot.services.agenda import coming
-from bot.services.agenda.unfinished import Move
-from bot.services.common.fields import DETAIL_FIELDS, FieldErrors
-from bot.services.console.entered_motions import list_entered
-from bot.services.decisions.opening import check_opening
-from bot.services.decisions.proposal import Draft, OpenDecision
-from bot.services.meetings.tabling import PutDecision
-from bot.services.people.meeting_facts import ItemQuery
-from bot.services.record.frozen import text_digest
-from bot.services.restore import restarting
-from bot.views.votes import filling
+from bot.services.agenda import automatic_items
+from bot.services.agenda.unfinished_business import Move
+from bot.services.checks.fields import DETAIL_FIELDS, FieldErrors
+from bot.services.console.changing_motions import list_entered
+from bot.services.decisions.form_data import Draft, OpenDecision
+from bot.services.decisions.opening import check_opening, text_digest
+from bot.services.meetings.motions import PutDecision
+from bot.services.participants.meeting_facts import ItemQuery
+from bot.services.restore import acceptance
+from bot.views.votes import editing
 from storage.facts import AgendaItem, Decision
 from storage.proof.matching import list_json_text
 from storage.proof.text_columns import SEARCHED
@@ -115,7 +114,7 @@ def test_every_detail_can_be_erased_from_a_decision_and_from_a_stored_form(name)
 
 
 async def test_a_vote_that_is_started_again_after_a_restore_has_every_field(world, decision):
-    assert missing_from(await world.look(lambda tx: restarting._copy_form(tx, tx.act, decision))) == []
+    assert missing_from(await world.look(lambda tx: acceptance._copy_form(tx, tx.act, decision))) == []
 
 
 async def test_a_second_vote_after_a_missed_quorum_has_every_field(world):
@@ -132,12 +131,12 @@ async def test_a_second_vote_after_a_missed_quorum_has_every_field(world):
 
 async def test_the_form_for_a_correction_has_every_field(world, decision):
     opening = SimpleNamespace(earliest_of={}, earliest=DEADLINE, zone=decision.zone)
-    entered = filling.to_correct(await world.brief(decision.id, PEOPLE["lead"]), opening)
+    entered = editing.to_correct(await world.brief(decision.id, PEOPLE["lead"]), opening)
     assert {name: entered.get(name) for name in SAMPLE} == SAMPLE
 
 
 async def test_the_form_for_reopening_has_every_field_but_those_about_the_first_attempt(world, decision):
-    entered = filling.to_open_again(await world.brief(decision.id, PEOPLE["lead"]))
+    entered = editing.to_open_again(await world.brief(decision.id, PEOPLE["lead"]))
     assert {name for name in TEXT_FIELDS if entered.get(name) != SAMPLE[name]} == {"reason", "consulted"}
 
 
@@ -154,9 +153,9 @@ async def test_a_motion_that_is_entered_again_has_every_field(world):
 
 def test_a_deferred_agenda_item_keeps_every_field_that_its_proposer_wrote(monkeypatch):
     passed = {}
-    monkeypatch.setattr(coming, "enter_item", lambda *_, **values: passed.update(values))
+    monkeypatch.setattr(automatic_items, "enter_item", lambda *_, **values: passed.update(values))
     item = AgendaItem(**{name: name for name in field_names(AgendaItem)})
-    coming._add_item(SimpleNamespace(now=lambda: None), None, Move(source=item))
+    automatic_items._add_item(SimpleNamespace(now=lambda: None), None, Move(source=item))
     not_copied = """
         team id body meeting place kind proposed_by proposed_at late state note settled_at notified_at
         left_off_by translated standing renamed_at proposed_title progress motion_text motion_cost papers_withdrawn

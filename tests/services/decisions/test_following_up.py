@@ -6,7 +6,7 @@ import pytest
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.reminders.digests import DigestQuery, digest
-from bot.services.reminders.notices import ChooseNotices, Way, WayQuery, choose_notices, way_of
+from bot.services.reminders.preferences import ChooseNotices, Way, WayQuery, choose_notices, way_of
 from bot.services.reminders.reminders import owed_now
 from storage.facts import Notices
 from tests.services.conflicts.helpers.late_rulings import closed

@@ -11,11 +11,11 @@ from bot.handlers.core.interactions import Interaction
 from bot.handlers.decisions import looking_up as reading
 from bot.handlers.votes import voting
 from bot.rules.facts.record import Choice
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.decision_log import LogQuery
-from bot.services.read_models.explanation import ExplainQuery, explain
-from bot.services.read_models.meeting import meeting_brief
-from bot.services.read_models.register import BriefQuery, brief
+from bot.services.briefs.explanation import ExplainQuery, explain
+from bot.services.briefs.meeting import meeting_brief
+from bot.services.briefs.register import BriefQuery, brief
+from bot.services.briefs.search import LogQuery
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.votes.my_votes import MeantQuery, meant
 from storage.transaction import Transaction
 from tests.support.services.alternates.alternates import answer, nominate

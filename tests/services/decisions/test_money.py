@@ -6,10 +6,10 @@ import pytest
 
 from bot.rules.facts.findings import Waiting
 from bot.rules.facts.record import Channel, Choice, Ruling
-from bot.services.common.fields import FieldErrors
-from bot.services.decisions.money import MoneySaid
+from bot.services.briefs.search import LogQuery
+from bot.services.checks.fields import FieldErrors
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from bot.services.read_models.decision_log import LogQuery
+from bot.services.decisions.spending_flags import MoneySaid
 from storage.facts import PresenceState
 from tests.services.decisions.helpers.explaining import tamper
 from tests.support.services.alternates.acting_here import acts

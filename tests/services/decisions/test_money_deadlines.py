@@ -9,9 +9,9 @@ import pytest
 
 from bot.rules.facts.findings import Waiting
 from bot.services.decisions.closing import Closed, NotDue
-from bot.services.decisions.money import MoneySaid
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.reminders.calendar_entries import entries_of
+from bot.services.decisions.spending_flags import MoneySaid
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.reminders.calendars import entries_of
 from storage.facts import ItemKind
 from tests.support.services.deciding import adopt
 from tests.support.services.decisions.money_said import HIDDEN, SAID, problems, says

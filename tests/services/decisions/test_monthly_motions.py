@@ -6,11 +6,11 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.people.meeting_facts import ItemQuery
-from bot.services.read_models.meeting import meeting_of_item
-from bot.services.record.status_facts import read_status
+from bot.services.briefs.meeting import meeting_of_item
+from bot.services.participants.meeting_facts import ItemQuery
+from bot.services.results.status import read_status
 from bot.text import words
-from bot.views.decisions.entries import render_entry_request
+from bot.views.decisions.confirming import render_entry_request
 from bot.views.decisions.same_matter import render_question
 from bot.views.meetings.forms import ask_replaces
 from tests.services.decisions.helpers.monthly_motions import PAYMENT, carry, reply_to, write_up_month

@@ -6,10 +6,10 @@ from bot.rules.facts.record import Choice
 from bot.services.decisions.signature import Sign, sign
 from bot.text import words
 from bot.views.decisions.card import card
-from bot.views.decisions.details import in_place_of
+from bot.views.decisions.wording import in_place_of
 from bot.views.emails import write_text
-from bot.views.votes.requests import render_request
-from bot.views.votes.signing import signature_request
+from bot.views.votes.reminders import render_request
+from bot.views.votes.signature import signature_request
 from tests.support.services.decisions.spending import carry, finish, start
 from tests.support.services.meetings.following import signs
 from tests.support.services.secrecy.months import accepted

@@ -8,15 +8,15 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.briefs.search import LogQuery
 from bot.services.decisions.objections import ObjectionWithdrawn, WithdrawObjection, withdraw_objection
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Signed
 from bot.services.meetings.ratification import Ratified
-from bot.services.read_models.decision_log import LogQuery
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.text import words
-from bot.views.votes.objection import render_objection
+from bot.views.votes.objections import render_objection
 from tests.services.conflicts.helpers.disputes import closed, dispute
 from tests.services.conflicts.helpers.unruled_ratification import SIX
 from tests.support.services.conflicts.conflicts import declare, rule

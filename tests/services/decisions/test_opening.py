@@ -5,9 +5,15 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.rules.facts.record import Channel
-from bot.services.common.fields import FieldErrors
-from bot.services.decisions.opening import Opened, WithdrawDecision, Withdrawn, withdraw_decision
-from bot.services.record.frozen import electorate_digest, text_digest
+from bot.services.checks.fields import FieldErrors
+from bot.services.decisions.opening import (
+    Opened,
+    WithdrawDecision,
+    Withdrawn,
+    electorate_digest,
+    text_digest,
+    withdraw_decision,
+)
 from storage.facts import DecisionState
 from tests.support.services.world import ATTENDING, CHANNEL, DEADLINE, PEOPLE, SECRETARY, STRANGER, refused
 

@@ -8,12 +8,12 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Channel
-from bot.services.common.fields import FieldErrors
+from bot.services.briefs.register import BodiesQuery, bodies_to_open_in
+from bot.services.checks.fields import FieldErrors
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import Opened, check_opening
-from bot.services.decisions.proposal import OpenDecision
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.meetings.dates import DatesQuery, where_to_call
-from bot.services.read_models.register import BodiesQuery, bodies_to_open_in
+from bot.services.meetings.calling import DatesQuery, where_to_call
 from tests.support.examples import each
 from tests.support.services.world import CHANNEL, PEOPLE, START, STRANGER, World, terms_data
 

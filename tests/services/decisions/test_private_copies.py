@@ -3,8 +3,7 @@
 import pytest
 
 from bot.rules.facts.record import Channel
-from bot.services.meetings.moving import MeetingMoved, MoveMeeting, move_meeting
-from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.meetings.rescheduling import MeetingMoved, MoveMeeting, StandDown, move_meeting, stand_down
 from tests.support.services.inbox import Inbox
 from tests.support.services.meetings.following import carried, ratifies, signs
 from tests.support.services.reminded import A_SECOND, goes_to, jumps_to, london

@@ -10,7 +10,7 @@ from bot.rules.facts.record import Channel, Ruling
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.proposals import Propose, propose
-from bot.services.record.proposers import list_proposers
+from bot.services.results.how_reached import list_proposers
 from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.inbox import Inbox
 from tests.support.services.meeting_world import LEAD, gathered

@@ -11,22 +11,21 @@ from pydantic import create_model
 from bot.rules.decision.quorum import Quorum
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.common.redaction import PUBLIC_CLASSES, PUBLIC_FIELDS, empty_value, redact
-from bot.services.common.visibility import WITHHELD, Readers
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.briefs.decision_for_reader import brief_of
+from bot.services.briefs.editions import notice
+from bot.services.briefs.items import ItemBrief, PutBrief
+from bot.services.briefs.meeting import MeetingBrief, told_to
+from bot.services.briefs.meeting_details import Around, Hanging
+from bot.services.checks.visibility import PUBLIC_CLASSES, PUBLIC_FIELDS, WITHHELD, Readers, empty_value, redact
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
 from bot.services.decisions.signature import Sign, sign
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.people.absent_partners import AbsentPartner
-from bot.services.read_models.around_meeting import Around, Hanging
-from bot.services.read_models.decision import DecisionBrief
-from bot.services.read_models.decision_for_reader import brief_of
-from bot.services.read_models.items import ItemBrief, PutBrief
-from bot.services.read_models.meeting import MeetingBrief, told_to
-from bot.services.read_models.outside import notice
-from bot.services.record.dispute_stage import InDispute
-from bot.services.registers.asked import Asked
-from bot.services.registers.decisions import DecisionLine, decision_lines
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.participants.meeting_roles import AbsentPartner
+from bot.services.registers.registers import DecisionLine, decision_lines
+from bot.services.registers.scope import Asked
+from bot.services.results.referrals import InDispute
 from bot.text import words
 from bot.views.bodies.budgets import budgets
 from bot.views.meetings.closing import money_lines

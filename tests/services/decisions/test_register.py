@@ -3,10 +3,10 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.rules.facts.record import Choice
-from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.briefs.register import MomentsQuery, moments
+from bot.services.briefs.search import LogQuery, Search
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.read_models.decision_log import LogQuery, Search
-from bot.services.read_models.register import MomentsQuery, moments
 from bot.services.votes.proxies import GiveProxy, give_proxy
 from storage.facts import Person
 from tests.support.services.alternates.alternates import nominate

@@ -9,7 +9,7 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.text import words
 from bot.views.decisions.card import card
-from bot.views.decisions.money import commits
+from bot.views.decisions.spending_flags import commits
 from tests.services.conflicts.helpers.matters import rule
 from tests.services.decisions.helpers import monthly_motions as monthly
 from tests.services.decisions.helpers.replacing import (

@@ -8,8 +8,7 @@ import re
 from pathlib import Path
 
 import bot.terms
-from bot.cli.replay import PastQuery, history, replay
-from bot.cli.whatif import WhatIfQuery, read_changes, stored, whatif_decision
+from bot.cli.recounts import PastQuery, WhatIfQuery, history, read_changes, replay, stored, whatif_decision
 from bot.rules.facts.record import Choice
 from tests.services.decisions.helpers.settings_of_the_vote import governed
 from tests.support.services.conflicts.conflicts import declare, rule

@@ -11,21 +11,21 @@ import pytest
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Choice
-from bot.services.decision_corrections import CorrectDecision, correct_decision
-from bot.services.decisions.money import SayMoney, say_money
-from bot.services.decisions.proposal import OpenDecision
+from bot.services.briefs.search import LogQuery
+from bot.services.decisions.editing import CorrectDecision, correct_decision
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.signature import Signed
-from bot.services.read_models.decision_log import LogQuery
-from bot.services.registers.decisions import decision_lines
+from bot.services.decisions.spending_flags import SayMoney, say_money
+from bot.services.registers.registers import decision_lines
 from bot.text import plainly, words
 from bot.views.decisions.card import card
-from bot.views.decisions.register import state
+from bot.views.decisions.log import state
 from bot.views.decisions.result import result
 from bot.views.messages import RENDER
-from bot.views.papers import books, codes
+from bot.views.papers import codes, workbooks
 from bot.views.papers.minute_results import list_results
-from bot.views.votes.decided import render_modal
-from bot.views.votes.vote_details import render_details
+from bot.views.votes.details import render_details
+from bot.views.votes.explanation import render_modal
 from tests.services.decisions.helpers.rescinding import RESCIND, move, rescind
 from tests.support.services.bodies.budgets import enters
 from tests.support.services.cost_world import with_bands
@@ -298,7 +298,7 @@ async def test_the_log_and_registers_say_rescinded_and_keep_their_codes(world):
     assert plainly(state(original, EN)).startswith("Rescinded by cluster-2026-2.")
     assert motion.amount_pence is None
     _, line = await ask_register(world, decision_lines)
-    assert (books.describe_result(line, EN), plainly(books.status(line, EN))) == (
+    assert (workbooks.describe_result(line, EN), plainly(workbooks.status(line, EN))) == (
         "Rescinded",
         "Rescinded by cluster-2026-2",
     )
@@ -368,5 +368,7 @@ async def test_rescinding_a_chairs_action_leaves_the_lost_vote_on_the_same_spend
     action = await take_action(world, **wording, can_ask=True, same_matter={vote: "replaces"})
     await finish(world, vote, Choice.AGAINST)
     await rescind(world, action)
-    lines = {line.decision.id: plainly(books.status(line, EN)) for line in await ask_register(world, decision_lines)}
+    lines = {
+        line.decision.id: plainly(workbooks.status(line, EN)) for line in await ask_register(world, decision_lines)
+    }
     assert (lines[vote], lines[action]) == ("Final", "Rescinded by cluster-2026-3")

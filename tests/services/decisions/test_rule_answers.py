@@ -6,16 +6,15 @@ import pytest
 
 from bot.rules.editing.edit import Written
 from bot.rules.facts.record import Channel
-from bot.services.agenda.coming import CheckAgendas, check_agendas
+from bot.services.agenda.automatic_items import CheckAgendas, check_agendas
 from bot.services.bodies.appointments import EndAppointment, end_appointment
-from bot.services.decisions.entry_answers import AnswerEntries
-from bot.services.decisions.rule_answers import AnswerRules, answer_rules
-from bot.services.duties.owed import to_do
+from bot.services.decisions.confirming import AnswerEntries, AnswerRules, answer_rules
+from bot.services.duties.tasks import to_do
 from bot.services.meetings.ratification import find_pending_ratifications
 from bot.services.meetings.ratification_outcomes import Answer, ItemOutcome
-from bot.services.minutes.write_up_answers import answer_write_up
-from bot.services.record.confirmers import list_entry_confirmers
-from bot.services.record.unchecked_rules import list_held_results, map_rule_confirmers
+from bot.services.minutes.write_ups import answer_write_up
+from bot.services.results.second_person import list_entry_confirmers
+from bot.services.shared_writes.confirmations import list_held_results, map_rule_confirmers
 from storage.facts import ItemState
 from storage.facts.meeting_entries import MeetingEntry
 from storage.facts.stating import Verdict

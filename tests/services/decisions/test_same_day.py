@@ -10,11 +10,12 @@ import pytest
 
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify as verify_bundle
-from bot.jobs import sweep
+from bot.jobs.periodic import sweep
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
-from bot.rules.forecast.early import may_close_early
-from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
+from bot.rules.forecast.certainty import may_close_early
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.conflicts.declaring_and_ruling import DeclareConflict, declare_conflict
 from bot.services.decisions.closing import (
     Closed,
     CloseDecision,
@@ -23,21 +24,19 @@ from bot.services.decisions.closing import (
     close_decision,
     close_early,
 )
-from bot.services.decisions.money import SayMoney, say_money
 from bot.services.decisions.opening import Opened
-from bot.services.people.places import as_written
-from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.reminders.calendar_entries import _list_deadlines
-from bot.services.setup.offers import OfferTerms, offer_terms
+from bot.services.decisions.spending_flags import SayMoney, say_money
+from bot.services.participants.body_roles import as_written
+from bot.services.reminders.calendars import _list_deadlines
+from bot.services.setup.terms_updates import OfferTerms, offer_terms
 from bot.services.votes.ballots import CastBallot, cast_ballot
-from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.votes.proxies import AnswerProxy, CastForProxy, GiveProxy, answer_proxy, cast_for_proxy, give_proxy
 from bot.terms.reading import load_terms
 from bot.text import words
-from bot.views.bodies.renewal import terms_offer
+from bot.views.bodies.draft_summary import terms_offer
 from bot.views.decisions.card import card
 from bot.views.votes.receipts import render_own_vote
-from bot.views.votes.requests import render_request
+from bot.views.votes.reminders import render_request
 from storage.facts import DecisionState
 from tests.support.services.bodies.earlier_models import mark_released
 from tests.support.services.conflicts.conflicts import declare, rule

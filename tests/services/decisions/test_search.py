@@ -6,17 +6,16 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.jobs import sweep
+from bot.jobs.periodic import sweep
 from bot.rules.facts.record import Choice
-from bot.services.decisions.money import SayMoney, say_money
+from bot.services.briefs import search as search_services
+from bot.services.briefs.search import LogQuery, Search, fold, parse_search, search_log
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.decisions.spending_flags import SayMoney, say_money
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.ratification_outcomes import Answer, ItemOutcome
-from bot.services.read_models import decision_log
-from bot.services.read_models.decision_log import LogQuery, Search, search_log
-from bot.services.read_models.search_terms import fold, parse_search
 from bot.text import words
-from bot.views.decisions.log_search import render_message, render_modal
+from bot.views.decisions.log import render_message, render_modal
 from storage.facts.decision_search import LogOutcome
 from storage.queries import decision_search
 from tests.services.decisions.helpers.rescinding import rescind
@@ -137,7 +136,7 @@ async def test_if_nothing_matches_every_word_the_closest_are_shown_and_it_says_s
         log = await search(either, words=typed)
         for blocks in (render_modal(log, words())["blocks"], render_message(log, (), words()).blocks):
             assert ("No decision matches every word. These match the most." in read(blocks)) is is_partial
-    monkeypatch.setattr(decision_log, "PAGE", 1)
+    monkeypatch.setattr(search_services, "PAGE", 1)
     assert await find(either, "van hall saturdays") == [roof]
 
 
@@ -191,7 +190,7 @@ async def test_pages_list_every_decision_once_and_end_with_the_imported_ones(wor
     await decide_three(world)
     await take(world)
     everything, found, after = await find(world), [], ""
-    monkeypatch.setattr(decision_log, "PAGE", 2)
+    monkeypatch.setattr(search_services, "PAGE", 2)
     monkeypatch.setattr(decision_search, "BATCHES", (1, 1, 100))
     for has_more in (True, True, False):
         log = await search(world, after=after)
@@ -242,7 +241,7 @@ async def look_at_secret(folder, secret):
 
 
 async def test_worlds_that_differ_only_in_a_secret_look_the_same(tmp_path, monkeypatch):
-    monkeypatch.setattr(decision_log, "PAGE", 1)
+    monkeypatch.setattr(search_services, "PAGE", 1)
     (first, own), (second, other) = [await look_at_secret(tmp_path / str(n), s) for n, s in enumerate(SECRETS)]
     assert first == second
     assert own == other == ["cluster-2026-4"]

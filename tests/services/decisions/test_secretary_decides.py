@@ -7,8 +7,6 @@ from copy import deepcopy
 
 import pytest
 
-from bot.cases.form import DecisionCase
-from bot.cases.outcomes import record_of
 from bot.cli.explained import facts_of, outcome_lines
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms as VerifiedTerms
@@ -16,16 +14,18 @@ from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel, Record
 from bot.rules.terms.reading import read_terms
-from bot.services.common.redaction import redact
+from bot.services.checks.visibility import redact
 from bot.services.decisions.signature import Sign, sign
-from bot.services.record.rules_input import serialize_record
+from bot.services.results.rules_input import serialize_record
+from bot.terms.cases.answers import record_of
+from bot.terms.cases.form import DecisionCase
 from bot.text import words
 from bot.views.bodies.rules import list_rules
-from bot.views.duties.unsigned import unsigned
+from bot.views.duties.lists import unsigned
 from bot.views.meetings.closing import money_lines
 from bot.views.meetings.items import item_title
 from bot.views.messages import render
-from bot.views.votes.urgent import urgent
+from bot.views.votes.chairs_action import urgent
 from tests.services.matters.helpers.typed_again import REWORDED, answer_as, rule_lead_out_of_item
 from tests.support.services.deciding import adopt
 from tests.support.services.meeting_world import look

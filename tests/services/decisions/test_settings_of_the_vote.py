@@ -7,12 +7,12 @@ from datetime import timedelta
 
 import pytest
 
-from bot.jobs import sweep
+from bot.jobs.periodic import sweep
 from bot.rules.facts.record import Choice
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.decisions.closing import CloseEarly, NotDue, close_early
-from bot.services.decisions.money import MoneySaid, SayMoney, TakeMoneyBack, say_money, take_money_back
+from bot.services.decisions.spending_flags import MoneySaid, SayMoney, TakeMoneyBack, say_money, take_money_back
 from bot.services.meetings.ratification import Ratified
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from storage.facts import DecisionState
 from tests.services.decisions.helpers.closing import A_DAY_BEFORE

@@ -9,9 +9,9 @@ import pytest
 from bot.rules.facts.record import Channel
 from bot.services.bodies.appointments import Appointed, AppointmentEnded
 from bot.services.bodies.members import MembersQuery, members
-from bot.services.bodies.parent_naming import NameParent, name_parent
+from bot.services.bodies.parents import NameParent, name_parent
+from bot.services.briefs.setup import DraftsQuery, bodies_in_charge_of
 from bot.services.decisions.signature import Signed
-from bot.services.read_models.drafts import DraftsQuery, bodies_in_charge_of
 from bot.services.setup.activation import SubmitDraft, submit_draft
 from bot.services.setup.people import NameOfficers, name_officers
 from tests.services.bodies.helpers.appointing import day, end, give, settled

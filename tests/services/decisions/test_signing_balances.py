@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.corrections.wording import DraftWording, draft_wording
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
+from bot.services.corrections.drafts import DraftWording, draft_wording
 from bot.services.decisions.signature import Sign, sign
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
-from bot.services.record.overspending import OverspendingQuery, read_overspending
+from bot.services.ledger.budgets import OverspendingQuery, read_overspending
 from bot.text import words
-from bot.views.corrections.overview import render_overview
+from bot.views.corrections.screen import render_overview
 from bot.views.emails import write_text
-from bot.views.votes.decided import render_modal
+from bot.views.votes.explanation import render_modal
 from tests.support.services.bodies.budgets import enters
 from tests.support.services.corrections.correcting import hold_meeting
 from tests.support.services.decisions.spending import carry, start

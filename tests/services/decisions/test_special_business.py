@@ -6,14 +6,14 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Channel
-from bot.services.bodies.terms_versions import NewVersion, add_version
-from bot.services.corrections.wording import DraftWording, draft_wording
-from bot.services.decisions.decision_types import fit_type_to_cost
-from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
+from bot.services.bodies.terms import NewVersion, add_version
+from bot.services.corrections.drafts import DraftWording, draft_wording
+from bot.services.decisions.costs import fit_type_to_cost
 from bot.services.decisions.signature import Signed
+from bot.services.decisions.spending_flags import SayMoney, TakeMoneyBack, say_money, take_money_back
 from bot.services.meetings.ratification import Ratified
 from bot.text import words
-from bot.views.decisions.rule import describe_majority, must
+from bot.views.decisions.majorities import describe_majority, must
 from tests.support.rules.editing.editing import change, load, read
 from tests.support.services.corrections.correcting import save
 from tests.support.services.cost_world import banded_terms

@@ -8,36 +8,35 @@ from functools import partial
 
 import pytest
 
-from bot.doctor.spending import check_spending
+from bot.cli.doctor.records import check_spending
 from bot.rules.facts.record import Channel, Choice
-from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
+from bot.services.agenda.adding_items import BringToMeeting, bring_to_meeting
+from bot.services.briefs.meeting import meeting_of_item
+from bot.services.briefs.register import register_lines
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
-from bot.services.decisions.committed import CommittedRecorded
-from bot.services.decisions.money import TakeMoneyBack, take_money_back
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Signed
-from bot.services.duties.owed import to_do
-from bot.services.duties.settled_decisions import is_settled
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.decisions.spending_flags import TakeMoneyBack, take_money_back
+from bot.services.decisions.spending_notices import CommittedRecorded
+from bot.services.duties.decision_duties import is_settled
+from bot.services.duties.tasks import to_do
+from bot.services.ledger.budgets import budgets_of
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.people.meeting_facts import ItemQuery
-from bot.services.read_models.meeting import meeting_of_item
-from bot.services.read_models.register import register_lines
-from bot.services.record.budgets import budgets_of
+from bot.services.participants.meeting_facts import ItemQuery
 from bot.services.registers.financial_log import budgets_told, financial_log
 from bot.text import words
 from bot.views.bodies import budgets
 from bot.views.decisions.card import card
 from bot.views.decisions.funding import left_after
-from bot.views.decisions.register import state
+from bot.views.decisions.log import state
 from bot.views.decisions.result import result
 from bot.views.decisions.same_matter import render_question
 from bot.views.meetings.closing import money_lines
 from bot.views.papers import minutes
 from bot.views.papers.financial_log import financial_log as render_log
-from bot.views.papers.in_short import in_short
-from bot.views.papers.minute_money import build_spending_table
-from bot.views.votes import answers, committed, signing, statement_forms
+from bot.views.papers.minute_summaries import build_spending_table, in_short
+from bot.views.votes import answers, forms, signature
 from storage.facts import ItemState
 from tests.services.upgraded import mark_upgraded
 from tests.support.services.bodies.budgets import enters, left
@@ -92,7 +91,7 @@ async def test_a_member_chooses_among_several_budgets_and_the_first_is_the_defau
     await enters(world)
     second = await enters(world, name="Winter pressures")
     decision = await start(world, **ORDINARY)
-    assert "Winter pressures" in str(statement_forms.money(await world.brief(decision, PEOPLE["gp"]), words()))
+    assert "Winter pressures" in str(forms.money(await world.brief(decision, PEOPLE["gp"]), words()))
     await say_spending(world, decision, budget=second.budget if choice == "second" else choice)
     await finish(world, decision)
     assert [decided for _, decided, _ in await left(world)] == spent
@@ -306,7 +305,7 @@ async def test_refused_spending_stays_until_the_chair_says_how_much_was_committe
     meeting = await refuse_ratification(either, decision)
     assert await get_spent(either) == 6000
     assert [message["to"] for message in await either.parcels("committed-request")] == [LEAD]
-    assert "£6,000 counts as spent" in committed.render_request(await either.brief(decision, LEAD), {}, words()).text
+    assert "£6,000 counts as spent" in signature.render_request(await either.brief(decision, LEAD), {}, words()).text
     assert not await either.look(lambda tx: is_settled(tx, tx.decision(decision)))
     assert await list_tasks(either) == [("committed", decision, (LEAD,))]
     assert "has not been recorded" in money_lines(await look(either, meeting), words())[0]
@@ -491,7 +490,7 @@ async def test_signed_money_is_held_when_a_smaller_replacement_is_not_ratified(w
     _, second = await replace_signed_spending(world)
     await refuse_ratification(world, second)
     assert await get_spent(world) == 6000
-    request = committed.render_request(await world.brief(second, LEAD), {}, words()).text
+    request = signature.render_request(await world.brief(second, LEAD), {}, words()).text
     assert "It replaced cluster-2026-1, whose £6,000 counts as spent" in request
     assert (await answer(world, second, "6000.01")).errors["amount"].code == "committed-above-cost"
     await answer(world, second, "5000")
@@ -511,7 +510,7 @@ async def test_reduced_spending_counts_in_full_until_the_chair_says_how_much_was
     assert await get_spent(world) == 6000
     assert [message["to"] for message in await world.parcels("committed-request")] == [LEAD]
     assert ("committed", first, (LEAD,)) in await list_tasks(world)
-    request = committed.render_request(await world.brief(first, LEAD), {}, words()).text
+    request = signature.render_request(await world.brief(first, LEAD), {}, words()).text
     assert "replaced by a decision that costs less. All £6,000 counts as spent" in request
     for spent, total in ((999, 1000), (1000, 1000), (1001, 1001)):
         await answer(world, first, str(spent))
@@ -549,7 +548,7 @@ async def test_the_signatory_is_asked_again_about_a_decision_whose_replacement_t
 
 async def test_the_signatory_is_told_what_a_request_replaces(world):
     _, second = await replace_signed_spending(world)
-    request = signing.signature_request(await world.brief(second, SIGNATORY), {}, words())
+    request = signature.signature_request(await world.brief(second, SIGNATORY), {}, words())
     assert "This replaces cluster-2026-1, and gives the whole cost, including anything already paid." in str(
         request.blocks
     )

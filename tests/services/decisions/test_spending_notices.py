@@ -12,8 +12,8 @@ import pytest
 from sqlalchemy import delete
 
 from bot.services.bodies.appointments import EndAppointment, end_appointment
-from bot.services.corrections.notices import set_hold, tell_result
-from bot.services.corrections.wording import DraftWording, draft_wording
+from bot.services.corrections.confirming import set_hold, tell_result
+from bot.services.corrections.drafts import DraftWording, draft_wording
 from bot.services.decisions.objections import WithdrawObjection, withdraw_objection
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.proposals import Propose, propose

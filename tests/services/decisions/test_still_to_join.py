@@ -13,10 +13,15 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
-from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.conflicts.declaring_and_ruling import (
+    AnswerWithdrawal,
+    WithdrawInterest,
+    answer_withdrawal,
+    withdraw_interest,
+)
 from bot.services.decisions.closing import check_early_close, close_and_announce
-from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.record.rules_input import load_facts
+from bot.services.results.rules_input import load_facts
 from storage.facts import DecisionState
 from tests.support.services.alternates.naming import answer, lodge, name
 from tests.support.services.participation.routes import Business

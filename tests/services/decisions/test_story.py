@@ -5,10 +5,10 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.decisions.vote_reminders import Remind, remind
+from bot.services.briefs.explanation import ExplainQuery, VerifyQuery, explain, verify
+from bot.services.briefs.search import LogQuery
+from bot.services.decisions.reminders import Remind, remind
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.read_models.decision_log import LogQuery
-from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from tests.support.services.alternates.alternates import answer as answers_nomination
 from tests.support.services.alternates.alternates import nominate

@@ -5,15 +5,15 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.rules.facts.record import Choice
-from bot.services.bodies.parent_naming import NameParent, name_parent
-from bot.services.decisions.matter_interests import join_matters
-from bot.services.decisions.vote_reminders import Remind, remind
-from bot.services.duties.sending_up import SendUp, send_up
+from bot.services.bodies.parents import NameParent, name_parent
+from bot.services.briefs.papers import report, reports
+from bot.services.decisions.interests import join_matters
+from bot.services.decisions.reminders import Remind, remind
+from bot.services.duties.parent_reports import SendUp, send_up
 from bot.services.interests.declarations import DeclareInterest, declare_interest
+from bot.services.ledger.budgets import budgets_of
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.read_models.report import report, reports
-from bot.services.record.budgets import budgets_of
-from bot.services.registers.interests import interest_lines
+from bot.services.registers.registers import interest_lines
 from storage.facts import ItemKind, ItemState
 from tests.services.conflicts.helpers.matters import VAN, lost_after_ruling
 from tests.support.services.bodies.budgets import enters

@@ -6,8 +6,8 @@ import pytest
 
 from bot.rules.facts.findings import Result
 from bot.services.bodies.erasure import Erase, erase
-from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
-from bot.services.decisions.titles import EditTitle, TitleEdited, edit_title
+from bot.services.conflicts.declaring_and_ruling import DeclareConflict, declare_conflict
+from bot.services.decisions.editing import EditTitle, TitleEdited, edit_title
 from bot.text import words
 from bot.views.votes.explanation import explanation
 from tests.services.decisions.helpers.titles import list_problems

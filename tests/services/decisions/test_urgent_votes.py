@@ -4,18 +4,17 @@ from dataclasses import replace
 from datetime import UTC, datetime
 
 from bot.rules.facts.record import Channel, Choice, Ruling
-from bot.rules.schema.period_slots import OpenFor
+from bot.rules.schema.calendar import OpenFor
 from bot.services.bodies.holders import leave
-from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
+from bot.services.conflicts.declaring_and_ruling import RuleOnConflict, rule_on_conflict
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from bot.services.decisions.reminding import RemindNow, remind_now
-from bot.services.decisions.vote_reminders import reminder_times
+from bot.services.decisions.reminders import RemindNow, remind_now, reminder_times
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.record.urgency import is_signature_urgent, is_urgent
-from bot.services.reminders.notices import ChooseNotices, Way, WayQuery, choose_notices, way_of
+from bot.services.reminders.preferences import ChooseNotices, Way, WayQuery, choose_notices, way_of
 from bot.services.reminders.reminders import owed_now
+from bot.services.results.periods import is_signature_urgent, is_urgent
 from bot.text import words
-from bot.views.duties.naming import format_due
+from bot.views.duties.tasks import format_due
 from bot.views.emails import write_text
 from storage.facts import Notices
 from tests.support.services.conflicts.conflicts import declare

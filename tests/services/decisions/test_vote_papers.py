@@ -7,24 +7,30 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Channel, Ruling
-from bot.services.agenda.uploads import CheckedFile
+from bot.services.agenda.papers import CheckedFile
 from bot.services.alternates.nominations import (
     AnswerNomination,
     NominateAlternate,
     answer_nomination,
     nominate_alternate,
 )
-from bot.services.bodies.paper_erasure import ErasePaper, erase_paper
-from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
-from bot.services.decision_corrections import CorrectDecision, correct_decision
-from bot.services.decisions.checking_actions import TakeAction, check_action, take_action
+from bot.services.bodies.erasure import ErasePaper, erase_paper
+from bot.services.briefs.documents import Document
+from bot.services.conflicts.declaring_and_ruling import RuleOnConflict, rule_on_conflict
 from bot.services.decisions.closing import CloseEarly, may_close_now
-from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from bot.services.decisions.paper_changes import RemoveVotePaper, remove_vote_paper
-from bot.services.decisions.proposal import OpenDecision
+from bot.services.decisions.editing import (
+    ChangeQuery,
+    ChangeVote,
+    CorrectDecision,
+    RemoveVotePaper,
+    change_vote,
+    correct_decision,
+    read_change_options,
+    remove_vote_paper,
+)
+from bot.services.decisions.form_data import OpenDecision
+from bot.services.decisions.opening import TakeAction, WithdrawDecision, check_action, take_action, withdraw_decision
 from bot.services.decisions.proposals import Propose, propose
-from bot.services.read_models.documents import Document
-from bot.services.vote_changes import ChangeQuery, ChangeVote, change_vote, read_change_options
 from tests.services.decisions.helpers.titles import list_problems
 from tests.services.running.helpers.missed_quorums import all_of, due, where_missed
 from tests.support.services.agenda.uploads import download, list_titles, read_pages

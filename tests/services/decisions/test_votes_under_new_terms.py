@@ -8,7 +8,7 @@ from datetime import timedelta
 from bot.rules.facts.record import Choice
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment, settle
 from bot.services.bodies.holders import SettlePlaces
-from bot.services.bodies.terms_versions import BringIntoForce, bring_into_force, version_due
+from bot.services.bodies.terms import BringIntoForce, bring_into_force, version_due
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from tests.services.bodies.helpers.versions import smaller
 from tests.services.meetings.helpers.terms_of_the_day import changed, renamed

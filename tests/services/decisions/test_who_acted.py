@@ -9,14 +9,14 @@ import pytest
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
-from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, declare_on_item
 from bot.text import words
 from bot.views.corrections.forms import ChangeForm
 from bot.views.corrections.wording import describe_change
 from bot.views.decisions.result import describe_reason, reasons
-from bot.views.minutes.drafted import minutes
-from bot.views.votes.decided import render_modal
+from bot.views.minutes.minutes import minutes
+from bot.views.votes.explanation import render_modal
 from storage.facts import PresenceState
 from storage.facts.record_corrections import ChairChange
 from tests.services.decisions.helpers.casting import gives

@@ -7,30 +7,36 @@ from datetime import timedelta
 
 import pytest
 
+from bot.documents.model.kept import said_in
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.decisions import Decisions
 from bot.evidence.verifier.main import verify as verify_bundle
-from bot.papers.kept import said_in
 from bot.rules.facts.record import Choice
-from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
-from bot.services.console.reading import read_console
-from bot.services.decisions.checking_actions import TakeAction, check_action, take_action
-from bot.services.decisions.committed import RecordCommitted, record_committed
-from bot.services.decisions.opening import WithdrawDecision, Withdrawn, withdraw_decision
-from bot.services.decisions.proposal import OpenDecision
+from bot.services.agenda.adding_items import BringToMeeting, bring_to_meeting
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.briefs.search import LogQuery
+from bot.services.console.screen import read_console
+from bot.services.decisions.form_data import OpenDecision
+from bot.services.decisions.opening import (
+    TakeAction,
+    WithdrawDecision,
+    Withdrawn,
+    check_action,
+    take_action,
+    withdraw_decision,
+)
+from bot.services.decisions.spending_notices import RecordCommitted, record_committed
 from bot.services.meetings.ratification_outcomes import PendingQuery, find_pending
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.decision_log import LogQuery
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.votes.my_votes import MeantQuery, meant
 from bot.text import words
 from bot.views.console.screen import render_console
-from bot.views.decisions.register import state
-from bot.views.papers import books, codes, minutes, report
-from bot.views.votes import chairs_actions, outcome_form
-from bot.views.votes.decided import render_modal
+from bot.views.decisions.log import state
+from bot.views.papers import codes, minutes, parent_reports, workbooks
+from bot.views.votes import chairs_action, ratification
+from bot.views.votes.explanation import render_modal
 from bot.views.votes.ratification import render_notice
 from storage.facts import ItemKind, ItemState
 from tests.services.bodies.helpers.appointing import give
@@ -276,8 +282,8 @@ async def test_registers_and_reports_use_the_released_words_for_a_withdrawal(wor
         (codes.classify_status(lines[d]), codes.classify_result(lines[d]), lines[d].waits) for d in (first, second)
     ]
     assert shown == [("corrected", None, frozenset()), ("withdrawn", None, frozenset())]
-    assert books.status(lines[first], words()) == "Withdrawn and corrected as cluster-2026-3"
-    assert report._make_row(lines[second], words())[-1][0].words == "Withdrawn"
+    assert workbooks.status(lines[first], words()) == "Withdrawn and corrected as cluster-2026-3"
+    assert parent_reports._make_row(lines[second], words())[-1][0].words == "Withdrawn"
 
 
 async def test_a_confidential_reason_is_kept_from_the_channel(world):
@@ -312,7 +318,7 @@ async def test_the_task_for_a_declined_signature_ends_once_it_is_followed_up(wor
     decision = await world.opened(**LOCUM) if is_action else await carried(world)
     await decline(world, decision)
     assert (await list_states(world))["cluster-2026-1"].startswith("Signature declined.")
-    offered = [chairs_actions.CORRECT, "decision.withdraw"] if is_action else ["decision.again", "decision.rescind"]
+    offered = [chairs_action.CORRECT, "decision.withdraw"] if is_action else ["decision.again", "decision.rescind"]
     assert await inbox.actions(LEAD) == [*offered, "agenda.bring"]
     assert await inbox.actions(CHANNEL) == []
     assert len(await list_tasks(world)) == 1
@@ -334,7 +340,7 @@ async def test_a_meeting_that_is_to_ratify_is_told_of_a_declined_signature(world
     decision, meeting = await carried(world), await get_meeting(world)
     await signs(world, decision, signed=is_signed, reason="No budget line.")
     world.now = MEETING
-    form = outcome_form.render_form(await world.ask(find_pending, PendingQuery, LEAD, about=meeting), words())
+    form = ratification.render_form(await world.ask(find_pending, PendingQuery, LEAD, about=meeting), words())
     await sits(world, meeting, at=MEETING)
     for entry in (await look(world, meeting)).items:
         if entry.item.decision == decision:

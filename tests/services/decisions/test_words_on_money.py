@@ -9,12 +9,12 @@ import pytest
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
 from bot.services.decisions.closing import Closed
-from bot.services.decisions.money import MoneySaid, TakeMoneyBack, take_money_back
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from bot.services.decisions.vote_reminders import Remind, remind
+from bot.services.decisions.reminders import Remind, remind
+from bot.services.decisions.spending_flags import MoneySaid, TakeMoneyBack, take_money_back
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.closing_checks import PAUSE, still_to_ask
-from bot.services.people.meeting_facts import ItemQuery
+from bot.services.meetings.closing_votes import PAUSE, still_to_ask
+from bot.services.participants.meeting_facts import ItemQuery
 from tests.support.services.alternates.acting_here import acts
 from tests.support.services.alternates.alternate_confirmations import answers
 from tests.support.services.conflicts.conflicts import declare, rule

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import UTC, date, datetime, timedelta
 
-from bot.services.duties.owed import owed_by
-from bot.services.interests.confirmation_rounds import AskYearly
+from bot.services.duties.tasks import owed_by
+from bot.services.interests.confirmations import AskYearly
 from storage.facts import Meeting
 from tests.support.services.world import PEOPLE, TEAM
 

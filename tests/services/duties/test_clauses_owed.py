@@ -13,9 +13,8 @@ import pytest
 from bot.rules.terms.interests import Confirms
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.duties.settled import DutySaidDone, SayDutyDone, say_duty_done
-from bot.services.interests.confirmation_rounds import AskYearly, ask_yearly
-from bot.services.interests.confirmations import ConfirmYearly, confirm_yearly
+from bot.services.duties.marking_done import DutySaidDone, SayDutyDone, say_duty_done
+from bot.services.interests.confirmations import AskYearly, ConfirmYearly, ask_yearly, confirm_yearly
 from tests.services.duties.owing import CCG, CHAIR, COUNCIL, FUNDS, LEAD, end, owed
 from tests.support.databases import sqlite_url
 from tests.support.services.duties.confirming import SEATS as PCPG_SEATS

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.bodies.parent_naming import NameParent, name_parent
-from bot.services.duties.awaited import Awaited
+from bot.services.bodies.parents import NameParent, name_parent
 from bot.services.duties.committee_page import CommitteeQuery, load_committee_page
+from bot.services.duties.decision_duties import Awaited
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
 from bot.text import words
-from bot.views.duties.committees import render_page
-from bot.views.duties.pages import duties
+from bot.views.duties.committee_page import render_page
+from bot.views.duties.lists import duties
 from tests.support.services import write_up_world as write_up
 from tests.support.services.alternates.alternates import answer as answer_nomination
 from tests.support.services.alternates.alternates import nominate

@@ -6,8 +6,14 @@ import pytest
 
 from bot.rules.terms.interests import Confirms
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.interests.confirmation_rounds import AskYearly, ask_yearly, yearly_due
-from bot.services.interests.confirmations import ConfirmYearly, YearlyConfirmed, confirm_yearly
+from bot.services.interests.confirmations import (
+    AskYearly,
+    ConfirmYearly,
+    YearlyConfirmed,
+    ask_yearly,
+    confirm_yearly,
+    yearly_due,
+)
 from bot.services.interests.register import InterestsQuery, interests_of
 from tests.support.databases import postgres_url, sqlite_url
 from tests.support.services.duties.confirming import FILL, SEATS

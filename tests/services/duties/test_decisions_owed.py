@@ -6,11 +6,11 @@ from datetime import date, timedelta
 
 from bot.rules.facts.record import Ruling
 from bot.services.alternates.nominations import AnswerNomination, answer_nomination
-from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
+from bot.services.conflicts.declaring_and_ruling import RuleOnConflict, rule_on_conflict
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from tests.services.duties.owing import named, owed
 from tests.support.services.alternates.alternates import nominate
 from tests.support.services.conflicts.conflicts import declare

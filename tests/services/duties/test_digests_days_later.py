@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import pytest
 
 from bot.delivery.outbox import Delivery
-from bot.jobs import sweep
+from bot.jobs.periodic import sweep
 from tests.services.duties.helpers.digests_redrawn import GP, MINUTE, MORNING
 from tests.support.services.reminded import A_DAY, digests, done, give, goes_to
 from tests.support.waiting import until

@@ -6,9 +6,8 @@ from datetime import timedelta
 
 import pytest
 
-from bot.jobs import sweep
-from bot.services.reminders.digests import DigestQuery, digest
-from bot.services.reminders.redrawn_digests import KEPT, OWED_KEPT
+from bot.jobs.periodic import sweep
+from bot.services.reminders.digests import KEPT, OWED_KEPT, DigestQuery, digest
 from bot.services.reminders.reminders import digest_key
 from storage.facts import ActionPoint
 from tests.services.duties.helpers.digests_redrawn import GP, MINUTE, MORNING, sends

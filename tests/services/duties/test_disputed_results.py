@@ -4,16 +4,15 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.decisions.objections import WithdrawObjection, withdraw_objection
-from bot.services.decisions.presence_denied import Deny, deny
-from bot.services.duties.owed import owed_by
-from bot.services.duties.settled_decisions import SettleDecision, settle_decision
-from bot.services.duties.single_task import TaskQuery, find_task
+from bot.services.decisions.objections import Deny, WithdrawObjection, deny, withdraw_objection
+from bot.services.duties.decision_duties import SettleDecision, settle_decision
+from bot.services.duties.lists import TaskQuery, find_task
 from bot.services.duties.task_cache import load_tasks
+from bot.services.duties.tasks import owed_by
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.reminders.digests import _owed_in
 from bot.text import words
-from bot.views.duties.buttons import duty_buttons
+from bot.views.duties.tasks import duty_buttons
 from storage.facts.around_meetings import Denies
 from tests.model.counting import CLUSTER_SEATS
 from tests.model.product import SECRETARY

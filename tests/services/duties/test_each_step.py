@@ -6,9 +6,9 @@ from dataclasses import fields, replace
 
 import pytest
 
-import bot.jobs
-from bot.jobs import sweep
-from bot.services.reminders.next_check import Look, find_due_work
+import bot.jobs.periodic
+from bot.jobs.periodic import sweep
+from bot.services.reminders.periodic_check import Look, find_due_work
 from storage.store import Store
 from tests.services.duties.helpers.looking import planned
 
@@ -37,7 +37,7 @@ async def test_whichever_step_fails_all_are_taken_and_the_body_is_looked_at_agai
         return None
 
     everything.__name__ = "look"
-    monkeypatch.setattr(bot.jobs, "find_due_work", everything)
+    monkeypatch.setattr(bot.jobs.periodic, "find_due_work", everything)
     monkeypatch.setattr(Store, "run", counted)
 
     async def soon():

@@ -7,10 +7,10 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from bot.services.meetings.dates import DatesQuery, dates_of
+from bot.services.meetings.calling import DatesQuery, dates_of
 from bot.text import words
 from bot.views.bodies.rules import list_rules
-from bot.views.meetings.dates import dates
+from bot.views.meetings.forms import dates
 from storage.facts import MinutesState
 from tests.services.duties.conftest import PCPG_FILL, PCPG_SEATS
 from tests.services.duties.helpers.owed_others import held

@@ -6,11 +6,11 @@ from datetime import timedelta
 from functools import partial
 from unittest.mock import patch
 
-from bot.services.duties import closed_decisions, task_cache
-from bot.services.duties.owed import to_do
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.record.matter_questions import list_reviewers
-from bot.services.record.similar_matters import find_occasion
+from bot.services.duties import decision_duties, task_cache
+from bot.services.duties.tasks import to_do
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.results.earlier_matters import find_occasion
+from bot.services.shared_writes.matter_questions import list_reviewers
 from storage.database.batch_reads import BatchReadConnection
 from tests.services.duties.helpers.home_shortcuts import GP, LEAD, load
 from tests.support.services.alternates.alternates import answer, nominate
@@ -105,7 +105,7 @@ async def test_a_member_pays_for_neither_other_committees_nor_the_tasks_of_offic
     await carried(world)
     with (
         patch.object(task_cache, "derive_tasks", wraps=task_cache.derive_tasks) as bodies,
-        patch.object(closed_decisions, "load_facts", wraps=closed_decisions.load_facts) as closed,
+        patch.object(decision_duties, "load_facts", wraps=decision_duties.load_facts) as closed,
     ):
         await load(world, GP)
         assert (bodies.call_count, closed.call_count) == (1, 0)

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from bot.handlers.votes.declaring import read_register_fields
+from bot.handlers.votes.conflicts import read_register_fields
 from bot.services.interests.declarations import ChangeInterest, change_interest
 from bot.services.interests.form import Declared
 from bot.text import words

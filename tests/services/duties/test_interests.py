@@ -5,8 +5,13 @@ from datetime import date, timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
 from bot.services.interests.declarations import (
     ChangeInterest,
     DeclareInterest,

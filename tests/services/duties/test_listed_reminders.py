@@ -9,7 +9,7 @@ import pytest
 
 from bot.rules.calendar.duties import ladder_of
 from bot.rules.terms.reading import read_terms
-from bot.services.bodies.terms_versions import NewVersion, add_version
+from bot.services.bodies.terms import NewVersion, add_version
 from tests.services.duties.owing import LEAD, named, owed
 from tests.support.services.meeting_world import called
 from tests.support.services.reminded import acted, cancel_first_meeting, entered, goes_to, jumps_to, london

@@ -10,10 +10,10 @@ from types import SimpleNamespace
 
 import pytest
 
-import bot.jobs
-from bot.jobs import sweep
-from bot.services.decisions.vote_reminders import Reminded
-from bot.services.reminders.next_check import LookAt, Looked, find_due_work, record_check
+import bot.jobs.periodic
+from bot.jobs.periodic import sweep
+from bot.services.decisions.reminders import Reminded
+from bot.services.reminders.periodic_check import LookAt, Looked, find_due_work, record_check
 from storage.facts import DecisionState
 from storage.queries import everywhere
 from storage.queries import next_check as looking
@@ -35,7 +35,7 @@ def looks(monkeypatch):
         return find_due_work(tx, query)
 
     counting.__name__ = "look"
-    monkeypatch.setattr(bot.jobs, "find_due_work", counting)
+    monkeypatch.setattr(bot.jobs.periodic, "find_due_work", counting)
     return counted
 
 
@@ -130,14 +130,14 @@ async def test_a_look_that_was_overtaken_by_a_later_one_says_nothing(either):
 @pytest.mark.provokes("sweep")
 async def test_what_fails_is_tried_again_and_holds_up_no_deadline(world, monkeypatch):
     await settled(world)
-    real, failing = bot.jobs.remind, [True]
+    real, failing = bot.jobs.periodic.remind, [True]
 
     def stumble(tx, command):
         if failing:
             raise RuntimeError("this one cannot be dealt with")
         return real(tx, command)
 
-    monkeypatch.setattr(bot.jobs, "remind", stumble)
+    monkeypatch.setattr(bot.jobs.periodic, "remind", stumble)
     decision = await world.opened()
     world.now = DEADLINE - DAY
     await sweep(world.store)

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from datetime import UTC, date, datetime, timedelta
 
-from bot.services.alternates.standing_in import NameStandIn, name_stand_in
-from bot.services.duties.settled import SayDutyDone, say_duty_done
+from bot.services.alternates.stand_ins import NameStandIn, name_stand_in
+from bot.services.briefs.meeting import meeting_brief
+from bot.services.duties.marking_done import SayDutyDone, say_duty_done
 from bot.services.meetings.apologies import ShareView, share_view
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meeting import meeting_brief
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
-from bot.views.meetings.meeting import notice
+from bot.views.meetings.notice import notice
 from storage.facts import PresenceState
 from tests.services.duties.owing import CHAIR, FUNDS, LEAD, end, meet, owed
 from tests.support.services.meeting_world import HELD, begun, called, here

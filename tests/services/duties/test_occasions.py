@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
-from bot.services.common.permissions import TERMS_SECTIONS
-from bot.services.read_models.register import BriefQuery, brief
-from bot.services.reminders.reasons import occasion
+from bot.services.briefs.register import BriefQuery, brief
+from bot.services.checks.permissions import TERMS_SECTIONS
+from bot.services.reminders.message_reasons import occasion
 from storage.facts import OutboxMessage
 from storage.message_kinds import KINDS
 

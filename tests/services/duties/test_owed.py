@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from datetime import UTC, date, datetime, timedelta
 
-from bot.services.agenda.agenda import AgreeAgenda, agree_agenda
-from bot.services.duties.settled import SayDutyDone, say_duty_done
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.agenda.adding_items import AgreeAgenda, agree_agenda
+from bot.services.duties.marking_done import SayDutyDone, say_duty_done
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.actions import AddAction, FinishAction, add_action, finish_action
 from bot.services.minutes.corrections import Correct, correct

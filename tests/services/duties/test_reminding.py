@@ -11,8 +11,8 @@ from zoneinfo import ZoneInfo
 import pytest
 from sqlalchemy import select
 
-from bot.jobs import sweep
-from bot.rules.days.ladder import RungKind
+from bot.jobs.periodic import sweep
+from bot.rules.days.reminders import RungKind
 from bot.services.consequences import open_store
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.reminders import LEAD, Call, _is_needless_repeat, into_digest
@@ -189,7 +189,7 @@ async def test_a_crash_before_the_look_is_noted_enters_nothing_twice(tmp_path, m
         raise RuntimeError("the program is gone")
 
     with monkeypatch.context() as gone:
-        gone.setattr("bot.jobs.record_check", crashes)
+        gone.setattr("bot.jobs.periodic.record_check", crashes)
         await sweep(world.store)
     assert await entered(world, key) == [EVE]
     await sweep(world.store)

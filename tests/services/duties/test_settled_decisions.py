@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.jobs import sweep
+from bot.jobs.periodic import sweep
 from bot.rules.facts.findings import Refusal
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from tests.services.duties.owing import owed

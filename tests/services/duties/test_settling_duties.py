@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of, duties_to_say
-from bot.services.duties.settled import (
+from bot.services.duties.marking_done import (
     DutySaidDone,
     DutyTakenBack,
     SayDutyDone,

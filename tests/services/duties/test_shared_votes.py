@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.decisions.vote_reminders import Remind, remind
+from bot.services.decisions.reminders import Remind, remind
 from tests.support.services.deciding import adopt
 from tests.support.services.planning import FILL, PCPG
 from tests.support.services.world import DEADLINE, terms_data

@@ -7,7 +7,7 @@ from importlib import import_module
 from types import CodeType
 
 from bot.services import duties
-from bot.services.duties import owed
+from bot.services.duties import tasks
 from bot.services.duties.duty import Duty, DutyFields
 from tests.support.type_graph import field_names
 
@@ -19,7 +19,7 @@ def duty_builders():
         for _, function in inspect.getmembers(module, inspect.isfunction):
             hints = function.__annotations__
             returns_duties = re.search(r"\bDuty\b", str(hints.get("return")))
-            if module is not owed and returns_duties and "BodyThatDay" in map(_type_name, hints.values()):
+            if module is not tasks and returns_duties and "BodyThatDay" in map(_type_name, hints.values()):
                 yield function
 
 
@@ -59,15 +59,15 @@ def reachable_from(sources):
 
 def test_every_function_that_yields_duties_is_reached_from_the_list_of_sources():
     builders = set(duty_builders())
-    assert builders >= set(owed._SOURCES)
+    assert builders >= set(tasks._SOURCES)
     unused = sorted(
-        f"{function.__module__}.{function.__name__}" for function in builders - reachable_from(owed._SOURCES)
+        f"{function.__module__}.{function.__name__}" for function in builders - reachable_from(tasks._SOURCES)
     )
-    assert not unused, f"Add to _SOURCES in {owed.__name__}, or call from a source: {unused}"
+    assert not unused, f"Add to _SOURCES in {tasks.__name__}, or call from a source: {unused}"
 
 
 def test_no_duty_that_a_person_marks_as_done_comes_from_a_skipped_source():
-    skipped = reachable_from(owed._SETTLED_AUTOMATICALLY)
+    skipped = reachable_from(tasks._SETTLED_AUTOMATICALLY)
     assert [function.__name__ for function in skipped if "DUTY_DONE" in _names_used(function.__code__)] == []
 
 

@@ -8,7 +8,7 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
-from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
+from bot.services.conflicts.declaring_and_ruling import DeclareConflict, declare_conflict
 from bot.services.interests.declarations import InterestDeclared
 from tests.services.duties.helpers.interests import declare, end, register
 from tests.support.services.world import COLLEAGUE, PEOPLE

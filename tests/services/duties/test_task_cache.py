@@ -8,12 +8,12 @@ from unittest.mock import patch
 
 import pytest
 
-from bot import jobs
+from bot.jobs import periodic
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.duties import task_cache
 from bot.services.duties.lists import DutiesQuery, duties_of
-from bot.services.duties.owed import SOON, horizon, select_tasks, to_do
+from bot.services.duties.tasks import SOON, horizon, select_tasks, to_do
 from bot.services.reminders.reminders import owed_now
 from tests.services.duties.helpers.home_shortcuts import GP, LEAD, load
 from tests.support.services import reminded
@@ -66,11 +66,11 @@ async def test_nothing_is_kept_for_more_than_an_hour(world, age, calls):
 
 @pytest.mark.parametrize(("limit", "calls"), [(1, 0), (2, 2), (3, 2)])
 async def test_an_officer_of_many_committees_finds_their_tasks_worked_out(either, monkeypatch, limit, calls):
-    monkeypatch.setattr(jobs, "FEW_BODIES", limit)
+    monkeypatch.setattr(periodic, "FEW_BODIES", limit)
     await either.adopt(key="north", channel="C0NORTH", name="North", meetings=())
     await reminded.give(either, GP)
     either.now += timedelta(days=40)
-    await jobs.prepare_homes(either.store)
+    await periodic.prepare_homes(either.store)
     with patch.object(task_cache, "derive_tasks", wraps=task_cache.derive_tasks) as derive:
         tasks = await list_tasks(either, SECRETARY)
     assert derive.call_count == calls
@@ -80,10 +80,10 @@ async def test_an_officer_of_many_committees_finds_their_tasks_worked_out(either
 
 @pytest.mark.parametrize(("minutes", "calls"), [(54, 1), (55, 0), (56, 0)])
 async def test_prepared_tasks_are_renewed_before_they_expire(world, monkeypatch, minutes, calls):
-    monkeypatch.setattr(jobs, "FEW_BODIES", 0)
+    monkeypatch.setattr(periodic, "FEW_BODIES", 0)
     for step in (0, minutes):
         world.now += timedelta(minutes=step)
-        await jobs.prepare_homes(world.store)
+        await periodic.prepare_homes(world.store)
     world.now += timedelta(minutes=10)
     with patch.object(task_cache, "derive_tasks", wraps=task_cache.derive_tasks) as derive:
         await load(world, SECRETARY)

@@ -7,10 +7,10 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import select
 
-from bot.handlers.core.slack_people import read_person
-from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.handlers.core.people import read_person
+from bot.services.bodies.profiles import RememberPerson, remember_person
 from bot.services.decisions.form import zone_of
-from bot.services.decisions.vote_reminders import Remind, remind
+from bot.services.decisions.reminders import Remind, remind
 from storage import tables as t
 from tests.support.services.reminded import lives_in
 from tests.support.services.world import PEOPLE, TEAM

@@ -8,12 +8,12 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
+from bot.services.briefs.search import LogQuery, Search, search_log
 from bot.services.duties.committee_page import CommitteeQuery, load_committee_page
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of
-from bot.services.duties.owed import to_do
-from bot.services.duties.reading_ahead import meetings_that_matter
-from bot.services.read_models.decision_log import LogQuery, Search, search_log
+from bot.services.duties.snapshot import meetings_that_matter
+from bot.services.duties.tasks import to_do
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.services.reminders.reminders import EnterReminders, enter_reminders
 from bot.services.votes.my_votes import VotesQuery, my_votes

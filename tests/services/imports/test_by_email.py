@@ -7,8 +7,8 @@ import re
 import pytest
 
 from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.imports.reading import read_roster
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.imports.member_lists import read_roster
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
 from bot.services.setup.drafts import DropDraft, drop_draft

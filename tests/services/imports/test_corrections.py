@@ -11,20 +11,20 @@ import pytest
 
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify as check
-from bot.imports.earlier import MAX_LINES, lines_in
+from bot.imports.earlier import lines_in
+from bot.imports.earlier_layout import MAX_LINES
 from bot.services.bodies.erasure import Erase, erase
-from bot.services.common.fields import FieldErrors
-from bot.services.common.visibility import Readers
-from bot.services.imports.preview import PreviewQuery, preview_earlier
-from bot.services.imports.taking_in import CORRECTED, TakeEarlier, take_earlier
+from bot.services.checks.fields import FieldErrors
+from bot.services.checks.visibility import Readers
+from bot.services.imports.record_imports import CORRECTED, PreviewQuery, TakeEarlier, preview_earlier, take_earlier
+from bot.services.ledger.budgets import budgets_of
 from bot.services.minutes.actions import ChangeAction, RemoveAction, change_action, remove_action
-from bot.services.record.budgets import budgets_of
-from bot.services.registers.asked import Asked
 from bot.services.registers.financial_log import financial_log
 from bot.services.registers.registers import registers
+from bot.services.registers.scope import Asked
 from bot.text import plainly, words
-from bot.views.bodies.earlier_preview import describe_question, list_sections
-from bot.views.bodies.erasing import instead
+from bot.views.bodies.erasure import instead
+from bot.views.bodies.record_imports import describe_question, list_sections
 from bot.views.papers.financial_log import financial_log as render_log
 from bot.views.papers.registers import registers as render_registers
 from bot.views.people.interests import entry

@@ -8,28 +8,29 @@ from datetime import date, timedelta
 
 import pytest
 
-from bot.cli.replay import PastQuery, history
+from bot.cli.recounts import PastQuery, history
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify as check
-from bot.imports.earlier import MAX_LINES, lines_in
-from bot.services.common.fields import FieldErrors
-from bot.services.common.visibility import Readers
-from bot.services.imports.earlier import EarlierReader, doubts_in_order
-from bot.services.imports.known import KnownPeople
-from bot.services.imports.taking_in import EarlierTaken, TakeEarlier, take_earlier
+from bot.imports.earlier import lines_in
+from bot.imports.earlier_layout import MAX_LINES
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.briefs.search import LogQuery, Search, search_log
+from bot.services.checks.fields import FieldErrors
+from bot.services.checks.visibility import Readers
+from bot.services.imports.name_matching import KnownPeople
+from bot.services.imports.record_imports import EarlierTaken, TakeEarlier, take_earlier
+from bot.services.imports.record_workbooks import EarlierReader, doubts_in_order
+from bot.services.ledger.budgets import budgets_of
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.actions import ActionFinished, AddAction, FinishAction, add_action, finish_action
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, approve_minutes
-from bot.services.read_models.decision_log import LogQuery, Search, search_log
-from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.record.budgets import budgets_of
-from bot.services.registers.asked import Asked
 from bot.services.registers.registers import registers
+from bot.services.registers.scope import Asked
 from bot.text import words
-from bot.views.bodies.earlier import taken as shown
-from bot.views.decisions.register import register
+from bot.views.bodies.record_imports import taken as shown
+from bot.views.decisions.log import register
 from bot.views.meetings.items import item_title
-from bot.views.papers.minute_actions import build_action_table
+from bot.views.papers.minute_summaries import build_action_table
 from bot.views.papers.registers import registers as drawn_up
 from tests.services.duties.owing import owed
 from tests.services.imports.helpers.earlier import WORKBOOK, take

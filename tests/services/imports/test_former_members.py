@@ -13,7 +13,7 @@ from openpyxl.styles import Font
 
 from bot.imports.files import text_of
 from bot.text import plainly, words
-from bot.views.bodies.listed import describe_unused, listed
+from bot.views.bodies.member_lists import describe_unused, listed
 from tests.services.imports.helpers.former_members import LEAD, TERMS, outcome, read
 
 

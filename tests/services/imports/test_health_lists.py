@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from bot.imports.rows import read_rows
+from bot.imports.tables import read_rows
 from bot.rules.terms.reading import read_terms
-from bot.services.imports.reading import read_roster
-from bot.services.setup.blanks import FillBlanks, fill_blanks
-from bot.services.setup.drafts import DraftSaved
+from bot.services.imports.member_lists import read_roster
+from bot.services.setup.drafts import DraftSaved, FillBlanks, fill_blanks
 from bot.text import words
-from bot.views.bodies.listed import listed
+from bot.views.bodies.member_lists import listed
 from bot.views.components import form
 from tests.model.product import FILLS
 from tests.services.imports.helpers.ordinary_lists import IDS, PEOPLE, setup

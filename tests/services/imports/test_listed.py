@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.setup.drafts import DraftSaved
-from bot.services.setup.listed import ListQuery, listed
+from bot.services.setup.member_lists import ListQuery, listed
 from storage.facts import Draft
 from tests.services.imports.helpers.listed import pasted, take
 from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY

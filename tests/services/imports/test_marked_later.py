@@ -5,11 +5,10 @@ from __future__ import annotations
 import pytest
 
 from bot.imports.earlier import lines_in
-from bot.services.imports.preview import PreviewQuery, preview_earlier
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.imports.record_imports import PreviewQuery, preview_earlier
 from bot.text import words
-from bot.views.bodies.earlier import taken
-from bot.views.bodies.earlier_preview import list_sections
+from bot.views.bodies.record_imports import list_sections, taken
 from tests.services.imports.helpers.earlier import WORKBOOK, take
 from tests.support.services.world import SECRETARY
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.imports.reading import read_roster
-from bot.services.read_models.drafts import DraftQuery, draft_brief
+from bot.services.briefs.setup import DraftQuery, draft_brief
+from bot.services.imports.member_lists import read_roster
 from bot.services.setup.drafts import DraftSaved
 from bot.services.setup.rule_changes import ChangeRule, change_rule
 from bot.text import words
-from bot.views.bodies.review import review
+from bot.views.bodies.activation import review
 from tests.services.imports.helpers.ordinary_lists import IDS, PEOPLE, setup
 from tests.support.imports.ticks import read_ticked
 from tests.support.rules.editing.editing import change, read, start_own

@@ -8,8 +8,8 @@ from collections import Counter
 import pytest
 
 from bot.rules.terms.reading import read_terms
-from bot.services.common.fields import FieldErrors
-from bot.services.imports.reading import read_roster
+from bot.services.checks.fields import FieldErrors
+from bot.services.imports.member_lists import read_roster
 from tests.services.imports.helpers.ordinary_lists import (
     IDS,
     NAMES,

@@ -8,17 +8,16 @@ import io
 import pytest
 
 from bot.imports.files import text_of
-from bot.rules.editing.officers import name_line
+from bot.rules.editing.roles import name_line
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
 from bot.rules.terms.reading import read_terms
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.imports.reading import read_roster
-from bot.services.people.places import list_needed_offices
-from bot.services.setup.blanks import FillBlanks, fill_blanks
-from bot.services.setup.drafts import DraftSaved
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.imports.member_lists import read_roster
+from bot.services.participants.body_roles import list_needed_offices
+from bot.services.setup.drafts import DraftSaved, FillBlanks, fill_blanks
 from bot.text import words
-from bot.views.bodies.listed import listed
+from bot.views.bodies.member_lists import listed
 from storage.facts import Person
 from tests.model.product import FILLS
 from tests.services.imports.helpers.ordinary_lists import Setup

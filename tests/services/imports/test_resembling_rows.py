@@ -6,10 +6,9 @@ import pytest
 
 from bot.imports.earlier import lines_in
 from bot.services.bodies.erasure import Erase, erase
-from bot.services.imports.preview import PreviewQuery, preview_earlier
-from bot.services.imports.taking_in import TakeEarlier, take_earlier
+from bot.services.imports.record_imports import PreviewQuery, TakeEarlier, preview_earlier, take_earlier
 from bot.text import words
-from bot.views.bodies.erasing import instead
+from bot.views.bodies.erasure import instead
 from tests.support.services.world import SECRETARY
 
 HEADINGS = {

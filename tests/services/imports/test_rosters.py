@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.imports.reading import read_roster
+from bot.services.imports.member_lists import read_roster
 from tests.services.imports.helpers.rosters import FOLK, read, society
 
 

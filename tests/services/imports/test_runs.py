@@ -5,8 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.text import words
-from bot.views.bodies.listed import listed
-from bot.views.bodies.voters import render_voters
+from bot.views.bodies.member_lists import listed, render_voters
 from tests.services.imports.helpers.ordinary_lists import IDS, list_notes, setup
 from tests.support.views.reading import read
 

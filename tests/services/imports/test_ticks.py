@@ -5,12 +5,11 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.terms.reading import read_terms
-from bot.services.imports.reading import read_roster
+from bot.services.imports.member_lists import read_roster
 from bot.services.imports.rosters import ListAnswers, Part
-from bot.services.setup.listed import TickVoters, tick_voters
+from bot.services.setup.member_lists import TickVoters, tick_voters
 from bot.text import words
-from bot.views.bodies.listed import listed
-from bot.views.bodies.voters import list_shown, render_voters
+from bot.views.bodies.member_lists import list_shown, listed, render_voters
 from storage.facts import Draft
 from tests.model.product import FILLS
 from tests.services.imports.helpers.ordinary_lists import IDS, NAMES, PEOPLE, setup

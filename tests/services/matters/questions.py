@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.services.decisions.matter_answers import AnswerMatterQuestion, MatterQuestionAnswered, answer_matter_question
+from bot.services.decisions.opening import AnswerMatterQuestion, MatterQuestionAnswered, answer_matter_question
 
 
 async def confirm_same(world) -> None:

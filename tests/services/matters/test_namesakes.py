@@ -7,11 +7,11 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.agenda.order import is_listed
 from bot.services.meetings.absences import PROXY, ReportAbsence, report_absence
 from bot.services.meetings.agenda_editing import EditItem, edit_item
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemState
 from tests.services.agenda.helpers.leftovers import extraordinary, matters_of, refused_once

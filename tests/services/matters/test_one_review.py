@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from bot.message_loading import load_message_data
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.common.visibility import WITHHELD
-from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
-from bot.services.people.on_decision import SECRETARIAT
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.checks.visibility import WITHHELD
+from bot.services.decisions.opening import AnswerMatterQuestion, answer_matter_question
+from bot.services.participants.decision_roles import SECRETARIAT
 from bot.text import words
 from bot.views.confidential_messages import render_to_keep
 from storage.facts import OutboxMessage

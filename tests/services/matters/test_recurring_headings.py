@@ -8,7 +8,7 @@ import pytest
 
 from bot.rules.facts.record import Ruling
 from bot.services.matters.resemblance import Wording
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from tests.services.agenda.helpers.pasted import paste
 from tests.support.services.conflicts.item_conflicts import declare, rule
 from tests.support.services.meeting_world import HELD, LEAD, attended, close, gathered, matters, put

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.services.people.meeting_facts import ItemQuery
+from bot.services.participants.meeting_facts import ItemQuery
 from bot.text import words
 from bot.views.messages import render
 from tests.services.decisions.helpers import replacing

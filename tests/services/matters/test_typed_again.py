@@ -14,15 +14,15 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.decisions.chairs_action import ActionHeld
 from bot.services.decisions.opening import Opened
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.decisions.same_matter import add_questions
 from bot.views.messages import render
-from bot.views.votes.signing import signature_request
+from bot.views.votes.signature import signature_request
 from storage.facts import ItemState
 from tests.services.agenda.helpers.leftovers import extraordinary, matters_of, refused_once
 from tests.services.bodies.helpers.appointing import end

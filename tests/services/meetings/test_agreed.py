@@ -6,15 +6,15 @@ import json
 
 import pytest
 
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
+from bot.documents.writers import written
 from bot.rules.facts.record import Choice
+from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.services.console.commands import put_with_all_in_favour
-from bot.services.meetings.tabling import PutDecision
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.meetings.motions import PutDecision
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from bot.views.papers.minutes import minutes
-from bot.writers import written
 from tests.services.conflicts.helpers.recorded_interests import record
 from tests.services.meetings.helpers.agreed import remove_consensus
 from tests.services.meetings.helpers.secretary_closes import MEMBERS, SPENDING, adopt_with

@@ -7,11 +7,11 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.duties.owed import owed_by
+from bot.services.duties.tasks import owed_by
 from bot.services.meetings.apologies import ShareView, share_view
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.motions import PutDecision, put_decision
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.tabling import PutDecision, put_decision
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
 from tests.support.services.conflicts.item_conflicts import declare
 from tests.support.services.meeting_world import HELD, add, close, here, look

@@ -6,12 +6,11 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.moving import MoveMeeting, move_meeting
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
+from bot.services.meetings.rescheduling import MoveMeeting, StandDown, move_meeting, stand_down
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.read_models.explanation import VerifyQuery, verify
 from storage.facts import ItemKind
 from tests.services.meetings.helpers.everybody_heard import sits
 from tests.support.services.meeting_world import HELD, LEAD, called, look

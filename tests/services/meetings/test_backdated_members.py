@@ -8,14 +8,14 @@ import pytest
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
+from bot.services.briefs.attendance import AttendanceQuery, attendance
+from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.corrections.options import list_attendance
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.minutes.minutes import is_approval_unchecked
-from bot.services.people.at_meeting import list_notified_seats, load_meeting
-from bot.services.read_models.attendance import AttendanceQuery, attendance
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.participants.meeting_roles import list_notified_seats, load_meeting
 from tests.support.services import meeting_world as m
 from tests.support.services.alternates import naming
 from tests.support.services.bodies.boards import ANN, BOB, CAT, DAN, EVE, MEMBERS, ask, list_told, make_board, sweep

@@ -9,7 +9,7 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
 from bot.services.meetings.apologies import ShareView, share_view
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.text import words
 from storage.facts import ItemState, PresenceState

@@ -7,11 +7,11 @@ from datetime import datetime, timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.console.reading import read_console
+from bot.services.console.screen import read_console
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.meetings.chairing import Begin, Preside, begin, preside
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.console.screen import render_console
 from storage.facts import PresenceState

@@ -7,10 +7,10 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.services.alternates.mandates import NameAlternate, name_alternate
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.decisions.opening import Opened
 from bot.services.meetings.calling import CallingQuery, calling
-from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting, moving
+from bot.services.meetings.rescheduling import MoveMeeting, MovingQuery, move_meeting, moving
 from tests.support.services.meeting_world import LEAD, call, called
 from tests.support.services.world import CHANNEL, COLLEAGUE, PEOPLE, terms_data
 

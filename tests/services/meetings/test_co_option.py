@@ -8,11 +8,11 @@ from datetime import timedelta
 import pytest
 
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.console.reading import read_console
+from bot.services.briefs import attendance as summary
+from bot.services.console.screen import read_console
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.people.missed import lapsed_by
-from bot.services.read_models import attendance as summary
+from bot.services.participants.attendance_history import lapsed_by
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.papers.minute_attendance import list_attendance
 from tests.support.services import past_meeting_world as past

@@ -7,19 +7,18 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.agenda.coming import CheckAgendas, check_agendas
+from bot.services.agenda.automatic_items import CheckAgendas, check_agendas
 from bot.services.console.starting import StartMeeting, start_meeting
+from bot.services.corrections.drafts import DraftWording, draft_wording
+from bot.services.corrections.late_entries import answer_sending_and_release
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
-from bot.services.corrections.sending_answers import answer_sending_and_release
-from bot.services.corrections.wording import DraftWording, draft_wording
-from bot.services.decisions.objections import ObjectToVote, object_to_vote
-from bot.services.decisions.presence_denied import Deny, deny
-from bot.services.meetings import ending_votes
+from bot.services.decisions.objections import Deny, ObjectToVote, deny, object_to_vote
+from bot.services.meetings import closing_votes
 from bot.services.meetings.alternate_confirmations import AnswerSending
 from bot.services.meetings.attendance import NoteActing, note_acting
-from bot.services.meetings.beginning import Preside, preside
+from bot.services.meetings.chairing import Preside, preside
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
-from bot.services.record.confirmers import choose_meeting_confirmers
+from bot.services.results.second_person import choose_meeting_confirmers
 from storage.facts import Step, StepKind
 from storage.facts.around_meetings import Denies
 from tests.model.counting import PMG_VOTERS
@@ -247,7 +246,7 @@ async def test_a_result_that_was_waiting_before_the_upgrade_can_be_answered(
 
     meeting = await start_write_up(world)
     with monkeypatch.context() as released:
-        released.setattr(ending_votes, "hold_if_unchecked", hold_as_released)
+        released.setattr(closing_votes, "hold_if_unchecked", hold_as_released)
         motion = await enter_motion(world, meeting)
     await finish_meeting(world, meeting)
     assert await get_result(world, motion) == WAITING

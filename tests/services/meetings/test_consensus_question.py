@@ -4,13 +4,12 @@ from dataclasses import replace
 
 import pytest
 
-from bot.services.decisions.presence_counted import counted_as
-from bot.services.decisions.presence_denied import Deny, deny
-from bot.services.meetings.show_of_hands import record_show_of_hands
-from bot.services.meetings.tabling import PutDecision, put_decision
-from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.record.ratification_votes import on_record
-from bot.services.record.rules_input import load_facts
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.decisions.objections import Deny, deny
+from bot.services.decisions.recorded_attendance import counted_as
+from bot.services.meetings.motions import PutDecision, put_decision, record_show_of_hands
+from bot.services.results.ratification_votes import on_record
+from bot.services.results.rules_input import load_facts
 from bot.services.votes.show_of_hands import CONSENSUS_FIELD, ConsensusReply, RecordHands
 from storage.facts.around_meetings import Denies
 from tests.model.life import DECLARED

@@ -9,12 +9,12 @@ import pytest
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
+from bot.services.briefs.meeting_lists import named_meeting
 from bot.services.corrections.drafts import DraftVotes, draft_votes
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.running import TakeItem, take_item
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
-from bot.services.read_models.meetings import named_meeting
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.text.marks import person
 from bot.views.corrections.forms import ChangeForm, get_key

@@ -5,9 +5,9 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.services.console.commands import record_hands
-from bot.services.console.reading import read_console
-from bot.services.meetings.mistaken_hands import ClearHands, clear_hands
-from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.console.screen import read_console
+from bot.services.meetings.attendance import ClearHands, clear_hands
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from tests.support.services.meeting_world import HELD, close, put
 from tests.support.services.secrecy.months import accepted

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rules.engine.count_check import has_head_count, judge_count
+from bot.rules.engine.decide import has_head_count, judge_count
 from bot.rules.facts.record import UnnamedCount
 from bot.services.corrections.drafts import DraftChange, draft_change
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.views.meetings.count_form import render_count_form
+from bot.views.meetings.show_of_hands import render_count_form
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.meetings.helpers.everybody_heard import CHAIR, GROUP, sits
 from tests.support.rules.bodies import pmg, record

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, date, datetime
 
-from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.meetings.dates import DatesQuery, dates_of
+from bot.services.meetings.calling import CallMeeting, DatesQuery, call_meeting, dates_of
 from bot.services.reminders.calendars import CalendarQuery, calendar_of
 from tests.support.services.meetings.meetings import group
 from tests.support.services.world import CHANNEL, PEOPLE, SECRETARY, STRANGER

@@ -4,19 +4,19 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.console.commands import FinishItem, finish_item
-from bot.services.console.reading import read_early_closing
-from bot.services.meetings.beginning import Preside, preside
+from bot.services.console.screen import read_early_closing
+from bot.services.meetings.chairing import Preside, preside
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
-from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.votes.statements import LackAuthority, lack_authority
 from bot.text import words
 from bot.views.console.parts import Entered
 from bot.views.console.screen import render_console
 from bot.views.console.write_up import render_write_up
 from bot.views.meetings.closing import closing
-from bot.views.votes.earlier_rulings import render_notice
+from bot.views.votes.rulings import render_notice
 from storage.facts import ItemState
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.agenda.helpers.referrals import AGREE, SPLIT, Partnership

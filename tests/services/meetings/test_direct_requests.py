@@ -5,11 +5,12 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.common import crowds
-from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
-from bot.services.console.commands import SetProgress, Stage, set_progress
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.conflicts.declaring_and_ruling import RuleOnItem, rule_on_item
+from bot.services.console.commands import SetProgress, set_progress
+from bot.services.console.steps import Stage
 from bot.services.meetings.attendance import NoteOthers, note_others
+from bot.services.participants import contacts
 from tests.services.meetings.helpers.before_meetings import declares
 from tests.support.services.alternates.acting_here import acts
 from tests.support.services.inbox import Inbox
@@ -81,7 +82,7 @@ async def test_a_member_who_gave_a_proxy_but_is_marked_present_is_asked(world, i
 
 
 async def test_a_very_large_committee_uses_the_channel(world, monkeypatch):
-    monkeypatch.setattr(crowds, "MAX_TOLD", 3)
+    monkeypatch.setattr(contacts, "MAX_TOLD", 3)
     meeting = await called(world)
     for seat in ("lead", "development-manager"):
         await agree(world, meeting, seat)

@@ -7,11 +7,11 @@ from datetime import date, timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.duties.settled import SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.duties.marking_done import SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
 from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.motions import PutDecision, put_decision
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.tabling import PutDecision, put_decision
 from tests.services.agenda.helpers.leftovers import matters_of, refused_once
 from tests.services.agenda.helpers.unfinished import call_ordinary, finish, start
 from tests.services.duties.owing import named, owed

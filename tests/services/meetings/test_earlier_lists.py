@@ -8,10 +8,9 @@ import pytest
 
 from bot.rules.facts.record import Ruling
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.earlier_lists import ChooseList, choose_list
-from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
 from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.meetings.running import TakeItem, take_item
+from bot.services.meetings.running import NobodyDeclares, TakeItem, nobody_declares, take_item
+from bot.services.meetings.write_up_attendance import ChooseList, choose_list
 from tests.services.meetings.helpers.one_line_each import finish, open_form, start
 from tests.support.services.alternates import naming
 from tests.support.services.meeting_world import HELD, LEAD, add, called, matters, put

@@ -7,11 +7,11 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.common.fields import FieldErrors
-from bot.services.decisions.presence_denied import Deny, deny
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.checks.fields import FieldErrors
+from bot.services.decisions.objections import Deny, deny
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.record import rules_input
+from bot.services.results import rules_input
 from storage.facts.around_meetings import Denies
 from tests.services.meetings.helpers.everybody_heard import CHAIR, GROUP, gives_proxy, sits
 from tests.support.services.deciding import adopt

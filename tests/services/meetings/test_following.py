@@ -5,10 +5,10 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Channel, Choice
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.decisions.signature import Signed
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.ratification import Ratified
 from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called

@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-from bot.services.agenda.invitations import Invite, invite
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.common.fields import FieldErrors
-from bot.services.meetings.attendance import NoteOthers, guest_key, note_others
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.guests_invited import InviteGuest, invite_guest
+from bot.services.agenda.guests import Invite, invite
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.checks.fields import FieldErrors
+from bot.services.meetings.attendance import InviteGuest, NoteOthers, guest_key, invite_guest, note_others
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.at_meeting import load_meeting, roles_at
+from bot.services.participants.meeting_roles import load_meeting, roles_at
 from bot.text import words
-from bot.views.meetings.meeting import presence
+from bot.views.meetings.quorum import presence
 from storage.facts import Person, PresenceState
 from tests.support.services.meeting_world import HELD, LEAD, begun, called, here, look, matters
 from tests.support.services.world import PEOPLE, TEAM, refused

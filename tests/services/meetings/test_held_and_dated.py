@@ -6,23 +6,22 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from bot.doctor.spending import check_spending
-from bot.services.console.reading import read_console
+from bot.cli.doctor.records import check_spending
+from bot.services.briefs.attendance import AttendanceQuery, attendance
+from bot.services.briefs.meeting import meeting_of_item
+from bot.services.briefs.meeting_lists import MeetingsQuery, find_meetings_to_run
+from bot.services.console.screen import read_console
 from bot.services.decisions.budgets import EnterBudget, enter_budget
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
-from bot.services.read_models.attendance import AttendanceQuery, attendance
-from bot.services.read_models.meeting import meeting_of_item
-from bot.services.read_models.meeting_to_run import find_meetings_to_run
-from bot.services.read_models.meetings import MeetingsQuery
-from bot.services.registers.asked import Asked
+from bot.services.participants.meeting_facts import ItemQuery, MeetingQuery
 from bot.services.registers.financial_log import financial_log
+from bot.services.registers.scope import Asked
 from bot.text import words
 from bot.views.console.screen import render_console
 from bot.views.decisions.card import history
 from bot.views.decisions.wording import when_closed
-from bot.views.papers.head import list_time_and_venue
+from bot.views.papers.layout import list_time_and_venue
 from tests.services.duties.owing import named, owed
 from tests.services.upgraded import mark_upgraded
 from tests.support.services.meeting_world import HELD, LEAD, attended, called, gathered, look, matters, put
@@ -123,7 +122,7 @@ async def test_doctor_lists_spending_that_an_earlier_release_dated_in_the_wrong_
     assert (await put(world, meeting, item=first.id, **rota, **SPENDING)).decision
     world.now = datetime(2027, 4, 2, 10, tzinfo=UTC)
     with monkeypatch.context() as earlier_release:
-        earlier_release.setattr("bot.services.meetings.tabling.date_at_meeting", lambda _, entered_at: entered_at)
+        earlier_release.setattr("bot.services.meetings.motions.date_at_meeting", lambda _, entered_at: entered_at)
         motion = await put(world, meeting, item=second.id, **SPENDING)
     bodies = await world.look(lambda tx: [tx.body(world.body)])
     assert await check_spending(world.store, bodies) == []

@@ -7,23 +7,23 @@ from dataclasses import replace
 
 import pytest
 
+from bot.documents.model.kept import said_in
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms as VerifiedTerms
-from bot.papers.kept import said_in
-from bot.rules.decision.in_person import find_needed_in_person
+from bot.rules.decision.quorum_questions import find_needed_in_person
 from bot.rules.engine.decide import decide
 from bot.rules.terms.reading import read_terms
-from bot.services.alternates.standing_in import NameStandIn, name_stand_in
+from bot.services.alternates.stand_ins import NameStandIn, name_stand_in
+from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.record.rules_input import serialize_record
+from bot.services.results.rules_input import serialize_record
 from bot.text import words
-from bot.views.decisions.turnout import list_quorum_risks
-from bot.views.meetings.who_is_there import quorum_line
+from bot.views.decisions.card import list_quorum_risks
+from bot.views.meetings.quorum import quorum_line
 from bot.views.messages import AT_MEETINGS
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from storage.facts import PresenceState
 from tests.services.meetings.helpers.in_person import needing
 from tests.support.rules.proof.in_person import RULES, SLOTS

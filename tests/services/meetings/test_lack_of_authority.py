@@ -6,12 +6,11 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.console.opening_items import OpenItem
-from bot.services.console.undoing import undo_deferral
-from bot.services.duties.owed import owed_by
-from bot.services.duties.settled import SayDutyDone, say_duty_done
+from bot.services.console.commands import OpenItem, undo_deferral
+from bot.services.duties.marking_done import SayDutyDone, say_duty_done
+from bot.services.duties.tasks import owed_by
 from bot.services.meetings.attendance import NoteActing, note_acting
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
 from bot.services.minutes.corrections import Correct, correct
 from bot.text import words

@@ -7,10 +7,9 @@ from datetime import timedelta
 import pytest
 
 from bot.services.meetings.absences import ReportAbsence, report_absence
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.moving import MoveMeeting, move_meeting
-from bot.services.meetings.officer_cover import RecordAbsence, record_absence
-from bot.services.meetings.recorded_apologies import RecordApologies, record_apologies
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.officer_cover import RecordAbsence, RecordApologies, record_absence, record_apologies
+from bot.services.meetings.rescheduling import MoveMeeting, move_meeting
 from storage.facts import PresenceState
 from tests.services.meetings.helpers.in_person import needing
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners

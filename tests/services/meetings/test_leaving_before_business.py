@@ -7,10 +7,10 @@ from datetime import timedelta
 
 import pytest
 
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
 from bot.services.meetings.running import TakeItem, take_item
-from bot.services.people.stays import find_attenders
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
+from bot.services.participants.attendance import find_attenders
 from bot.text import words
 from bot.views.corrections.forms import ChangeForm, get_key
 from storage.facts import PresenceState

@@ -12,15 +12,14 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.services.alternates.lodged_votes import WithdrawProxyVotes, withdraw_proxy_votes
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
+from bot.services.briefs.absences import AwayQuery, read_away_options
 from bot.services.meetings.absences import ReportAbsence, report_absence
+from bot.services.meetings.motions import record_count
 from bot.services.meetings.officer_cover import EndCoverAsOfficer, end_cover_as_officer
-from bot.services.meetings.show_of_hands import record_count
-from bot.services.read_models.away import AwayQuery, read_away_options
-from bot.services.votes.counts import RecordCount, find_count_form
-from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
+from bot.services.votes.show_of_hands import HandsQuery, RecordCount, find_count_form, find_show_of_hands
 from bot.text import words
-from bot.views.decisions.how_reached import list_for_signatory
-from bot.views.people.away import render_form
+from bot.views.decisions.tallies import list_for_signatory
+from bot.views.people.absences import render_form
 from tests.support.services.alternates import naming
 from tests.support.services.inbox import Inbox
 from tests.support.services.meeting_world import HELD, look, put

@@ -6,33 +6,36 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.agenda import AddItem, add_item
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.adding_items import AddItem, add_item
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
-from bot.services.agenda.invitations import Invite, TakeBack, invite, take_back
-from bot.services.alternates.standing_in import NameStandIn, name_stand_in
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.common.permissions import PERMISSIONS
-from bot.services.common.roles import Phase
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.agenda.guests import Invite, TakeBack, invite, take_back
+from bot.services.alternates.stand_ins import NameStandIn, name_stand_in
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.checks.permissions import PERMISSIONS, Phase
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.meetings.agenda_editing import MoveItem, move_item
 from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.attendance import NoteOthers, NoteSelf, note_others, note_self
-from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.services.meetings.consent import AnswerShortNotice, answer_short_notice
-from bot.services.meetings.ending_votes import CloseVote, close_vote
-from bot.services.meetings.moving import MoveMeeting, move_meeting
-from bot.services.meetings.recorded_apologies import RecordApologies, record_apologies
-from bot.services.meetings.recorded_proxy_votes import RecordProxyVotes, record_proxy_votes
+from bot.services.meetings.chairing import Begin, Preside, begin, preside
+from bot.services.meetings.closing_votes import CloseVote, close_vote
+from bot.services.meetings.motions import PutDecision, put_decision, record_show_of_hands
+from bot.services.meetings.notice import AnswerShortNotice, answer_short_notice
+from bot.services.meetings.officer_cover import RecordApologies, record_apologies
+from bot.services.meetings.proxy_votes import RecordProxyVotes, record_proxy_votes
+from bot.services.meetings.rescheduling import MoveMeeting, StandDown, move_meeting, stand_down
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.meetings.show_of_hands import record_show_of_hands
-from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.meetings.tabling import PutDecision, put_decision
 from bot.services.minutes.actions import AddAction, add_action
 from bot.services.minutes.copies import CopyMinutes, ReleaseMinutes, copy_minutes, release_minutes
 from bot.services.minutes.corrections import AmendNotes, Correct, amend_notes, correct
-from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
-from bot.services.minutes.witnessing import WitnessRecord, witness_record
+from bot.services.minutes.minutes import (
+    ApproveMinutes,
+    SendMinutes,
+    WitnessRecord,
+    approve_minutes,
+    send_minutes,
+    witness_record,
+)
 from bot.services.votes.show_of_hands import HandsEntered, RecordHands
 from storage.facts import ItemState, Person, PresenceState, ReceivedBy
 from tests.services.bodies.helpers.authority import EVERYBODY, probe

@@ -6,11 +6,11 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.agenda.agenda import AgreeAgenda, agree_agenda
+from bot.services.agenda.adding_items import AgreeAgenda, agree_agenda
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.meetings.moving import MoveMeeting, move_meeting
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.rescheduling import MoveMeeting, move_meeting
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from storage.facts import ItemState
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from bot.services.agenda.agenda import AgreeAgenda, agree_agenda
+from bot.services.agenda.adding_items import AgreeAgenda, agree_agenda
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from storage.facts import ItemKind, ItemState, PresenceState

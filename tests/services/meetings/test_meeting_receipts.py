@@ -8,14 +8,13 @@ import pytest
 
 from bot.message_loading import load_message_data
 from bot.rules.facts.record import Choice
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.console.commands import SetProgress, put_for_show_of_hands, set_progress
 from bot.services.console.steps import Stage
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.attendance import NoteOthers, note_others
+from bot.services.meetings.motions import PutDecision, record_show_of_hands
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.show_of_hands import record_show_of_hands
-from bot.services.meetings.tabling import PutDecision
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.votes.show_of_hands import RecordHands
 from bot.text import words

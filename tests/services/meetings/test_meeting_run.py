@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Preside, preside
+from bot.services.meetings.chairing import Preside, preside
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.minutes.actions import AddAction, add_action
 from bot.services.minutes.minutes import SendMinutes, send_minutes
@@ -92,7 +92,7 @@ async def test_one_vote_at_a_time_and_none_left_open_behind(world):
 
 async def test_a_conflict_takes_the_member_out_of_the_quorum_of_that_decision(world):
     from bot.rules.facts.record import Ruling
-    from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
+    from bot.services.conflicts.declaring_and_ruling import RuleOnConflict, rule_on_conflict
     from tests.support.services.conflicts.conflicts import declare
 
     meeting = await gathered(world, SEVEN[:5])

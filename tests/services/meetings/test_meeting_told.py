@@ -7,19 +7,19 @@ import re
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, give_standing_proxy
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.briefs.meeting import meeting_of_item
+from bot.services.briefs.meeting_lists import MeetingsQuery, minutes_meant
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import TakeItem, take_item
 from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
-from bot.services.people.meeting_facts import ItemQuery
-from bot.services.read_models.meeting import meeting_of_item
-from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
+from bot.services.participants.meeting_facts import ItemQuery
 from bot.views.decisions.card import card
 from bot.views.decisions.result import result
 from bot.views.meetings.closing import closing
-from bot.views.meetings.meeting import panel
+from bot.views.meetings.notice import panel
 from bot.views.votes import explanation as pages
-from bot.views.votes.signing import signature_request
+from bot.views.votes.signature import signature_request
 from storage.facts import ItemState, MinutesState, PresenceState
 from tests.services.meetings.helpers.meeting_told import SAY, end, minuted
 from tests.support.services.meeting_world import LEAD, SEVEN, attended, close, gathered, here, look, matters, put

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.common.fields import FieldErrors
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.checks.fields import FieldErrors
 from bot.services.meetings.calling import CallingQuery, calling
-from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from storage.facts import SittingState
 from tests.support.services.meeting_world import HELD, LEAD, agree, begun, call, called, look
 from tests.support.services.meetings.meetings import CHAIR, VICE_CHAIR, group

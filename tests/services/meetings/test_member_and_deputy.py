@@ -10,17 +10,14 @@ import pytest
 from bot.rules.facts.findings import Refusal, Waiting
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.agenda.sub_items import set_heading
-from bot.services.console.commands import FinishItem, finish_item
-from bot.services.console.opening_items import OpenItem, open_item
+from bot.services.console.commands import FinishItem, OpenItem, finish_item, open_item
 from bot.services.console.steps import Stage
-from bot.services.corrections.drafts import DraftVotes, draft_votes
-from bot.services.corrections.mistaken_ticks import save_attendance
+from bot.services.corrections.drafts import DraftVotes, draft_votes, save_attendance
 from bot.services.meetings.attendance import NoteOthers, guest_key
-from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
 from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.meetings.running import TakeItem, take_item
-from bot.services.people import stays
-from bot.services.people.confidence import decision_told, is_item_hidden
+from bot.services.meetings.running import NobodyDeclares, TakeItem, nobody_declares, take_item
+from bot.services.participants import attendance
+from bot.services.participants.confidentiality import decision_told, is_item_hidden
 from storage.facts import ItemState, PresenceState
 from storage.facts.record_corrections import AttendanceChange, SeatVote
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
@@ -390,8 +387,8 @@ async def test_a_seat_that_an_earlier_release_left_empty_is_not_minuted_as_fille
     await record_leaving(world, meeting, EXECUTIVE, guest_key(COLLEAGUE))
     *earlier, returned = await world.look(lambda tx: tx.comings(meeting))
     assert (returned.person, returned.state) == (COUNCIL, PresenceState.PRESENT)
-    assert EXECUTIVE not in stays.build_attendance([*earlier, returned], stays.Business()).find_broken_seats()
-    assert EXECUTIVE in stays.build_attendance(earlier, stays.Business()).find_broken_seats()
+    assert EXECUTIVE not in attendance.build_attendance([*earlier, returned], attendance.Business()).find_broken_seats()
+    assert EXECUTIVE in attendance.build_attendance(earlier, attendance.Business()).find_broken_seats()
 
 
 async def test_a_member_whose_seat_came_back_early_is_still_barred_from_that_item(world):

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 
-from bot.services.duties.settled import SayDutyDone, say_duty_done
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.duties.marking_done import SayDutyDone, say_duty_done
 from bot.services.meetings.calling import CallingQuery, calling
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from tests.services.duties.owing import named, owed
 from tests.services.meetings.helpers.meeting_others import CHIEF, partners

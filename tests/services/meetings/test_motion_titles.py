@@ -4,18 +4,18 @@ from __future__ import annotations
 
 import pytest
 
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
 from bot.services.agenda.items import set_title
-from bot.services.common.visibility import WITHHELD
-from bot.services.corrections.wording import DraftWording, draft_wording
-from bot.services.read_models.decision_log import LogQuery, Search, search_log
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.briefs.search import LogQuery, Search, search_log
+from bot.services.checks.visibility import WITHHELD
+from bot.services.corrections.drafts import DraftWording, draft_wording
 from bot.text import own, words
 from bot.views.decisions.card import card
-from bot.views.decisions.log_search import render_modal
-from bot.views.minutes.drafted import over
-from bot.views.papers import first_minutes
-from bot.views.papers.documents import drawn
+from bot.views.decisions.log import render_modal
+from bot.views.minutes.minutes import over
+from bot.views.papers import original_minutes
+from bot.views.papers.downloads import drawn
 from tests.support.services.corrections.correcting import TEN, confirm, save
 from tests.support.services.meeting_world import gathered, look, matters, put
 from tests.support.services.secrecy.months import accepted
@@ -61,7 +61,7 @@ async def test_it_is_shown_by_its_wording_and_exported_under_its_items_name(eith
     register, wordings = book.sheets
     assert (register.rows[0][2], book.csv_sheets) == (ITEM, (register,))
     assert wordings.rows == (("cluster-2026-1", ITEM, f"{WORDING}."),)
-    assert said_in(first_minutes.minutes(brief, words().as_released())).count(WORDING) == 1
+    assert said_in(original_minutes.minutes(brief, words().as_released())).count(WORDING) == 1
     assert await audit(either, tmp_path) == ""
 
 

@@ -7,10 +7,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
-from bot.services.agenda.invitations import Invite, invite
-from bot.services.common.fields import FieldErrors
-from bot.services.meetings.moving import MoveMeeting, MovingQuery, move_meeting, moving
-from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.agenda.guests import Invite, invite
+from bot.services.checks.fields import FieldErrors
+from bot.services.meetings.rescheduling import MoveMeeting, MovingQuery, StandDown, move_meeting, moving, stand_down
 from storage.facts import PresenceState
 from tests.support.services.meeting_world import HELD, LEAD, agree, begun, called, here, look, matters
 from tests.support.services.meetings.meetings import CHAIR, VICE_CHAIR, group

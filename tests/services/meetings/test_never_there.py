@@ -8,11 +8,11 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.attendance import NoteOthers, guest_key, note_others
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.people.stays import load_attendance
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.participants.attendance import load_attendance
 from storage.facts import PresenceState
 from tests.services.conflicts.denying import hands
 from tests.services.meetings.helpers.everybody_heard import gives_proxy, sits

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.read_models.meetings import MeetingsQuery, meetings_meant
+from bot.services.briefs.meeting_lists import MeetingsQuery, meetings_meant
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from tests.services.meetings.helpers.next_meeting import drawn
 from tests.support.services.meeting_world import HELD, LEAD, SEVEN, called
 from tests.support.services.meetings.following import carried, ratifies

@@ -8,11 +8,11 @@ import pytest
 
 from bot.message_loading import load_message_data
 from bot.rules.facts.record import Choice
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.briefs.meeting import meeting_brief
 from bot.services.meetings.ratification_outcomes import PendingQuery, find_pending
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meeting import meeting_brief
-from bot.services.reminders.tomorrow import TellOfMeetings, tell_of_meetings
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.reminders.meeting_reminders import TellOfMeetings, tell_of_meetings
 from bot.text import words
 from bot.views.confidential_messages import render_to_keep
 from bot.views.emails import write_text

@@ -9,13 +9,12 @@ import pytest
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.console.starting import read_ticks
-from bot.services.meetings.attendance import NoteOthers, guest_key, note_others
-from bot.services.meetings.beginning import Preside, preside
-from bot.services.meetings.deputy_cover import NO_ONE
+from bot.services.meetings.attendance import NO_ONE, NoteOthers, guest_key, note_others
+from bot.services.meetings.chairing import Preside, preside
 from bot.services.meetings.running import TakeItem, take_item
 from bot.text import words
-from bot.views.console.business import list_preset
-from bot.views.meetings.who_is_there import presence
+from bot.views.console.steps import list_preset
+from bot.views.meetings.quorum import presence
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE

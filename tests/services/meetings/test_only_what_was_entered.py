@@ -9,16 +9,16 @@ import re
 
 import pytest
 
-from bot.papers.kept import said_in
-from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
+from bot.documents.model.kept import said_in
+from bot.services.agenda.adding_items import BringToMeeting, bring_to_meeting
+from bot.services.briefs.messages import ReceiptQuery, read_receipt
 from bot.services.console.commands import put_with_all_in_favour
-from bot.services.meetings.tabling import PutDecision
-from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
+from bot.services.meetings.motions import PutDecision
 from bot.text import words
-from bot.views.decisions.how_reached import list_for_signatory
+from bot.views.decisions.tallies import list_for_signatory
 from bot.views.minutes.write_ups import render_receipt
 from bot.views.papers.minutes import minutes
-from bot.views.votes.decided import render_modal
+from bot.views.votes.explanation import render_modal
 from bot.views.votes.receipts import render_own_vote
 from storage.facts import ItemKind, ItemState
 from storage.facts.record_corrections import HowDecided, ResultChange

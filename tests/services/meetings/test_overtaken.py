@@ -8,12 +8,12 @@ from functools import partial
 
 import pytest
 
-from bot.handlers.core.motion_services import choose_service
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.console.overtaken import MotionNoted, PutOrNote, put_or_note
-from bot.services.meetings.tabling import PutDecision, put_decision
+from bot.handlers.core.meeting_answers import choose_service
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.console.commands import MotionNoted, PutOrNote, put_or_note
+from bot.services.meetings.motions import PutDecision, put_decision
 from bot.text import words
-from bot.views.console.overtaken import write_overtaken_note
+from bot.views.console.motions import write_overtaken_note
 from tests.services.decisions.helpers.replacing import STOCK, costing, leave_waiting, read
 from tests.support.services import meeting_world as m
 from tests.support.services.bodies.budgets import enters

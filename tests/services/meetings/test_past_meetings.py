@@ -6,13 +6,12 @@ from datetime import timedelta
 
 import pytest
 
-from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
-from bot.services.agenda.coming import CheckAgendas, check_agendas
+from bot.handlers.core.meeting_answers import approve_and_store, send_and_store
+from bot.services.agenda.automatic_items import CheckAgendas, check_agendas
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.decisions.signature import Sign, sign
-from bot.services.meetings.agenda_editing import AddItems, RemoveItem, add_items, remove_item
-from bot.services.meetings.agenda_sending import SendAgenda, send_agenda
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.agenda_editing import AddItems, RemoveItem, SendAgenda, add_items, remove_item, send_agenda
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.text import words

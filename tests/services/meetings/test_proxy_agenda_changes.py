@@ -6,14 +6,14 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.agenda.agenda import LeaveOut, leave_out
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.decisions.unused_proxy_votes import tell_unused
+from bot.services.agenda.adding_items import LeaveOut, leave_out
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.decisions.recorded_attendance import tell_unused
 from bot.services.meetings.agenda_editing import RemoveItem, remove_item
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.text import words
-from bot.views.meetings import edit_agenda, pages
+from bot.views.meetings import agenda_editing, pages
 from storage.facts import ItemState
 from tests.support.services.inbox import Inbox
 from tests.support.services.meeting_world import LEAD, called, here, look
@@ -85,7 +85,7 @@ async def test_removing_an_item_warns_the_officer_and_tells_the_member_then_and_
     inbox = Inbox(world, "proxy-votes", "write-up-receipt")
     await instruct(world, meeting, {rooms: "against"})
     brief = await look(world, meeting, LEAD)
-    forms = {entry.item.id: str(edit_agenda.remove_item(brief, entry, words())) for entry in brief.items}
+    forms = {entry.item.id: str(agenda_editing.remove_item(brief, entry, words())) for entry in brief.items}
     assert {item for item, form in forms.items() if "has a proxy vote" in form} == {rooms}
     accepted(await world.do(*route, LEAD, item=rooms))
     assert "no longer on the agenda" in (await inbox.texts(DENTIST))[1]

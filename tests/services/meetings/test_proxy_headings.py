@@ -8,14 +8,13 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.corrections.late_proxies import disown_and_withdraw
-from bot.services.decisions.entry_answers import AnswerEntries
+from bot.services.briefs.absences import ProxyVotesQuery, read_proxy_votes_form
+from bot.services.corrections.late_entries import disown_and_withdraw
+from bot.services.decisions.confirming import AnswerEntries
 from bot.services.matters.headings import find_scope
-from bot.services.meetings.recorded_proxy_votes import DisownProxyVotes
-from bot.services.minutes.write_up_answers import answer_write_up
-from bot.services.people.proxy_instructions import map_instructions
-from bot.services.people.proxy_items import match_to_agenda
-from bot.services.read_models.proxy_votes import ProxyVotesQuery, read_proxy_votes_form
+from bot.services.meetings.proxy_votes import DisownProxyVotes
+from bot.services.minutes.write_ups import answer_write_up
+from bot.services.participants.proxy_instructions import map_instructions, match_to_agenda
 from bot.text import words
 from bot.views.meetings.proxy_votes import BLANK, ask_votes, render_recording_form
 from storage.facts.meeting_entries import MeetingEntry

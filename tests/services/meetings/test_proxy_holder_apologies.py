@@ -8,12 +8,12 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
+from bot.services.briefs.absences import AwayQuery, read_away_options
 from bot.services.meetings.absences import ReportAbsence, report_absence
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.read_models.away import AwayQuery, read_away_options
+from bot.services.meetings.chairing import Begin, begin
 from bot.text import words
-from bot.views.people.away import render_form
+from bot.views.people.absences import render_form
 from storage.facts import PresenceState
 from tests.services.meetings.helpers.proxy_holder_apologies import GIVER, HOLDER, read_message
 from tests.support.services.alternates.naming import answer, lodge

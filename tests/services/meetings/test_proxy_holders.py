@@ -9,9 +9,9 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.meetings.quorum import out_of_reach_now
-from bot.services.record.owing_votes import unused_proxies
-from bot.services.record.rules_input import load_facts
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.results.rules_input import load_facts
+from bot.services.results.voters import unused_proxies
+from bot.services.votes.proxies import CastForProxy, cast_for_proxy
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from bot.text import words
 from bot.views.messages import render

@@ -13,27 +13,24 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
-from bot.services.common.fields import FieldErrors
-from bot.services.console.reading import read_console
-from bot.services.corrections.late_proxies import disown_and_withdraw
-from bot.services.decisions.entry_answers import AnswerEntries
-from bot.services.decisions.presence_denied import Deny, deny
+from bot.services.briefs.absences import ProxyVotesQuery, read_proxy_votes_form
+from bot.services.checks.fields import FieldErrors
+from bot.services.console.screen import read_console
+from bot.services.corrections.late_entries import disown_and_withdraw
+from bot.services.decisions.confirming import AnswerEntries
+from bot.services.decisions.objections import Deny, deny
+from bot.services.meetings.motions import record_count
 from bot.services.meetings.officer_cover import EndCoverAsOfficer, end_cover_as_officer
-from bot.services.meetings.recorded_proxy_votes import (
-    DisownProxyVotes,
-)
-from bot.services.meetings.show_of_hands import record_count
-from bot.services.minutes.write_up_answers import answer_write_up
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.proxy_votes import ProxyVotesQuery, read_proxy_votes_form
-from bot.services.record import proxy_doubts
-from bot.services.registers.acting import acting_lines
-from bot.services.registers.asked import Asked
-from bot.services.votes.counts import RecordCount, find_count_form
+from bot.services.meetings.proxy_votes import DisownProxyVotes
+from bot.services.minutes.write_ups import answer_write_up
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.registers.registers import acting_lines
+from bot.services.registers.scope import Asked
+from bot.services.results import doubts
 from bot.services.votes.recorded_votes import RecordVote, record_vote
-from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
+from bot.services.votes.show_of_hands import HandsQuery, RecordCount, find_count_form, find_show_of_hands
 from bot.text import words
-from bot.views.console.business import render_not_quorate
+from bot.views.console.steps import render_not_quorate
 from bot.views.meetings.proxy_votes import render_recording_form
 from storage.facts import ReceivedBy, Sitting
 from storage.facts.around_meetings import Denies
@@ -212,7 +209,7 @@ async def test_a_consensus_that_an_earlier_release_held_still_waits_for_that_mem
     await instruct(world, meeting, {first: "against"})
     await start(world, meeting, 9)
     with monkeypatch.context() as earlier:
-        earlier.setattr(proxy_doubts, "_count_agreement", lambda _, record: record)
+        earlier.setattr(doubts, "_count_agreement", lambda _, record: record)
         decision = accepted(await agree(world, meeting, first, is_different_question=True)).decision
     assert (await get_result(world, decision), await get_confirmers(world, decision)) == (WAITING, (DENTIST,))
     accepted(await answer(world, DENTIST, decision))

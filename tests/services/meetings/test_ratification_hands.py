@@ -5,11 +5,10 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice, MeetingVote
-from bot.rules.forecast.ratified import count_votes
-from bot.services.common.fields import FieldErrors
-from bot.services.meetings.ratification import AskedToRatify, Ratify, find_ratifying_meeting
-from bot.services.meetings.ratification_hands import add_hands, list_hands
-from bot.services.record.ratification_votes import MeetingAsked
+from bot.rules.forecast.ratification import count_votes
+from bot.services.checks.fields import FieldErrors
+from bot.services.meetings.ratification import AskedToRatify, Ratify, add_hands, find_ratifying_meeting, list_hands
+from bot.services.results.ratification_votes import MeetingAsked
 from bot.services.votes.show_of_hands import HandsEntered
 from tests.services.conflicts.denying import says
 from tests.services.meetings.helpers.ratification_interests import records

@@ -6,10 +6,10 @@ import pytest
 
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
-from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.declaration_options import DeclarationQuery
+from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.subjects import DeclarationQuery
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.ratification import Ratified
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from storage.facts import ItemKind, ItemState

@@ -11,23 +11,30 @@ import pytest
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import THIRD_EDITION, Alternate, Choice, MeetingVote, Proxy, Ruling
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
-from bot.services.console.reading import read_console
-from bot.services.meetings.closing_checks import check_consensus
-from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
+from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.declaring_and_ruling import ChangeRuling, change_ruling
+from bot.services.console.screen import read_console
+from bot.services.meetings.closing_votes import check_consensus
 from bot.services.meetings.ratification import AskedToRatify, Ratified, Ratify, find_ratifying_meeting, ratify
-from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.record.ratification_meetings import list_free_recorders
-from bot.services.record.ratification_roll import apply_later_rulings, cast_free_proxies
-from bot.services.record.ratification_votes import judged_there, on_record
-from bot.services.record.roll import take_roll
+from bot.services.meetings.running import (
+    CloseMeeting,
+    NobodyDeclares,
+    SettleItem,
+    TakeItem,
+    close_meeting,
+    nobody_declares,
+    settle_item,
+    take_item,
+)
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.results.ratification_meetings import list_free_recorders
+from bot.services.results.ratification_votes import judged_there, on_record
+from bot.services.results.roll import apply_later_rulings, cast_free_proxies, take_roll
 from bot.text import plainly
 from bot.views.console.screen import render_console
 from bot.views.decisions.tallies import ratified_how
-from bot.views.votes import decision_forms
+from bot.views.votes import forms
 from storage.facts import ItemState
 from tests.services.meetings.helpers.agreed import remove_consensus
 from tests.services.meetings.helpers.everybody_heard import sits
@@ -129,7 +136,7 @@ async def test_a_free_proxy_has_its_own_answer_or_follows_its_holder(world, agai
     await give_proxies(world, meeting, None)
     await convene(world, meeting, 9)
     asked = await world.ask(find_ratifying_meeting, AskedToRatify, LEAD, decision=decision)
-    form = decision_forms.ratify(await world.brief(decision, LEAD), EN, ratified=True, asked=asked)
+    form = forms.ratify(await world.brief(decision, LEAD), EN, ratified=True, asked=asked)
     assert f"proxy.{SEATS[-1]}" in [block.get("block_id") for block in form["blocks"]]
     response = await records(world, decision, against=(against,), proxy_votes=((SEATS[-1], choice),) if choice else ())
     assert isinstance(response, Ratified if ratified else FieldErrors)
@@ -194,7 +201,7 @@ async def test_the_form_to_ratify_does_not_show_which_way_a_proxy_vote_goes(worl
     await give_proxies(world, meeting, instruction)
     await convene(world, meeting, 8)
     asked = await world.ask(find_ratifying_meeting, AskedToRatify, LEAD, decision=decision)
-    form = decision_forms.ratify(await world.brief(decision, LEAD), EN, ratified=True, asked=asked)
+    form = forms.ratify(await world.brief(decision, LEAD), EN, ratified=True, asked=asked)
     assert "If a proxy vote is against, the rule for a vote decides." in json.dumps(form)
 
 
@@ -277,5 +284,5 @@ async def test_someone_with_two_roles_is_listed_and_counted_once(world):
     await convene(world, await next_meeting(world), 8)
     asked = await world.ask(find_ratifying_meeting, AskedToRatify, LEAD, decision=decision)
     assert len(asked.vote.counted) == 7
-    form = decision_forms.ratify(await world.brief(decision), EN, ratified=True, asked=asked)
+    form = forms.ratify(await world.brief(decision), EN, ratified=True, asked=asked)
     assert "Who voted against?" in str(form)

@@ -6,24 +6,24 @@ from datetime import timedelta
 
 import pytest
 
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.common.fields import FieldErrors
+from bot.services.briefs.meeting import meeting_brief
+from bot.services.checks.fields import FieldErrors
 from bot.services.meetings.ratification_outcomes import (
     Answer,
     ItemOutcome,
     PendingQuery,
     find_pending,
 )
-from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meeting import meeting_brief
+from bot.services.meetings.rescheduling import StandDown, stand_down
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
-from bot.views.meetings.meeting import state_of
+from bot.views.meetings.notice import state_of
 from bot.views.papers.minutes import minutes
-from bot.views.votes.decided import render_modal
-from bot.views.votes.outcome_form import describe_errors, read_deputies, read_present, render_form
+from bot.views.votes.explanation import render_modal
+from bot.views.votes.ratification import describe_errors, read_deputies, read_present, render_form
 from tests.services.decisions.helpers.following_up import LEAD, show
 from tests.services.duties.owing import named, owed
 from tests.services.meetings.helpers.ratification_interests import item_of

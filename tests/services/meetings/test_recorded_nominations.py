@@ -10,13 +10,13 @@ from datetime import timedelta
 import pytest
 
 from bot.evidence.verifier.write_ups import WriteUps
-from bot.services.decisions.entry_answers import AnswerEntries
-from bot.services.meetings.beginning import Preside, preside
+from bot.services.decisions.confirming import AnswerEntries
+from bot.services.meetings.chairing import Preside, preside
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
-from bot.services.minutes.write_up_answers import answer_write_up
-from bot.services.record.confirmation_requests import map_other_entries
-from bot.services.record.ratification_meetings import passed_over
+from bot.services.minutes.write_ups import answer_write_up
+from bot.services.results.ratification_meetings import passed_over
+from bot.services.shared_writes.confirmations import map_other_entries
 from bot.text import words
 from bot.views.decisions.result import result as result_card
 from storage.facts.meeting_entries import MeetingEntry

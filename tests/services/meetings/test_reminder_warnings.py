@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.message_loading import load_message_data
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.text import words
 from bot.views.confidential_messages import render_to_keep

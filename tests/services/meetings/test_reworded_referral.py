@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from bot.rules.facts.record import Choice
 from bot.services.console.steps import Stage, find_step
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
-from bot.services.people.at_meeting import load_meeting
+from bot.services.participants.meeting_roles import load_meeting
 from bot.text import words
-from bot.views.decisions.entries import describe_cost
+from bot.views.decisions.confirming import describe_cost
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
 from tests.support.services.meeting_world import HELD, add, add_line, close, here, put
 from tests.support.services.meetings.proxy_world import write

@@ -7,18 +7,24 @@ import json
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.conflicts.declaring_and_ruling import (
+    ChangeRuling,
+    DeclareConflict,
+    RuleOnConflict,
+    change_ruling,
+    declare_conflict,
+    rule_on_conflict,
+)
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.closing_checks import still_to_ask
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.closing_votes import still_to_ask
 from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
-from bot.services.people.meeting_facts import ItemQuery
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.participants.meeting_facts import ItemQuery
+from bot.services.votes.proxies import CastForProxy, cast_for_proxy
 from bot.text import plainly
 from bot.views.decisions.card import card
-from bot.views.decisions.conflicts import declared_line
-from bot.views.meetings import before_vote
+from bot.views.decisions.interests import declared_line
+from bot.views.meetings import forms
 from bot.views.meetings.items import declared_on, item_line
 from storage.facts import ItemState
 from tests.services.duties.conftest import PMG_FILL
@@ -344,5 +350,5 @@ async def test_the_closing_check_names_the_deputy_who_has_not_voted(world):
     decision = (await put(world, meeting)).decision
     await world.votes(decision, [seat for seat in SEATS if seat != "dental"])
     left, brief = await world.ask(still_to_ask, ItemQuery, LEAD, about=decision), await look(world, meeting)
-    form = json.dumps(before_vote.unheard(left, decision, EN.naming(brief.held)), ensure_ascii=False)
+    form = json.dumps(forms.unheard(left, decision, EN.naming(brief.held)), ensure_ascii=False)
     assert f"Present but yet to vote: {brief.names[COLLEAGUE]}" in form

@@ -7,15 +7,21 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.decisions.presence_denied import Deny, deny
-from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
+from bot.services.briefs.messages import ReceiptQuery, read_receipt
+from bot.services.briefs.register import BriefQuery, brief
+from bot.services.decisions.objections import Deny, deny
 from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
-from bot.services.meetings.untouched import WriteUpAnswers
-from bot.services.people.came import Came, came
-from bot.services.read_models.register import BriefQuery, brief
-from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
-from bot.services.record.presence_denials import ratified_since
+from bot.services.meetings.running import (
+    CloseMeeting,
+    NobodyDeclares,
+    TakeItem,
+    WriteUpAnswers,
+    close_meeting,
+    nobody_declares,
+    take_item,
+)
+from bot.services.participants.attendance_history import Came, came
+from bot.services.results.denials import ratified_since
 from bot.text import words
 from bot.views.minutes.write_ups import render_receipt
 from storage.facts import PresenceState

@@ -7,22 +7,22 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.briefs.messages import read_write_up_request
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.conflicts.recording import RecordInterest, record_interest
-from bot.services.console.reading import read_console
+from bot.services.console.screen import read_console
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
 from bot.services.meetings.attendance import NoteOthers, note_others
+from bot.services.meetings.motions import record_show_of_hands
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
-from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.minutes.corrections import AmendNotes, amend_notes
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.write_up_request import read_write_up_request
-from bot.services.setup.offers import list_unadopted_changes
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.setup.terms_updates import list_unadopted_changes
 from bot.services.votes.show_of_hands import RecordHands
 from bot.text import words
 from bot.views.console.screen import render_console
 from bot.views.messages import render
-from bot.views.votes.steps import confirmation_request
+from bot.views.votes.stage_messages import confirmation_request
 from tests.model.counting import PMG_OFFICERS, PMG_VOTERS
 from tests.model.life import Life
 from tests.model.product import enter_hands, read_confirmers

@@ -7,10 +7,10 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.meetings.guests_invited import InviteGuest, invite_guest
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.meetings.attendance import InviteGuest, invite_guest
+from bot.services.meetings.motions import record_show_of_hands
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from storage.facts import PresenceState
 from tests.services.meetings.helpers.secretary_closes import MEMBERS, SPENDING, adopt_with

@@ -7,11 +7,11 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallingQuery, calling
-from bot.services.meetings.consent import AnswerShortNotice, answer_short_notice
-from bot.services.meetings.moving import MoveMeeting, move_meeting
-from bot.services.record.ratification_meetings import meeting_since
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.notice import AnswerShortNotice, answer_short_notice
+from bot.services.meetings.rescheduling import MoveMeeting, move_meeting
+from bot.services.results.ratification_meetings import meeting_since
 from bot.text import words
 from bot.views.meetings import forms
 from bot.views.messages import AT_MEETINGS

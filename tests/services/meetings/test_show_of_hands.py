@@ -4,8 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.services.decisions.objections import WithdrawObjection, withdraw_objection
-from bot.services.decisions.presence_denied import Deny, deny
+from bot.services.decisions.objections import Deny, WithdrawObjection, deny, withdraw_objection
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.services.votes.show_of_hands import HandsRecorded
 from storage.facts import ReceivedBy

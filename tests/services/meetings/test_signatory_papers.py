@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.agenda.upload_readers import can_read_upload
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.agenda.papers import can_read_upload
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from tests.support.services.agenda.uploads import download, upload
 from tests.support.services.decisions.vote_papers import list_papers

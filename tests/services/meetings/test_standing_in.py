@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from bot.services.alternates.mandates import NameAlternate, name_alternate
-from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.views.meetings.meeting import presence
+from bot.services.meetings.chairing import Begin, Preside, begin, preside
 from bot.views.meetings.pages import agenda
+from bot.views.meetings.quorum import presence
 from storage.facts import PresenceState
 from tests.support.services.meeting_world import HELD, LEAD, SEVEN, attended, begun, called, close, here, look, put
 from tests.support.services.meetings.following import carried, ratifies

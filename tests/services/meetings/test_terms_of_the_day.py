@@ -9,15 +9,15 @@ import pytest
 
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, Preside, begin, preside
+from bot.services.meetings.chairing import Begin, Preside, begin, preside
 from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.text import words
-from bot.views.minutes.drafted import minutes_blocks
-from bot.views.votes.decision_forms import ratify
+from bot.views.minutes.minutes import minutes_blocks
+from bot.views.votes.forms import ratify
 from storage.facts import OfferState
 from storage.facts.around_meetings import Denies
 from tests.services.bodies.helpers.versions import smaller

@@ -9,15 +9,20 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import CastingReply, CastingVote, Choice, MeetingVote, Ruling
-from bot.services.conflicts.declaration_options import DeclarationQuery
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
+from bot.services.conflicts.subjects import DeclarationQuery
 from bot.services.corrections.drafts import DraftVotes, draft_votes
-from bot.services.decisions.entry_answers import AnswerEntries
-from bot.services.decisions.presence_counted import counted_as
+from bot.services.decisions.confirming import AnswerEntries
+from bot.services.decisions.recorded_attendance import counted_as
 from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.minutes.write_up_answers import answer_write_up
-from bot.services.record.ratification_votes import on_record
-from bot.services.record.rules_input import load_facts
+from bot.services.minutes.write_ups import answer_write_up
+from bot.services.results.ratification_votes import on_record
+from bot.services.results.rules_input import load_facts
 from storage.facts.meeting_entries import MeetingEntry
 from storage.facts.record_corrections import ChairChange, SeatVote
 from tests.services.meetings.helpers.one_line_each import read_minutes

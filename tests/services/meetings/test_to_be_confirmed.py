@@ -7,21 +7,19 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.agenda.coming import CheckAgendas, check_agendas
-from bot.services.decisions.objections import ObjectToVote, object_to_vote
-from bot.services.decisions.presence_denied import Deny, deny
-from bot.services.meetings.beginning import Preside, preside
+from bot.services.agenda.automatic_items import CheckAgendas, check_agendas
+from bot.services.briefs.editions import as_recorded
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.decisions.objections import Deny, ObjectToVote, deny, object_to_vote
+from bot.services.meetings.chairing import Preside, preside
+from bot.services.meetings.motions import PutDecision, put_decision, record_show_of_hands
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
-from bot.services.meetings.show_of_hands import record_show_of_hands
-from bot.services.meetings.tabling import PutDecision, put_decision
-from bot.services.read_models.as_recorded import as_recorded
-from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.record.confirmers import list_confirmers
-from bot.services.record.rules_input import load_facts
+from bot.services.results.rules_input import load_facts
+from bot.services.results.second_person import list_confirmers
 from bot.services.votes.show_of_hands import RecordHands
 from bot.views.decisions.status import name_status
 from bot.views.papers.minute_results import list_results
-from bot.views.votes.steps import confirmation_request
+from bot.views.votes.stage_messages import confirmation_request
 from storage.facts import Step, StepKind
 from storage.facts.around_meetings import Denies
 from tests.model.counting import PMG_VOTERS

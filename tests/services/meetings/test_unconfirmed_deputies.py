@@ -11,18 +11,18 @@ import pytest
 
 from bot.evidence.verifier.write_ups import WriteUps
 from bot.rules.facts.record import Choice
-from bot.rules.forecast.ratified import count_votes
-from bot.services.common.fields import FieldErrors
-from bot.services.corrections.sending_answers import answer_sending_and_release
+from bot.rules.forecast.ratification import count_votes
+from bot.services.checks.fields import FieldErrors
+from bot.services.corrections.late_entries import answer_sending_and_release
 from bot.services.meetings.alternate_confirmations import AnswerSending
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
-from bot.services.people.unconfirmed_alternates import doubted
-from bot.services.record import ratification_roll
-from bot.services.record.confirmation_requests import map_other_entries
+from bot.services.participants.attendance import doubted
+from bot.services.results import roll
+from bot.services.shared_writes.confirmations import map_other_entries
 from bot.text import words
 from bot.views.decisions.result import result as result_card
-from bot.views.meetings.alternate_confirmations import noted
-from bot.views.minutes.write_up_requests import render_refused
+from bot.views.meetings.apologies import noted
+from bot.views.minutes.write_ups import render_refused
 from storage.facts import ItemKind, ItemState
 from tests.services.meetings.helpers.everybody_heard import sits
 from tests.services.meetings.helpers.ratification_interests import item_of, records
@@ -206,7 +206,7 @@ async def test_a_deputy_who_was_denied_meanwhile_does_not_give_an_answer_its_quo
 async def test_a_correction_counts_a_deputy_whom_an_earlier_release_left_out(world, tmp_path, monkeypatch):
     decision, meeting = await meet(world, 9)
     with monkeypatch.context() as released:
-        released.setattr(ratification_roll, "not_sent", lambda rows: {(row.seat, row.person) for row in doubted(rows)})
+        released.setattr(roll, "not_sent", lambda rows: {(row.seat, row.person) for row in doubted(rows)})
         await records(world, decision, voted=True)
     await close(world, meeting)
     await answers(world, AWAY)

@@ -6,11 +6,10 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.duties.home_sections import find_running_meeting
-from bot.services.people.current_meeting import find_current_meeting
-from bot.services.read_models.meeting_to_run import find_meetings_to_run
-from bot.services.read_models.meetings import MeetingsQuery, meetings_meant
-from bot.services.read_models.proxy_votes import CommitteeQuery, find_meeting_to_lodge_for
+from bot.services.briefs.absences import CommitteeQuery, find_meeting_to_lodge_for
+from bot.services.briefs.meeting_lists import MeetingsQuery, find_meetings_to_run, meetings_meant
+from bot.services.duties.home import find_running_meeting
+from bot.services.participants.meeting_facts import find_current_meeting
 from storage.facts import PresenceState
 from tests.services.meetings.helpers.ratification_roll import convene
 from tests.support.services.meeting_world import called, here

@@ -5,18 +5,17 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling, UnnamedCount
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.decisions.presence_denied import Deny, deny
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.decisions.objections import Deny, deny
 from bot.services.decisions.signature import _has_taken_part
-from bot.services.meetings.ending_votes import close_now
-from bot.services.meetings.mistaken_hands import ClearHands, HandsCleared, clear_hands
-from bot.services.people.at_meeting import load_meeting
-from bot.services.record.rules_input import load_facts
-from bot.services.record.unnamed_counts import store_count
+from bot.services.meetings.attendance import ClearHands, HandsCleared, clear_hands
+from bot.services.meetings.closing_votes import close_now
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.results.rules_input import load_facts
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from bot.services.votes.show_of_hands import ConsensusReply
-from bot.views.meetings.count_form import render_count_form
-from bot.views.votes.decided import render_sections
+from bot.services.votes.show_of_hands import ConsensusReply, store_count
+from bot.views.meetings.show_of_hands import render_count_form
+from bot.views.votes.explanation import render_sections
 from storage.facts.around_meetings import Denies
 from storage.facts.stating import StoredCount
 from tests.support.services.meeting_world import close, here, look, matters

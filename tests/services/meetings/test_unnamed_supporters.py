@@ -6,11 +6,11 @@ from datetime import timedelta
 
 import pytest
 
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
 from bot.services.console.commands import put_for_show_of_hands, put_with_all_in_favour
 from bot.services.console.starting import StartMeeting, start_meeting
-from bot.services.meetings.tabling import PutDecision
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
+from bot.services.meetings.motions import PutDecision
 from bot.terms.reading import read_terms_data
 from bot.text import words
 from bot.views.corrections.wording import describe_change

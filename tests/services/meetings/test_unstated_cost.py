@@ -6,20 +6,20 @@ from datetime import timedelta
 
 import pytest
 
-from bot.jobs import sweep
-from bot.papers.kept import said_in
+from bot.demo.simulator import SlackSimulator
+from bot.documents.model.kept import said_in
+from bot.jobs.periodic import sweep
 from bot.rules.facts.findings import Result
-from bot.services.corrections.wording import DraftWording, draft_wording
-from bot.services.decisions.amounts import is_not_stated
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.corrections.drafts import DraftWording, draft_wording
+from bot.services.decisions.costs import is_not_stated
 from bot.services.decisions.signature import Sign, sign
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.record.spending import find_spending_status, list_commitments
-from bot.services.record.status_facts import read_status
-from bot.slack_simulator import SlackSimulator
+from bot.services.ledger.spending import find_spending_status, list_commitments
+from bot.services.results.status import read_status
 from bot.text import words
 from bot.views.decisions.next_steps import NextSteps
 from bot.views.decisions.status import describe_status
-from bot.views.papers import books, minute_results
+from bot.views.papers import minute_results, workbooks
 from bot.views.papers.codes import classify_permission
 from bot.views.papers.minutes import minutes
 from tests.simulation.agreement import AgreementCheck
@@ -104,7 +104,7 @@ async def test_the_financial_log_lists_it_as_not_to_be_paid(world):
     log = await world.ask(document, DocumentQuery, SECRETARY, document=Document.LOG, body=world.body)
     (entry,) = log.about.lines
     assert (entry.pence, classify_permission(entry.line)) == (0, "no")
-    assert books.status(entry.line, words()) == "Carried, but no spending is authorised"
+    assert workbooks.status(entry.line, words()) == "Carried, but no spending is authorised"
 
 
 async def test_a_confirmed_correction_gives_the_cost_and_then_it_is_signed(world, tmp_path):

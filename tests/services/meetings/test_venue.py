@@ -6,13 +6,12 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.meetings.guests_invited import InviteGuest, invite_guest
-from bot.services.meetings.moving import MovingQuery, moving
-from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.reminders.calendar_entries import build_meeting_entry
+from bot.services.meetings.attendance import InviteGuest, invite_guest
+from bot.services.meetings.rescheduling import MovingQuery, StandDown, moving, stand_down
+from bot.services.reminders.calendars import build_meeting_entry
 from bot.text import words
 from bot.views.meetings import forms, pages
-from bot.views.meetings import moving as views
+from bot.views.meetings import rescheduling as views
 from bot.views.messages import AT_MEETINGS
 from tests.support.services.meeting_world import HELD, LEAD, begun, called, look
 from tests.support.services.meetings.moving import move

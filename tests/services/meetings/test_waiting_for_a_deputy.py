@@ -6,9 +6,9 @@ import re
 
 import pytest
 
-from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
+from bot.services.briefs.messages import ReceiptQuery, read_receipt
 from bot.text import words
-from bot.views.console.business import render_end
+from bot.views.console.steps import render_end
 from bot.views.meetings.closing import money_lines
 from bot.views.minutes.write_ups import render_receipt
 from tests.services.meetings.helpers.one_line_each import open_form, read_minutes

@@ -8,13 +8,13 @@ from datetime import timedelta
 import pytest
 
 from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.briefs.register import BriefQuery, brief
 from bot.services.console.commands import FinishItem, finish_item
-from bot.services.console.reading import read_console
+from bot.services.console.screen import read_console
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.register import BriefQuery, brief
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.votes.statements import LackAuthority, lack_authority
 from bot.text import words
 from bot.views.console.screen import render_console

@@ -6,9 +6,8 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
-from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
-from bot.services.meetings.running import SettleItem, TakeItem, settle_item, take_item
+from bot.services.meetings.chairing import Begin, Preside, begin, preside
+from bot.services.meetings.running import NobodyDeclares, SettleItem, TakeItem, nobody_declares, settle_item, take_item
 from storage.facts import ItemKind, ItemState, PresenceState
 from tests.services.meetings.helpers.before_meetings import declares
 from tests.support.services.alternates.alternate_confirmations import named

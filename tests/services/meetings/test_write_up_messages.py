@@ -7,14 +7,13 @@ from datetime import timedelta
 
 import pytest
 
-from bot.delivery import mail_rate_limit, outbox
-from bot.portal.reading import Reader
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.decisions.objections import ObjectToVote, object_to_vote
-from bot.services.decisions.presence_denied import Deny, deny
-from bot.services.read_models.write_up_receipt import ReceiptQuery, read_receipt
+from bot.delivery import mail_server, outbox
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.briefs.messages import ReceiptQuery, read_receipt
+from bot.services.decisions.objections import Deny, ObjectToVote, deny, object_to_vote
 from bot.text import words
 from bot.views.messages import render
+from bot.web.portal.reading import Reader
 from storage.facts import Act
 from storage.facts.around_meetings import Denies
 from tests.services.meetings.helpers.write_up_messages import (
@@ -183,7 +182,7 @@ async def test_the_longest_receipt_keeps_every_button(world):
 
 async def test_someone_without_slack_is_emailed_both_and_objects_on_their_page(tmp_path, monkeypatch):
     monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0)
-    monkeypatch.setattr(mail_rate_limit, "WINDOW_SECONDS", 0)
+    monkeypatch.setattr(mail_server, "WINDOW_SECONDS", 0)
     async with open_post_room(tmp_path) as room:
         world = room.world
         meeting = await start_write_up(world)

@@ -10,8 +10,8 @@ from bot.rules.facts.record import Choice
 from bot.rules.terms.titles import elsewhere_of
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.corrections import AmendNotes, amend_notes
-from bot.services.record.owing_votes import owing
-from bot.services.record.rules_input import load_facts
+from bot.services.results.rules_input import load_facts
+from bot.services.results.voters import owing
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from tests.services.meetings.helpers.everybody_heard import sits
 from tests.support.services.alternates.naming import answer, lodge

@@ -8,18 +8,24 @@ from random import Random
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel, Choice, Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
-from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.decisions.budgets import EnterBudget, enter_budget
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
+from bot.services.meetings.running import (
+    CloseMeeting,
+    NobodyDeclares,
+    SettleItem,
+    close_meeting,
+    nobody_declares,
+    settle_item,
+)
 from bot.services.minutes.actions import AddAction, add_action
 from storage.facts import ItemKind, ItemState, PresenceState
 from tests.support.services.deciding import with_casting_vote

@@ -4,21 +4,21 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
+from bot.handlers.core.meeting_answers import approve_and_store, send_and_store
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.common.visibility import Readers
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.checks.visibility import Readers
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.actions import AddAction, add_action
 from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.minutes.minutes import ApproveMinutes, MinutesApproved, MinutesSent, SendMinutes
-from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from tests.support.services.meeting_world import LEAD, SEVEN, attended, close, gathered, matters, put
 from tests.support.services.world import MEETING, PEOPLE, SECRETARY
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 from bot.services.meetings.apologies import ShareView, share_view
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.minutes.actions import AddAction, add_action
 from bot.text import words as get_words
-from bot.views.meetings.partners_away import partners_away
+from bot.views.meetings.quorum import partners_away
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, FINANCE, partners
 from tests.support.services.meeting_world import HELD, add, here, look
 from tests.support.services.world import SECRETARY

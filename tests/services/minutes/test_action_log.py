@@ -7,16 +7,14 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from bot.documents.model.kept import said_in
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify
-from bot.handlers.core.stored_minutes import (
-    remove_action_and_store,
-    reopen_action_and_store,
-    tick_actions_and_store,
-)
-from bot.papers.kept import said_in
+from bot.handlers.core.meeting_answers import remove_action_and_store, reopen_action_and_store, tick_actions_and_store
 from bot.services.bodies.erasure import Erase, erase
-from bot.services.common.visibility import Readers
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.briefs.meeting import meeting_brief, told_to
+from bot.services.checks.visibility import Readers
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.action_log import ActionsQuery, is_draft_left_alone, read_action_log
 from bot.services.minutes.actions import (
@@ -25,16 +23,14 @@ from bot.services.minutes.actions import (
     ReopenAction,
     TickActions,
     finish_action,
+    read_arising,
 )
-from bot.services.minutes.arising import read_arising
-from bot.services.people.meeting_facts import ItemQuery, MeetingQuery
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.read_models.meeting import meeting_brief, told_to
+from bot.services.participants.meeting_facts import ItemQuery, MeetingQuery
 from bot.text import words
 from bot.views.components.blocks import BLOCKS_IN_MODAL
-from bot.views.minutes import drafted
+from bot.views.minutes import minutes as minutes_views
 from bot.views.minutes.actions import action_given
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from tests.services.duties.owing import named, owed
 from tests.services.minutes.stored_world import (
     DENTIST,
@@ -293,4 +289,4 @@ async def test_minutes_with_200_long_actions_have_them_all_and_still_open_in_sla
     assert (await add(world, meeting, "ŵ" * 501)).errors.keys() == {"words"}
     minutes = await text(world, await close(world, meeting), SECRETARY)
     assert minutes.count("ŵ" * 491) == 400  # Each is under its item, and in the table.
-    assert len(drafted.minutes(await look(world, meeting, SECRETARY), words())["blocks"]) <= BLOCKS_IN_MODAL
+    assert len(minutes_views.minutes(await look(world, meeting, SECRETARY), words())["blocks"]) <= BLOCKS_IN_MODAL

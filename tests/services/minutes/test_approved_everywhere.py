@@ -11,20 +11,20 @@ import pytest
 
 from bot.cli import publish as publishing
 from bot.delivery.files import make_file
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
 from bot.services.bodies.publishing import SetPublic, set_public
-from bot.services.common.visibility import Readers
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.checks.visibility import Readers
 from bot.services.consequences import open_store
 from bot.services.decisions.budgets import EnterBudget, enter_budget
-from bot.services.decisions.committed import RecordCommitted, record_committed
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.decisions.spending_notices import RecordCommitted, record_committed
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.actions import AddAction, add_action
 from bot.services.minutes.copies import SEND, ReleaseMinutes, release_minutes
-from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from tests.services.minutes.helpers.letters import carried as deliver_emails
 from tests.services.minutes.random_meeting import succeed
 from tests.services.minutes.stored_world import NURSE, approve, send

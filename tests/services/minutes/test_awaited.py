@@ -6,18 +6,18 @@ from datetime import timedelta
 
 import pytest
 
-from bot.handlers.core.stored_minutes import amend_and_store, approve_and_store, send_and_store
-from bot.papers.kept import said_in
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.common.visibility import Readers
-from bot.services.meetings.beginning import Begin, begin
+from bot.documents.model.kept import said_in
+from bot.handlers.core.meeting_answers import amend_and_store, approve_and_store, send_and_store
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.checks.visibility import Readers
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.officer_cover import RecordAbsence, record_absence
 from bot.services.minutes.corrections import AmendNotes
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.services.minutes.stored import find_stored
-from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
-from bot.views.papers.documents import drawn, file_name
+from bot.views.papers.downloads import drawn, file_name
 from tests.support.services import past_meeting_world as past
 from tests.support.services.inbox import Inbox
 from tests.support.services.meeting_world import HELD, LEAD, attended, called, matters

@@ -4,12 +4,12 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.record.budgets import budgets_of
-from bot.services.record.totals import EVERYONE, Coverage
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.ledger.budgets import budgets_of
+from bot.services.ledger.spending import EVERYONE, Coverage
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from tests.support.services.bodies.budgets import enters
 from tests.support.services.corrections.correcting import TEN, confirm, correct, never_there
 from tests.support.services.corrections.slips import never_put

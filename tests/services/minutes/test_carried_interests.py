@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bot.papers.kept import said_in
-from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
-from bot.services.meetings.beginning import Begin, begin
+from bot.documents.model.kept import said_in
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, declare_on_item
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.text import words
 from bot.views.papers.minutes import minutes

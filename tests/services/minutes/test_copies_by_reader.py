@@ -6,25 +6,24 @@ from dataclasses import replace
 
 import pytest
 
-from bot.papers.kept import said_in
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.common.visibility import Readers
+from bot.documents.model.kept import said_in
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.briefs.editions import told_outside
+from bot.services.briefs.meeting_lists import named_meeting
+from bot.services.checks.visibility import Readers
+from bot.services.documents.downloads import AskFile, OfferQuery, ask_file, offered, owed_file
 from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.actions import AddAction, add_action
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.asking import AskFile, OfferQuery, ask_file, offered, owed_file
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.read_models.meetings import named_meeting
-from bot.services.read_models.outside import told_outside
-from bot.services.registers.asked import Asked
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.registers.scope import Asked
 from bot.text import words
-from bot.views.minutes.copy_forms import plain_minutes
-from bot.views.papers.approval import mark_approved
-from bot.views.papers.documents import drawn
-from bot.views.papers.file_form import asking
+from bot.views.minutes.minutes import plain_minutes
+from bot.views.papers.downloads import asking, drawn
 from bot.views.papers.minutes import minutes
+from bot.views.papers.stored_minutes import mark_approved
 from storage.facts import PresenceState
 from tests.services.minutes.random_meeting import succeed
 from tests.support.services.meeting_world import HELD, LEAD, attended, begun, here, look, matters, put

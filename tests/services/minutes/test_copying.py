@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.briefs.meeting_lists import MeetingsQuery, list_minutes_to_copy, named_meeting
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.copies import ReleaseMinutes, release_minutes
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meetings import MeetingsQuery, list_minutes_to_copy, named_meeting
+from bot.services.participants.meeting_facts import MeetingQuery
 from storage.facts import MinutesState, Sitting
 from storage.facts.around_meetings import MinutesCopy
 from tests.services.duties.owing import owed

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from bot.papers import Book
-from bot.papers.kept import packed
+from bot.documents.model import Book
+from bot.documents.model.kept import packed
 from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.documents.downloads import IssueFile, issue_file
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.corrections import AnswerCorrection, Correct, answer_correction, correct
 from bot.services.minutes.minutes import SendMinutes, send_minutes
-from bot.services.read_models.issuing import IssueFile, issue_file
 from tests.support.services.meeting_world import LEAD, gathered, look, matters
 from tests.support.services.world import COLLEAGUE, PEOPLE, SECRETARY, STRANGER, refused
 

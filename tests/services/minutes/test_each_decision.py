@@ -6,9 +6,9 @@ from bot.rules.facts.record import Choice
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.text import words
-from bot.views.decisions.presence import so_far
+from bot.views.decisions.turnout import so_far
 from bot.views.decisions.wording import quorum_so_far
-from bot.views.minutes.drafted import minutes
+from bot.views.minutes.minutes import minutes
 from storage.facts import PresenceState
 from tests.services.meetings.helpers.chairing import presides, tied
 from tests.services.minutes.helpers.each_decision import shown

@@ -1,9 +1,9 @@
 """Notes that are edited after the draft was sent make a new draft, and that is the one that is approved."""
 
-from bot.handlers.core.stored_minutes import amend_and_store
+from bot.handlers.core.meeting_answers import amend_and_store
 from bot.services.minutes.corrections import AmendNotes, NotesAmended, amended
 from bot.services.minutes.stored import find_stored
-from bot.services.people.at_meeting import load_meeting
+from bot.services.participants.meeting_roles import load_meeting
 from tests.services.minutes.stored_world import GP, OPEN_NOTE, approve, hold_meeting, send, text
 from tests.support.services.meeting_world import matters
 from tests.support.services.world import PEOPLE, SECRETARY, refused

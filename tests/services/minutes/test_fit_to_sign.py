@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from bot.handlers.core import stored_minutes as storing
-from bot.papers import Heading, Para
-from bot.papers.kept import said_in
+from bot.documents.model import Heading, Para
+from bot.documents.model.kept import said_in
+from bot.handlers.core import meeting_answers as storing
 from bot.rules.facts.record import Ruling
+from bot.services.corrections.confirming import AnswerCorrections
 from bot.services.corrections.drafts import SaveCorrections
-from bot.services.corrections.waiting import AnswerCorrections
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.minutes.corrections import AmendNotes, AnswerCorrection, Correct, correct
 from bot.services.minutes.minutes import SendMinutes, approve_minutes

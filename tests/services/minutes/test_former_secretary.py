@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from bot.services.briefs.meeting import meeting_brief
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.people.meeting_refusals import MayQuery, why_not
-from bot.services.read_models.meeting import meeting_brief
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.shared_writes.refusals import MayQuery, why_not
 from bot.text import words
 from bot.views.messages import AT_MEETINGS
 from tests.services.bodies.helpers.appointing import end, give

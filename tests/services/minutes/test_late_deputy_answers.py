@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import pytest
 
-from bot.handlers.core.stored_minutes import answer_sending_and_store, use_own_and_store
+from bot.handlers.core.meeting_answers import answer_sending_and_store, use_own_and_store
 from bot.rules.facts.record import Choice
-from bot.services.agenda.uploads import CheckedFile
+from bot.services.agenda.papers import CheckedFile
+from bot.services.documents.minutes import read_contents
+from bot.services.documents.own_minutes import UseOwnMinutes
 from bot.services.meetings.alternate_confirmations import AnswerSending
-from bot.services.own_minutes import UseOwnMinutes
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.left_out import read_contents
+from bot.services.participants.meeting_facts import MeetingQuery
 from tests.services.meetings.helpers.meeting_told import end
 from tests.services.minutes.stored_world import Held, approve, send, text
 from tests.support.services.alternates.acting_here import acts

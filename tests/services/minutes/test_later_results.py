@@ -7,16 +7,16 @@ from functools import partial
 
 import pytest
 
-from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
+from bot.handlers.core.meeting_answers import approve_and_store, send_and_store
+from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.services.decisions.signature import Sign, sign
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
-from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
 from bot.views.messages import render
-from bot.views.papers.documents import drawn
-from bot.views.papers.in_short import in_short
+from bot.views.papers.downloads import drawn
+from bot.views.papers.minute_summaries import in_short
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.services.corrections.helpers.next_meeting import start_next
 from tests.services.decisions.helpers.rescinding import rescind

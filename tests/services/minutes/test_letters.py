@@ -9,18 +9,17 @@ from datetime import timedelta
 import pytest
 from slack_sdk.web.async_client import AsyncWebClient
 
-from bot.clock import Clock
 from bot.delivery import mailing
-from bot.delivery.mail_policy import LATE_AFTER
-from bot.delivery.mail_server import MailServer
+from bot.delivery.mail_server import LATE_AFTER, MailServer
 from bot.delivery.outbox import Delivery
+from bot.runtime.clock import Clock
 from bot.services.bodies.languages import ChannelLanguage, SetChannelLanguage, set_channel_language
+from bot.services.briefs.meeting_lists import named_meeting
 from bot.services.minutes.copies import LETTER, SEND
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meetings import named_meeting
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.messages import render
-from bot.views.minutes import copy_forms
+from bot.views.minutes import minutes
 from storage.facts.around_meetings import MinutesCopy
 from tests.services.minutes.helpers.letters import carried, sent
 from tests.support.services.meeting_world import look
@@ -169,7 +168,7 @@ async def test_of_people_in_slack_no_address_is_known(world):
 async def test_the_form_offers_to_send_them_only_where_quorate_can(world, mails, first):
     meeting = await closed(world)
     about = await world.ask(named_meeting, MeetingQuery, SECRETARY, meeting=meeting, reader=SECRETARY)
-    form = copy_forms.copying(about, words("en"), mails=mails)
+    form = minutes.copying(about, words("en"), mails=mails)
     (way,) = [block["element"] for block in form["blocks"] if block.get("element", {}).get("type") == "radio_buttons"]
     assert way["initial_option"]["value"] == way["options"][0]["value"] == first
 

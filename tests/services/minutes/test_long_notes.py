@@ -10,22 +10,29 @@ from urllib.parse import quote_plus
 from docx import Document as WordDocument
 from pypdf import PdfReader
 
+from bot.demo.simulator.blocks.surfaces import check_view, name_blocks
+from bot.documents.writers import plain, written
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.console.note_drafts import KeepDraft, SaveDrafts, TypedMotion, keep_draft, save_drafts
-from bot.services.console.notes import SaveNotes, save_notes
-from bot.services.console.reading import read_console
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.console.notes import (
+    KeepDraft,
+    SaveDrafts,
+    SaveNotes,
+    TypedMotion,
+    keep_draft,
+    save_drafts,
+    save_notes,
+)
+from bot.services.console.screen import read_console
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.minutes.corrections import AmendNotes, amend_notes
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.slack_simulator.blocks.surfaces import check_view, name_blocks
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.console.screen import render_console
-from bot.views.minutes.drafted import minutes
-from bot.views.minutes.notes import notes, show_other_item
+from bot.views.minutes.corrections import notes, show_other_item
+from bot.views.minutes.minutes import minutes
 from bot.web.slack_http import MAX_BYTES
-from bot.writers import plain, written
 from storage.facts.note_drafts import NoteDraft
 from tests.services.minutes.stored_world import hold_meeting, read, send
 from tests.services.proof.helpers.erasing import SAID, erased, everything

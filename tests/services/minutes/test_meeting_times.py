@@ -6,14 +6,14 @@ from datetime import timedelta
 
 import pytest
 
-from bot.rules.parsing.links import PLACE_LIMIT
-from bot.services.meetings.beginning import Begin, begin
+from bot.rules.parsing.text import PLACE_LIMIT
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.corrections import AmendNotes, amend_notes
-from bot.services.people.meeting_times import EnteredTimes
+from bot.services.shared_writes.sittings import EnteredTimes
 from bot.text import words
-from bot.views.meetings.times import read_changed_times, read_changed_venue, render_times
-from bot.views.papers import first_minutes
+from bot.views.meetings.closing import read_changed_times, read_changed_venue, render_times
+from bot.views.papers import original_minutes
 from bot.views.papers.minutes import minutes
 from storage.facts import PresenceState
 from tests.services.minutes import stored_world
@@ -80,7 +80,9 @@ async def test_what_the_secretary_enters_replaces_what_was_observed(world, start
     assert await read_line(world, meeting) == DAY + printed
     brief = await look(world, meeting, SECRETARY)
     assert abs(brief.sitting.closed_at - world.now) < timedelta(seconds=1), "counting goes by the time of entry"
-    assert "14:00 GMT to 15:00 GMT" in "\n".join(lines(first_minutes.minutes(brief, words("en")))).replace("\xa0", " ")
+    assert "14:00 GMT to 15:00 GMT" in "\n".join(lines(original_minutes.minutes(brief, words("en")))).replace(
+        "\xa0", " "
+    )
 
 
 async def test_times_that_cannot_be_right_leave_the_meeting_open(world):

@@ -6,8 +6,8 @@ from dataclasses import replace
 
 import pytest
 
-from bot.services.common.visibility import Readers
-from bot.services.read_models.documents import Document
+from bot.services.briefs.documents import Document
+from bot.services.checks.visibility import Readers
 from tests.services.meetings.helpers.show_of_hands import Motion
 from tests.services.minutes.helpers.one_status import close, load, read
 

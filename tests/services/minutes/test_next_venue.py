@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.common.visibility import Readers
+from bot.services.checks.visibility import Readers
 from storage.facts import Sitting
 from tests.services.minutes import stored_world as stored
 from tests.support.services.world import SECRETARY

@@ -10,10 +10,10 @@ from bot.services.console.notes import SaveNotes, save_notes
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.minutes.minutes import SendMinutes, send_minutes
-from bot.services.people.at_meeting import load_meeting
+from bot.services.participants.meeting_roles import load_meeting
 from bot.text import words
-from bot.views.minutes.drafted import minutes
-from bot.views.minutes.notes import note_fields, untranslated
+from bot.views.minutes.corrections import note_fields, untranslated
+from bot.views.minutes.minutes import minutes
 from storage.facts import ItemState
 from tests.support.services.meeting_world import LEAD, gathered, look
 from tests.support.services.meetings.proxy_world import write

@@ -6,15 +6,15 @@ import re
 
 import pytest
 
-from bot.papers import Heading
-from bot.papers.kept import said_in
+from bot.documents.model import Heading
+from bot.documents.model.kept import said_in
 from bot.rules.facts.record import Ruling
-from bot.services.common.visibility import Readers
-from bot.services.read_models.attendance import AttendanceQuery, attendance
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.briefs.attendance import AttendanceQuery, attendance
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.checks.visibility import Readers
 from bot.text import words
-from bot.views.minutes.drafted import minutes_blocks, over
-from bot.views.papers.documents import drawn, file_name
+from bot.views.minutes.minutes import minutes_blocks, over
+from bot.views.papers.downloads import drawn, file_name
 from tests.services.minutes.random_meeting import BUDGET, SECRET, Player, succeed
 from tests.support.services.meeting_world import LEAD, look
 from tests.support.services.world import COLLEAGUE, PEOPLE, SEATS, SECRETARY

@@ -6,14 +6,14 @@ from dataclasses import replace
 
 import pytest
 
-from bot.papers.kept import said_in
-from bot.services.bodies.parent_naming import NameParent, name_parent
-from bot.services.common.visibility import Readers
-from bot.services.decisions.presence_denied import Deny, deny
-from bot.services.read_models.documents import Document
+from bot.documents.model.kept import said_in
+from bot.services.bodies.parents import NameParent, name_parent
+from bot.services.briefs.documents import Document
+from bot.services.checks.visibility import Readers
+from bot.services.decisions.objections import Deny, deny
 from bot.views.meetings.agenda import describe_item
 from bot.views.meetings.closing import money_lines
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from bot.views.papers.minutes import minutes
 from storage.facts import PresenceState
 from storage.facts.around_meetings import Denies

@@ -6,9 +6,17 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
-from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.running import (
+    CloseMeeting,
+    NobodyDeclares,
+    SettleItem,
+    TakeItem,
+    close_meeting,
+    nobody_declares,
+    settle_item,
+    take_item,
+)
 from bot.text import words
 from bot.views.papers.minutes import minutes, note
 from storage.facts import ItemState, PresenceState

@@ -7,14 +7,14 @@ import re
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.common.visibility import Readers
+from bot.services.briefs.documents import Document
+from bot.services.checks.visibility import Readers
 from bot.services.decisions.closing import find_result_recipients
-from bot.services.read_models.documents import Document
-from bot.services.record.rules_input import load_facts
+from bot.services.results.rules_input import load_facts
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.text import words
 from bot.views.meetings.show_of_hands import render_show_of_hands
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from tests.model.product import find_hands
 from tests.services.meetings.helpers.show_of_hands import Motion
 from tests.services.minutes.helpers.one_status import close, load, read

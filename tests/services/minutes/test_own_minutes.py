@@ -12,45 +12,34 @@ from zipfile import ZipFile
 import pytest
 from pypdf import PdfReader
 
-from bot.cli.publish import _write_site
-from bot.cli.site_folder import SiteFolder
+from bot.cli.publish import SiteFolder, _write_site
 from bot.delivery.files import AlteredFileError, issue, make_file
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify
-from bot.handlers.core.stored_minutes import (
-    amend_and_store,
-    approve_and_store,
-    save_corrections_and_store,
-)
+from bot.handlers.core.meeting_answers import amend_and_store, approve_and_store, save_corrections_and_store
 from bot.message_loading import load_message_data
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.bodies.erasure import Erase, preview_erasure
-from bot.services.bodies.paper_erasure import ErasePaper, erase_paper, list_erasable
-from bot.services.common.visibility import Readers
-from bot.services.corrections.drafts import SaveCorrections
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.bodies.erasure import Erase, ErasePaper, erase_paper, list_erasable, preview_erasure
+from bot.services.briefs import stored_minutes
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.checks.visibility import Readers
+from bot.services.corrections.drafts import DraftWording, SaveCorrections, draft_wording
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
-from bot.services.corrections.wording import DraftWording, draft_wording
-from bot.services.interests.publication import find_publication
-from bot.services.interests.publication_notices import WithholdInterest, withhold_interest
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.documents import minutes
+from bot.services.documents.downloads import AskFile, ask_file
+from bot.services.documents.own_minutes import KeepOwnMinutes, RemovePublicCopy, keep_own_minutes, remove_public_copy
+from bot.services.interests.publication import WithholdInterest, find_publication, withhold_interest
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.minutes.copies import SEND, ReleaseMinutes, release_minutes
 from bot.services.minutes.corrections import AmendNotes, Correct, correct
 from bot.services.minutes.minutes import ApproveMinutes
-from bot.services.own_minutes import (
-    KeepOwnMinutes,
-    RemovePublicCopy,
-    keep_own_minutes,
-    remove_public_copy,
-)
-from bot.services.read_models import left_out, minutes_file
-from bot.services.read_models.asking import AskFile, ask_file
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.registers.published import SiteQuery, site
+from bot.services.registers.public_site import SiteQuery, site
 from bot.text import words
 from bot.views.messages import render
-from bot.views.minutes import drafted, own_file
+from bot.views.minutes import minutes as minutes_views
+from bot.views.minutes import own_minutes
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange
 from tests.services.minutes.helpers.letters import carried
@@ -387,9 +376,9 @@ async def test_withholding_an_interest_suspends_only_a_public_copy_that_may_give
 
     held = await hold_and_upload(world, PDF)
     await approve(world, held)
-    for module in (left_out, minutes_file):  # The dentist's week of notice is over, and the GP's is not.
+    for module in (minutes, stored_minutes):  # The dentist's week of notice is over, and the GP's is not.
         monkeypatch.setattr(module, "is_publishable", is_publishable)
-    form = str(own_file.render_public_copy_form(*await read_contents(world, held), words(), reads_files=True))
+    form = str(own_minutes.render_public_copy_form(*await read_contents(world, held), words(), reads_files=True))
     assert (GP in form, DENTIST in form, NATURE in form) == (True, False, False)
     accepted(await add_copy(world, held, None))
     assert await download(world, held, "", readers=Readers.PUBLIC) == PDF.data
@@ -397,7 +386,7 @@ async def test_withholding_an_interest_suspends_only_a_public_copy_that_may_give
     assert await download(world, held, "", readers=Readers.PUBLIC) is None
     assert await download(world, held) == PDF.data
     assert DENTIST in str(
-        own_file.render_public_copy_form(*await read_contents(world, held), words(), reads_files=True)
+        own_minutes.render_public_copy_form(*await read_contents(world, held), words(), reads_files=True)
     )
     accepted(await add_copy(world, held))
     assert await download(world, held, "", readers=Readers.PUBLIC) == PUBLIC.data
@@ -441,7 +430,7 @@ async def test_erasure_says_that_the_file_is_not_searched_and_deletes_it_whole(w
     refused(await ask(world, held, needs_original=True), "minutes-file-not-for-you")
     note = await text(world, held, NURSE)
     assert ("RESOLVED" in note, "has been erased" in note) == (True, True)
-    assert "minutes.download" not in str(drafted.minutes(await look(world, held.meeting, NURSE), words()))
+    assert "minutes.download" not in str(minutes_views.minutes(await look(world, held.meeting, NURSE), words()))
     assert not [path for path in tmp_path.glob("*.db*") if b"Corrected by the clerk" in path.read_bytes()]
     assert (await world.look(lambda tx: tx.compare_with_log())).problems == ()
     path = await world.ask(export, Export, body=world.body, folder=tmp_path / "out")

@@ -11,20 +11,19 @@ import docx
 import pytest
 from pypdf import PdfReader
 
-from bot.papers import Table
-from bot.papers.kept import packed, unpacked
+from bot.documents.model import Table
+from bot.documents.model.kept import packed, unpacked
+from bot.documents.writers import plain, written
 from bot.services.agenda.notes import NOTE_LIMIT
 from bot.services.bodies.erasure import Erase, erase
-from bot.services.common.fields import clean_text
+from bot.services.checks.fields import clean_text
 from bot.services.minutes.corrections import AmendNotes, amend_notes
-from bot.services.minutes.erasing import Erasure, erase_from_paper
+from bot.services.minutes.stored import Erasure, erase_from_paper
 from bot.text import words
-from bot.views.components.boxes import join_boxes, read_boxes, render_boxes
-from bot.views.components.form import Field
-from bot.views.components.from_paper import blocks_of
-from bot.views.components.shortened import fit_in_modal
-from bot.views.papers.minute_notes import lay_out_notes
-from bot.writers import plain, written
+from bot.views.components.blocks import fit_in_modal
+from bot.views.components.documents import blocks_of
+from bot.views.components.form import Field, join_boxes, read_boxes, render_boxes
+from bot.views.papers.minute_parts import lay_out_notes
 from tests.services.minutes import stored_world as stored
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import SECRETARY

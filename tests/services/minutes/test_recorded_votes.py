@@ -6,15 +6,15 @@ from dataclasses import replace
 
 import pytest
 
-from bot.handlers.core.stored_minutes import save_corrections_and_store
+from bot.handlers.core.meeting_answers import save_corrections_and_store
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.common.visibility import Readers
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.checks.visibility import Readers
 from bot.services.corrections.drafts import SaveCorrections
-from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from storage.facts import Sitting
 from storage.facts.record_corrections import HowDecided, RecordedChange, ResultChange
 from tests.services.meetings.helpers.show_of_hands import Motion

@@ -7,10 +7,10 @@ from datetime import timedelta
 
 import pytest
 
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.people.stays import load_attendance
+from bot.services.participants.attendance import load_attendance
 from bot.text import words
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemKind, ItemState

@@ -7,25 +7,24 @@ from datetime import timedelta
 
 import pytest
 
-from bot.handlers.core.stored_minutes import answer_and_store
-from bot.papers.kept import alike, said_in
+from bot.documents.model.kept import alike, said_in
+from bot.handlers.core.meeting_answers import answer_and_store
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.bodies.erasure import Erase, erase
-from bot.services.common.visibility import Readers
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.briefs.meeting import told_to
+from bot.services.checks.visibility import Readers
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.decisions.budgets import EnterBudget, enter_budget
-from bot.services.interests.publication_notices import WithholdInterest, withhold_interest
+from bot.services.documents.downloads import OfferQuery, offered
+from bot.services.interests.publication import WithholdInterest, withhold_interest
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.actions import FinishAction, finish_action
 from bot.services.minutes.corrections import AnswerCorrection, Correct, correct
-from bot.services.minutes.erasing import Erasure, erase_from_minutes
 from bot.services.minutes.minutes import approve_minutes
-from bot.services.minutes.stored import find_stored, list_stored, load_copy
-from bot.services.read_models.asking import OfferQuery, offered
-from bot.services.read_models.meeting import told_to
+from bot.services.minutes.stored import Erasure, erase_from_minutes, find_stored, list_stored, load_copy
 from bot.text import words
-from bot.views.minutes.drafted import minutes_blocks
+from bot.views.minutes.minutes import minutes_blocks
 from bot.views.papers import minutes as layout
 from bot.views.papers.stored_minutes import current_minutes
 from storage.queries.log import _COMMIT_TEXT

@@ -9,12 +9,12 @@ from datetime import timedelta
 import pytest
 
 from bot.cli.command import main
-from bot.papers.kept import packed, said_in
+from bot.documents.model.kept import packed, said_in
+from bot.services.documents.downloads import IssueFile, issue_file
 from bot.services.minutes.minutes import approve_minutes, send_minutes
-from bot.services.read_models.issuing import IssueFile, issue_file
 from bot.text import words
 from bot.upgrades.runner import upgrade_data
-from bot.views.papers import first_minutes
+from bot.views.papers import original_minutes
 from storage.facts import MinutesState
 from tests.services.minutes.stored_world import (
     DISPUTE_NOTE,
@@ -41,7 +41,7 @@ pytestmark = pytest.mark.real_codes
 
 async def issue_in_first_layout(world, held):
     """Issue the secretary's English copy, as the released version did."""
-    paper = first_minutes.minutes(await look(world, held.meeting, SECRETARY), words("en"))
+    paper = original_minutes.minutes(await look(world, held.meeting, SECRETARY), words("en"))
     facts = {"document": "minutes", "about": "2026-12-03", "language": "en", "form": "pdf", "sha256": "0" * 64}
     await world.do(issue_file, IssueFile, SECRETARY, body=world.body, tree=packed(paper), person=SECRETARY, **facts)
 

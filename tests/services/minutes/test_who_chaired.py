@@ -8,7 +8,7 @@ from datetime import timedelta
 from bot.rules.facts.record import Ruling
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.text import words
-from bot.views.minutes.drafted import minutes
+from bot.views.minutes.minutes import minutes
 from storage.facts import ItemState, PresenceState
 from tests.services.meetings.helpers.chairing import presides
 from tests.support.services.alternates.alternate_confirmations import named

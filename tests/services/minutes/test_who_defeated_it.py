@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.meetings.chairing import Begin, begin
 from bot.text import words
 from bot.views.papers.minutes import minutes
 from bot.views.votes.explanation import explanation

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rules.parsing.motion_titles import MotionTitle
+from bot.rules.parsing.text import MotionTitle
 from bot.text import own, words
-from bot.views.minutes.drafted import over
+from bot.views.minutes.minutes import over
 from tests.support.services.inbox import Inbox
 from tests.support.services.meeting_world import look
 from tests.support.services.world import PEOPLE

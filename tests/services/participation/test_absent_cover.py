@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice
+from bot.services.briefs.absences import AwayQuery, read_away_options
 from bot.services.meetings.absences import ReportAbsence, report_absence
-from bot.services.read_models.away import AwayQuery, read_away_options
 from bot.text import words
-from bot.views.people.away import render_form
+from bot.views.people.absences import render_form
 from storage.facts import PresenceState
 from tests.services.alternates.helpers.what_deputies_get import read_home
 from tests.services.meetings.helpers.proxy_holder_apologies import GIVER, HOLDER, read_message

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from tests.services.participation.helpers.changed_roles import GP, find_offered
 from tests.services.participation.helpers.leaving import resign, seat_person
 from tests.services.participation.inbox import Inbox

@@ -8,7 +8,7 @@ from bot.services.alternates.applied_mandates import BeginMandates
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.deadlines.cover_periods import update_cover
 from bot.services.decisions.proposals import DeclineProposal, decline
-from bot.services.people.presiding import list_vote_chairs
+from bot.services.participants.presiding import list_vote_chairs
 from tests.services.participation.helpers.away_chair import GP, list_warnings, sweep
 from tests.services.participation.inbox import Inbox, find_task_owners
 from tests.services.votes.helpers.proposals import owed, proposes

@@ -10,26 +10,33 @@ import pytest
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.alternates.applied_mandates import BeginMandates
-from bot.services.alternates.cover_answers import StartHeldCover, start_held_cover
+from bot.services.alternates.cover import StartHeldCover, has_unsettled_cover, start_held_cover
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
-from bot.services.alternates.settling_cover import has_unsettled_cover
+from bot.services.briefs.absences import AwayQuery, read_away_options
 from bot.services.deadlines.cover_periods import update_cover
-from bot.services.meetings.absences import VIEWS_ONLY, ReportAbsence, report_absence
+from bot.services.meetings.absences import (
+    VIEWS_ONLY,
+    ComeBack,
+    EndUncoveredAbsence,
+    NameDeputy,
+    ReportAbsence,
+    come_back,
+    end_uncovered_absence,
+    name_deputy,
+    report_absence,
+)
 from bot.services.meetings.apologies import sent_apologies
-from bot.services.meetings.coming_back import ComeBack, EndUncoveredAbsence, come_back, end_uncovered_absence
-from bot.services.meetings.moving import MoveMeeting, move_meeting
-from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
-from bot.services.meetings.recorded_apologies import RecordApologies, record_apologies
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.away import list_planned_absences
-from bot.services.people.confidence import item_told
-from bot.services.read_models.away import AwayQuery, read_away_options
-from bot.services.record.rules_input import load_facts
-from bot.services.reminders.next_check import LookAt, find_due_work
+from bot.services.meetings.officer_cover import RecordApologies, record_apologies
+from bot.services.meetings.rescheduling import MoveMeeting, move_meeting
+from bot.services.participants.confidentiality import item_told
+from bot.services.participants.cover import list_planned_absences
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.reminders.periodic_check import LookAt, find_due_work
+from bot.services.results.rules_input import load_facts
 from bot.services.votes.proxies import RevokeProxy, revoke_proxy
 from bot.text import words
 from bot.views.messages import render
-from bot.views.people.away import render_naming_form
+from bot.views.people.absences import render_naming_form
 from storage.facts import MandateKind, PresenceState
 from tests.support.services.alternates.naming import answer, name
 from tests.support.services.meeting_world import HELD, LEAD, called, gathered, here, look

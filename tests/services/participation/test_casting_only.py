@@ -6,16 +6,23 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.decisions.presence_counted import counted_as
-from bot.services.meetings.beginning import Preside, preside
-from bot.services.meetings.ratification import AskedToRatify, Ratified, Ratify, find_ratifying_meeting, ratify
-from bot.services.meetings.ratification_hands import add_hands, list_hands
-from bot.services.record.rules_input import load_facts
-from bot.services.record.ties import find_casting_voter
+from bot.services.decisions.recorded_attendance import counted_as
+from bot.services.meetings.chairing import Preside, preside
+from bot.services.meetings.ratification import (
+    AskedToRatify,
+    Ratified,
+    Ratify,
+    add_hands,
+    find_ratifying_meeting,
+    list_hands,
+    ratify,
+)
+from bot.services.results.rules_input import load_facts
+from bot.services.results.ties import find_casting_voter
 from bot.services.votes.show_of_hands import HandsEntered
 from bot.text import words
 from bot.views.votes.receipts import render_own_vote
-from bot.views.votes.requests import render_request
+from bot.views.votes.reminders import render_request
 from tests.services.decisions.helpers.casting import gives
 from tests.services.meetings.helpers.ratification_roll import carry, convene
 from tests.support.services import meeting_world as m

@@ -7,8 +7,8 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.meetings.coming_back import ComeBack, come_back
-from bot.views.decisions.readers import can_change_vote
+from bot.services.meetings.absences import ComeBack, come_back
+from bot.views.decisions.own_vote import can_change_vote
 from storage.facts import Nomination
 from tests.services.participation.helpers.declared_in_error import assert_verifies
 from tests.support.services.alternates.naming import answer, appoint, end, name

@@ -9,13 +9,18 @@ import pytest
 
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
-from bot.services.conflicts.withdrawing import AnswerWithdrawal, WithdrawInterest, answer_withdrawal, withdraw_interest
+from bot.services.conflicts.declaring_and_ruling import (
+    AnswerWithdrawal,
+    WithdrawInterest,
+    answer_withdrawal,
+    withdraw_interest,
+)
 from bot.services.interests.register import InterestsQuery, interests_of
 from bot.services.matters.interests import list_ruled_out
 from bot.services.meetings.running import SettleItem, settle_item
 from bot.text import words
-from bot.views.decisions.conflicts import on_matters
-from bot.views.minutes.drafted import minutes_blocks
+from bot.views.decisions.interests import on_matters
+from bot.views.minutes.minutes import minutes_blocks
 from storage.facts import InError, ItemState
 from tests.services.participation.helpers.declared_in_error import assert_verifies
 from tests.services.participation.inbox import ANSWERS, Inbox, find_task_owners

@@ -6,16 +6,16 @@ from datetime import timedelta
 
 import pytest
 
-from bot.jobs import sweep
+from bot.jobs.periodic import sweep
 from bot.rules.facts.record import Choice, Ruling
+from bot.services.alternates.mandate_answers import AnswerStanding, answer_standing
 from bot.services.alternates.nominations import AnswerNomination, answer_nomination
-from bot.services.alternates.standing_deputies import AnswerStanding, answer_standing
+from bot.services.briefs.absences import TypedCover, TypedCoverQuery, read_typed_cover
 from bot.services.console.starting import list_expected
-from bot.services.meetings.coming_back import ComeBack, come_back
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.away import find_away
-from bot.services.read_models.typed_cover import TypedCover, TypedCoverQuery, read_typed_cover
-from bot.services.record.roll import list_mandates
+from bot.services.meetings.absences import ComeBack, come_back
+from bot.services.participants.cover import find_away
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.results.roll import list_mandates
 from bot.text import words
 from bot.views.votes.receipts import deputy_voted
 from storage.facts import Mandate, MandateKind, OfferState

@@ -17,19 +17,18 @@ from bot.services.alternates.nominations import (
     nominate_alternate,
 )
 from bot.services.meetings.attendance import NoteOthers, NoteSelf, note_others, note_self
-from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting
-from bot.services.meetings.ratification_hands import list_hands
-from bot.services.record.rules_input import build_record, load_facts
+from bot.services.meetings.ratification import AskedToRatify, find_ratifying_meeting, list_hands
+from bot.services.results.rules_input import build_record, load_facts
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.text import words
-from bot.views.decisions.presence import so_far
-from bot.views.decisions.readers import can_vote
+from bot.views.decisions.own_vote import can_vote
 from bot.views.decisions.tallies import heads
+from bot.views.decisions.turnout import so_far
 from bot.views.people.mandates import answered
 from bot.views.votes.answers import alternate_answered
-from bot.views.votes.ended import ballot_void
 from bot.views.votes.explanation import explanation
-from bot.views.votes.requests import reminder
+from bot.views.votes.receipts import ballot_void
+from bot.views.votes.reminders import reminder
 from storage.facts import PresenceState, ReceivedBy
 from tests.services.meetings.helpers.ratification_roll import carry
 from tests.services.participation.helpers.deputy_limit import read
@@ -192,7 +191,7 @@ async def test_a_result_announced_on_the_earlier_order_still_replays(limited, mo
     decision = await name_first_for_later(limited)
     await begin_first_cover(limited)
     with monkeypatch.context() as earlier:
-        earlier.setattr("bot.services.record.rules_input.load_namings", lambda *_: {})
+        earlier.setattr("bot.services.results.rules_input.load_namings", lambda *_: {})
         earlier.setattr("bot.services.votes.ballots.check_deputy_limit", lambda *_: None)
         earlier.setattr("bot.services.votes.ballots.apply_deputy_limit", lambda *_: None)
         await limited.vote(decision, OTHER)

@@ -9,9 +9,8 @@ import pytest
 from bot.services.alternates.applied_mandates import BeginMandates, begun_since
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.deadlines.cover_periods import update_cover
-from bot.services.meetings.moving import MoveMeeting, move_meeting
+from bot.services.meetings.rescheduling import MoveMeeting, StandDown, move_meeting, stand_down
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.views.emails import describe_news
 from tests.services.participation.helpers.leaving import resign
 from tests.services.participation.inbox import Inbox

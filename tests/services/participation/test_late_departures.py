@@ -11,8 +11,13 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
+from bot.services.votes.proxies import CastForProxy, cast_for_proxy
 from tests.services.votes.helpers.one_vote import acts
 from tests.services.votes.helpers.proxy_votes import give
 from tests.support.services.bodies.boards import ask, list_told

@@ -9,26 +9,24 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
-from bot.services.agenda.agenda import AgreeAgenda, LeaveOut, agree_agenda, leave_out
+from bot.services.agenda.adding_items import AgreeAgenda, LeaveOut, agree_agenda, leave_out
 from bot.services.bodies.appointments import settle
 from bot.services.bodies.erasure import Erase, erase
 from bot.services.bodies.holders import SettlePlaces
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.bodies.outside_addresses import add_outside_person
-from bot.services.common.cover import list_cover_at, list_current_cover
+from bot.services.bodies.profiles import RememberPerson, add_outside_person, remember_person
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
-from bot.services.duties.owed import owed_by
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.people.at_meeting import load_meeting
-from bot.services.record.roll import take_roll
-from bot.services.votes.proxies import RevokeProxy, revoke_proxy
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.duties.tasks import owed_by
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.rescheduling import StandDown, stand_down
+from bot.services.participants.cover import list_cover_at, list_current_cover
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.results.roll import take_roll
+from bot.services.votes.proxies import CastForProxy, RevokeProxy, cast_for_proxy, revoke_proxy
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from bot.text import words
-from bot.views.decisions.presence import count_turnout
+from bot.views.decisions.turnout import count_turnout
 from bot.views.messages import render
-from bot.views.votes.objection import render_objection
+from bot.views.votes.objections import render_objection
 from storage.facts import PersonKind, ReceivedBy
 from tests.services.minutes.stored_world import change, hold_meeting
 from tests.services.participation.helpers.leaving import resign, seat_person

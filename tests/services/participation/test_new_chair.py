@@ -5,9 +5,14 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
 from bot.text import words
-from bot.views.votes.vote_details import render_details
+from bot.views.votes.details import render_details
 from tests.services.participation.helpers.declared_in_error import assert_verifies
 from tests.services.participation.helpers.leaving import seat_person
 from tests.services.votes.helpers.one_vote import acts

@@ -7,15 +7,14 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.coming import CheckAgendas, check_agendas
+from bot.services.agenda.automatic_items import CheckAgendas, check_agendas
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.conflicts.abstaining import AskToAbstain, ask_to_abstain
-from bot.services.conflicts.on_items import RuleOnItem, rule_on_item
-from bot.services.decisions.vote_reminders import Remind, remind
-from bot.services.meetings.beginning import Preside, preside
+from bot.services.conflicts.declaring_and_ruling import AskToAbstain, RuleOnItem, ask_to_abstain, rule_on_item
+from bot.services.decisions.reminders import Remind, remind
+from bot.services.meetings.chairing import Preside, preside
 from bot.services.meetings.ratification import Ratified, Ratify, ratify
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.text import words
 from storage.facts import ItemState, PresenceState
 from tests.services.participation.inbox import Inbox, find_task_owners, list_ruling_tasks

@@ -5,12 +5,17 @@ from __future__ import annotations
 import pytest
 
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
-from bot.services.meetings.absences import ReportAbsence, report_absence
-from bot.services.meetings.coming_back import ComeBack, EndUncoveredAbsence, come_back, end_uncovered_absence
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.away import find_away
-from bot.services.people.chair_order import find_absentees
-from bot.services.people.presiding import list_vote_chairs
+from bot.services.meetings.absences import (
+    ComeBack,
+    EndUncoveredAbsence,
+    ReportAbsence,
+    come_back,
+    end_uncovered_absence,
+    report_absence,
+)
+from bot.services.participants.cover import find_away
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.participants.presiding import find_absentees, list_vote_chairs
 from bot.text import words
 from bot.views.messages import render
 from storage.facts import PresenceState

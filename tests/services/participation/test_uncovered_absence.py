@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.services.meetings.coming_back import EndUncoveredAbsence, end_uncovered_absence
+from bot.services.meetings.absences import EndUncoveredAbsence, end_uncovered_absence
 from bot.text import words
 from bot.views.messages import render
 from tests.services.participation.helpers.uncovered_absence import find_back_buttons, list_offers

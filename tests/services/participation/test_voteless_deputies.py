@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 
 from bot.services.alternates.nominations import NominateAlternate, nominate_alternate
-from bot.services.record.owing_votes import list_asked, list_outstanding_votes
-from bot.services.record.rules_input import load_facts
+from bot.services.results.rules_input import load_facts
+from bot.services.results.voters import list_asked, list_outstanding_votes
 from bot.text import words
-from bot.views.decisions.presence import so_far
-from bot.views.decisions.readers import can_vote, what_you_can_do
+from bot.views.decisions.own_vote import can_vote, what_you_can_do
+from bot.views.decisions.turnout import so_far
 from tests.services.participation.helpers.deputy_limit import read
 from tests.support.services.alternates.naming import answer, name
 from tests.support.services.meeting_world import SEVEN, called, put

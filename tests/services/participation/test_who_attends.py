@@ -8,8 +8,8 @@ from bot.services.agenda.declarations import silent_seats
 from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.console.starting import list_expected
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.stays import find_attenders, load_attendance
+from bot.services.participants.attendance import find_attenders, load_attendance
+from bot.services.participants.meeting_roles import load_meeting
 from storage.facts import PresenceState
 from tests.support.services.meeting_world import LEAD, called, here, look
 from tests.support.services.participation.routes import start

@@ -8,7 +8,7 @@ import pytest
 
 from bot.services.meetings.ratification import PromptRatification, Ratified, Ratify, prompt_ratification, ratify
 from bot.services.meetings.ratification_outcomes import RatifiableQuery, list_decisions_to_ratify
-from bot.services.people.presiding import in_the_chair
+from bot.services.participants.presiding import in_the_chair
 from storage.facts import PresenceState
 from tests.support.services.meeting_world import LEAD, here
 from tests.support.services.participation.routes import carry, name_deputy, start

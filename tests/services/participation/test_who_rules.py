@@ -11,9 +11,9 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.services.alternates.applied_mandates import BeginMandates
 from bot.services.bodies.holders import leave
-from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
+from bot.services.conflicts.declaring_and_ruling import RuleOnConflict, rule_on_conflict
 from bot.services.deadlines.cover_periods import update_cover
-from bot.services.meetings.beginning import Preside, preside
+from bot.services.meetings.chairing import Preside, preside
 from storage.facts import PresenceState
 from tests.services.participation.inbox import Inbox, find_task_owners
 from tests.support.services.meeting_world import LEAD, here, put

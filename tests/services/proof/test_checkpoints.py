@@ -2,8 +2,8 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.jobs import sweep
-from bot.services.record.checkpoints import words_at_close
+from bot.jobs.periodic import sweep
+from bot.services.results.checkpoints import words_at_close
 from storage.database.connection import DbConnection
 from storage.facts import Checkpoint
 from storage.proof.phrases import WORDS

@@ -5,16 +5,16 @@ import json
 
 import pytest
 
+from bot.documents.model.kept import packed
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify as verified
-from bot.papers.kept import packed
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.appointments import EndAppointment
 from bot.services.bodies.handovers import change_places
-from bot.services.common.fields import FieldErrors
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.checks.fields import FieldErrors
+from bot.services.documents.downloads import IssueFile, issue_file
 from bot.services.interests.declarations import DeclareInterest, declare_interest
-from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.read_models.issuing import IssueFile, issue_file
 from tests.services.proof.helpers.erasing import GONE, SAID, erased, everything, told
 from tests.support.services.registers.a_year import tree
 from tests.support.services.world import DEADLINE, PEOPLE, SECRETARY

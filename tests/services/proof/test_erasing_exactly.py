@@ -11,16 +11,16 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
-from bot.services.bodies import erasure_preview
+from bot.services.bodies import erasure
 from bot.services.bodies.appointments import Appoint, EndAppointment
 from bot.services.bodies.erasure import Erase, preview_erasure
 from bot.services.bodies.handovers import change_places
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
-from bot.services.meetings.guests_invited import InviteGuest, invite_guest
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.conflicts.declaring_and_ruling import DeclareConflict, declare_conflict
+from bot.services.meetings.attendance import InviteGuest, invite_guest
 from bot.text import words
-from bot.views.bodies.erasing import describe_place, describe_remains
+from bot.views.bodies.erasure import describe_place, describe_remains
 from storage.database import journal
 from storage.proof.erasing import OF_TEAM, TYPED
 from tests.services.proof.helpers.erasing import GONE, SAID, erased, told
@@ -218,9 +218,9 @@ async def test_the_store_says_when_the_file_could_not_be_cleared(world, monkeypa
 
 
 def test_every_type_of_place_has_a_name_in_both_languages():
-    assert {table for tables in erasure_preview.KINDS.values() for table in tables} <= {*TYPED, *OF_TEAM}
-    for kind in (*erasure_preview.KINDS, "name", "other", "confidential", "elsewhere", "minutes", "document", "copy"):
-        place = erasure_preview.Place(kind=kind)
+    assert {table for tables in erasure.KINDS.values() for table in tables} <= {*TYPED, *OF_TEAM}
+    for kind in (*erasure.KINDS, "name", "other", "confidential", "elsewhere", "minutes", "document", "copy"):
+        place = erasure.Place(kind=kind)
         assert describe_place(place, "UTC", words("en")) != describe_place(place, "UTC", words("cy"))
 
 

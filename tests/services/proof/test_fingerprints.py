@@ -7,11 +7,11 @@ import json
 import pytest
 
 from bot.services.bodies.erasure import Erase, erase
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.upgrades.runner import upgrade_data
+from storage.facts.base import METADATA
 from storage.queries.coverage import CHECKED_SEPARATELY, WORKING_COLUMNS, WORKING_TABLES
 from storage.queries.fingerprints import Layout
-from storage.tables import METADATA
 from tests.services.decisions.helpers.explaining import problems, tamper
 from tests.storage.released import kept
 from tests.support.services.world import PEOPLE, SECRETARY, TEAM, World

@@ -12,7 +12,7 @@ from itertools import chain
 
 import pytest
 
-from bot.services.restore.lost_events import ANNOUNCED, EXCUSED, TO_REDO, list_changed_decisions, list_redo_lines
+from bot.services.restore.lost_changes import ANNOUNCED, EXCUSED, TO_REDO, list_changed_decisions, list_redo_lines
 from bot.text import words
 from tests.support.commands import ROOT
 from tests.support.lost_events import ADVICE, is_accounted_for

@@ -2,14 +2,14 @@ from __future__ import annotations
 
 import json
 
+from bot.services.briefs.meeting import meeting_brief
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.minutes.witnessing import WitnessRecord, witness_record
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meeting import meeting_brief
+from bot.services.minutes.minutes import WitnessRecord, witness_record
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.decisions.result import result
 from bot.views.messages import AT_MEETINGS
-from bot.views.minutes.drafted import render_verification_code
+from bot.views.minutes.minutes import render_verification_code
 from bot.views.votes.explanation import explanation
 from tests.services.proof.helpers.checkpoints import latest, log
 from tests.support.services.meeting_world import LEAD, gathered

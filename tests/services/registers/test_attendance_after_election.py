@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.briefs.documents import Document, DocumentQuery, document
 from tests.support.services.bodies.boards import elect, start, sweep
 from tests.support.services.world import PEOPLE, SECRETARY
 from tests.support.services.write_up_world import finish_meeting

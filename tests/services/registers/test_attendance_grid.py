@@ -1,8 +1,8 @@
 """The attendance grid credits each meeting to the person who held the role at the time."""
 
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from tests.model.life import Life
 from tests.model.product import SECRETARY
 

@@ -12,19 +12,19 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 from openpyxl import load_workbook
 
+from bot.documents.writers import workbook, written
 from bot.rules.facts.record import Channel
-from bot.services.corrections.wording import DraftWording, draft_wording
-from bot.services.decisions.committed import RecordCommitted, record_committed
+from bot.services.corrections.drafts import DraftWording, draft_wording
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.decisions.spending_notices import RecordCommitted, record_committed
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.registers.asked import Asked
 from bot.services.registers.financial_log import financial_log
+from bot.services.registers.scope import Asked
 from bot.text import words
 from bot.views.papers.financial_log import financial_log as render_log
-from bot.writers import workbook, written
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.support.services.budget_years import enter_years, move, read_log
 from tests.support.services.corrections.correcting import LEAD, TEN, confirm, correct, never_there, save, voted

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.registers.asked import Asked
 from bot.services.registers.financial_log import FinancialLog, MeetingLog
+from bot.services.registers.scope import Asked
 from bot.text import words
 from bot.views.papers.financial_log import financial_log
 from storage.facts.record_corrections import HowDecided, ResultChange

@@ -6,11 +6,11 @@ from datetime import timedelta
 
 import pytest
 
-from bot.doctor.results import check_results
+from bot.cli.doctor.records import check_results
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.decisions.opening import take_back
 from bot.services.meetings.ratification import Ratify, check_answer, store_answer
-from bot.services.registers.doubtful_results import Doubt, DoubtfulResultsQuery, list_doubtful_results
+from bot.services.registers.release_checks import Doubt, DoubtfulResultsQuery, list_doubtful_results
 from storage.facts import Step, StepKind
 from tests.model.counting import PCPG
 from tests.model.replay import replay

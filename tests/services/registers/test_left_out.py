@@ -9,17 +9,22 @@ import zipfile
 import pikepdf
 import pytest
 
+from bot.documents.writers import written
 from bot.evidence.bundle import Export, export
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
-from bot.services.common.visibility import Readers
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.checks.visibility import Readers
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
 from bot.services.interests.register import InterestsQuery, interests_of
-from bot.services.read_models.documents import Document, DocumentQuery, document
 from bot.text import words
-from bot.views.papers.documents import DOCUMENTS, drawn, file_name
+from bot.views.papers.downloads import DOCUMENTS, drawn, file_name
 from bot.views.people.interests import register
-from bot.writers import written
 from tests.services.registers.written import played
 from tests.support.services.meeting_world import LEAD
 from tests.support.services.registers.a_year import REASON, SECRET, asked, autumn, rows, tree

@@ -7,16 +7,16 @@ import io
 import pytest
 from openpyxl import load_workbook
 
-from bot.papers.kept import packed, said_in, unpacked
+from bot.documents.model.kept import packed, said_in, unpacked
+from bot.documents.writers import tables, workbook
 from bot.services.bodies.erasure import Erase, erase
-from bot.services.read_models.decision_log import LogQuery, search_log
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.registers.published import SiteQuery, site
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.briefs.search import LogQuery, search_log
+from bot.services.registers.public_site import SiteQuery, site
 from bot.text import words
-from bot.views.decisions.log_search import render_modal
-from bot.views.papers import site_pages
-from bot.views.papers.documents import drawn
-from bot.writers import tables, workbook
+from bot.views.decisions.log import render_modal
+from bot.views.papers import public_site
+from bot.views.papers.downloads import drawn
 from tests.support.services.corrections.correcting import TEN
 from tests.support.services.meeting_world import gathered, matters
 from tests.support.services.secrecy.months import accepted
@@ -44,9 +44,9 @@ async def read_logs(world, person=SECRETARY):
     texts = [str(render_modal(await world.ask(search_log, LogQuery, person), words()))]
     texts += [said_in((await load(world, kind, person)).sheets[0]) for kind in (Document.DECISIONS, Document.LOG)]
     public = await world.ask(site, SiteQuery, body="cluster")
-    money = await world.look(lambda tx: document(tx, site_pages.list_documents(public, tx.act)["money"]))
-    texts.append(said_in(site_pages.render_lists(public, words())["index"]))
-    texts.append(said_in(site_pages.render_document(public, "money", money, words())))
+    money = await world.look(lambda tx: document(tx, public_site.list_documents(public, tx.act)["money"]))
+    texts.append(said_in(public_site.render_lists(public, words())["index"]))
+    texts.append(said_in(public_site.render_document(public, "money", money, words())))
     return texts
 
 

@@ -6,16 +6,20 @@ from datetime import timedelta
 
 import pytest
 
+from bot.documents.model.kept import said_in
 from bot.imports.earlier import lines_in
-from bot.jobs import sweep
-from bot.papers.kept import said_in
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.jobs.periodic import sweep
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.bodies.publishing import SetPublic, set_public
-from bot.services.common.visibility import Readers
-from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
-from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
-from bot.services.imports.preview import PreviewQuery, preview_earlier
-from bot.services.imports.taking_in import TakeEarlier, take_earlier
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.checks.visibility import Readers
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    DeclareOnItem,
+    declare_conflict,
+    declare_on_item,
+)
+from bot.services.imports.record_imports import PreviewQuery, TakeEarlier, preview_earlier, take_earlier
 from bot.services.interests.declarations import (
     ChangeInterest,
     DeclareInterest,
@@ -24,18 +28,17 @@ from bot.services.interests.declarations import (
     declare_interest,
     end_interest,
 )
-from bot.services.interests.publication import is_publishable
-from bot.services.interests.publication_notices import (
+from bot.services.interests.publication import (
     BodyRequest,
     WithholdInterest,
+    is_publishable,
     load_own_interests,
     withhold_interest,
 )
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.registers.published import preview_site
+from bot.services.registers.public_site import preview_site
 from bot.text import words
 from bot.views.papers import registers
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from storage.facts import Body
 from tests.services.registers.helpers.publication import deliver, start
 from tests.support.services.meeting_world import LEAD, gathered, matters

@@ -7,13 +7,13 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 
 from bot.rules.facts.findings import Refusal
+from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.record.outcomes import outcome_now
-from bot.services.record.rules_input import load_facts
-from bot.services.registers.asked import Asked
-from bot.services.registers.decisions import decision_lines
+from bot.services.registers.registers import decision_lines
+from bot.services.registers.scope import Asked
+from bot.services.results.outcomes import outcome_now
+from bot.services.results.rules_input import load_facts
 from storage.database.connection import DbConnection
 from tests.services.registers.written import played
 from tests.support.services.meeting_world import LEAD, SEVEN

@@ -7,7 +7,7 @@ import io
 import openpyxl
 import pytest
 
-from bot.writers import workbook
+from bot.documents.writers import workbook
 from tests.services.registers.written import PLAYS, TREES, played, written
 from tests.support.services.registers.a_year import tree
 

@@ -6,11 +6,11 @@ import pytest
 
 from bot.rules.facts.record import Ruling
 from bot.services.interests.declarations import DeclareInterest, declare_interest
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.registers.asked import Asked
 from bot.services.registers.financial_log import financial_log
 from bot.services.registers.registers import registers
+from bot.services.registers.scope import Asked
 from bot.text import words
 from bot.views.messages import render
 from bot.views.papers import financial_log as log_views

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.doctor.cover import check_cover
+from bot.cli.doctor.records import check_cover
 from bot.rules.facts.record import Choice
 from bot.services.votes import ballots
 from storage.facts import ProxyVote

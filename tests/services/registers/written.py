@@ -7,8 +7,8 @@ from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from bot.papers import Book, Bullets, Heading, Para
-from bot.services.bodies.parent_naming import NameParent, name_parent
+from bot.documents.model import Book, Bullets, Heading, Para
+from bot.services.bodies.parents import NameParent, name_parent
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from tests.support.services.meeting_world import LEAD, gathered
 from tests.support.services.registers.a_year import autumn, tree
@@ -16,8 +16,8 @@ from tests.support.services.registers.a_year import autumn, tree
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from bot.papers import Paper, Sheet
-    from bot.papers.paper import Part, Runs
+    from bot.documents.model import Paper, Sheet
+    from bot.documents.model.paper import Part, Runs
 
 TREES = Path(__file__).parent / "trees"
 HASH = re.compile(r"\b[0-9a-f]{64}\b|(?:(?<=at entry )|(?<=cofnodiad ))\d+\. [\w ]+: [a-z]+(?:-[a-z]+){3}")

@@ -6,9 +6,14 @@ import pytest
 
 from bot.rules.facts.findings import Result, Waiting
 from bot.rules.facts.record import Channel, Ruling
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.decision_corrections import CorrectDecision, correct_decision
-from bot.services.decisions.proposal import OpenDecision
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
+from bot.services.decisions.editing import CorrectDecision, correct_decision
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.signature import Sign, sign
 from bot.services.votes.ballots import BallotCast
 from tests.services.running.helpers.around_votes import DAY, LEAD, PLAIN, TICK, VETO, carried, says_money

@@ -5,12 +5,12 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.rules.facts.record import Channel, Choice
-from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
-from bot.services.decision_corrections import CorrectDecision, MistakeCorrected, correct_decision
+from bot.services.briefs.search import LogQuery
+from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.declaring_and_ruling import DeclareConflict, declare_conflict
+from bot.services.decisions.editing import CorrectDecision, MistakeCorrected, correct_decision
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from bot.services.decisions.proposal import OpenDecision
-from bot.services.read_models.decision_log import LogQuery
 from storage.facts import DecisionState
 from tests.support.services.shown import list_log_lines
 from tests.support.services.world import CHANNEL, DEADLINE, PEOPLE, refused

@@ -9,9 +9,8 @@ import pytest
 
 from bot.rules.facts.findings import Result
 from bot.services.bodies.adoption import Adopted
-from bot.services.common.crowds import MAX_TOLD, is_crowd, told_alone
-from bot.services.decisions.reminding import RemindNow, remind_now
-from bot.services.decisions.vote_reminders import Remind, remind
+from bot.services.decisions.reminders import Remind, RemindNow, remind, remind_now
+from bot.services.participants.contacts import MAX_TOLD, is_crowd, told_alone
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.messages import RENDER

@@ -15,7 +15,8 @@ from bot.rules.terms.titles import elsewhere_of
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
 from bot.services.decisions.opening import Opened, WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
-from bot.services.record.restored import (
+from bot.services.restore.acceptance import AlreadyRestarted, RestartVote, accept_loss, read_questions, restart_vote
+from bot.services.shared_writes.restored_bodies import (
     BACKUP_RESTORED,
     DEADLINE_MOVED,
     RESTORED,
@@ -24,9 +25,6 @@ from bot.services.record.restored import (
     LossAccepted,
     freeze,
 )
-from bot.services.restore.acceptance import accept_loss
-from bot.services.restore.questions import read_questions
-from bot.services.restore.restarting import AlreadyRestarted, RestartVote, restart_vote
 from storage.facts import DecisionState
 from tests.services.running.helpers.around_votes import DAY, LEAD, PLAIN, TICK, VETO, carried
 from tests.support.services.deciding import TALKS

@@ -5,27 +5,27 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from bot import jobs
-from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.jobs import periodic
+from bot.services.bodies.profiles import RememberPerson, remember_person
 from storage.facts import Person, PersonKind
 from tests.support.services.inbox import Inbox
 from tests.support.services.meetings.roll import assert_verifies
 from tests.support.services.world import CHANNEL, DEADLINE, PEOPLE, SEATS, START, TEAM
 
 QUARTER, MINUTE = timedelta(days=1), timedelta(minutes=1)
-DISCONNECTED = jobs.JobContext(AsyncMock(return_value=False))
+DISCONNECTED = periodic.JobContext(AsyncMock(return_value=False))
 
 
 async def beat(world, *moments, context=None):
     """Store a heartbeat at each moment, with the database's own clock following the test's."""
     world.store._engine.clock = lambda _link: world.now
     for world.now in moments:
-        await jobs.record_heartbeat(world.store, context)
+        await periodic.record_heartbeat(world.store, context)
 
 
 async def close(world, at=DEADLINE, context=None):
     world.now = at
-    await jobs.close_due_votes(world.store, context)
+    await periodic.close_due_votes(world.store, context)
     return Inbox(world, "result", "result-notice")
 
 

@@ -9,15 +9,14 @@ from aiohttp import web
 from aiohttp.test_utils import TestClient, TestServer
 
 from bot.delivery import outbox
-from bot.delivery.uploading import PATH
-from bot.handlers.personal.feed_addresses import address, digest_of
+from bot.delivery.uploading import FILE_PATH
+from bot.handlers.personal.calendars import address, digest_of
 from bot.services.bodies.channels import Undelivered, undelivered
-from bot.services.common.files import FILE
-from bot.services.record.restored import AcceptLoss, Freeze, freeze
 from bot.services.reminders.calendars import MakeFeed, make_feed
 from bot.services.restore.acceptance import accept_loss
-from bot.web.calendar_feeds import FeedRoutes
-from bot.web.file_downloads import FileRoutes
+from bot.services.shared_writes.files import FILE
+from bot.services.shared_writes.restored_bodies import AcceptLoss, Freeze, freeze
+from bot.web.secret_links import FeedRoutes, FileRoutes
 from storage.database.failures import FrozenError
 from tests.services.minutes.helpers.letters import carried, sent
 from tests.support.outside.post_room import open_post_room
@@ -32,7 +31,7 @@ async def test_a_download_link_that_was_used_before_waits_for_the_hold_to_end(wo
     data = {"document": "interests", "about": "", "forms": "csv", "opens": link}
     key = f"{FILE}:A1:{SECRETARY}"
     await world.do(lambda tx, _: tx.post(FILE, body=world.body, to=SECRETARY, key=key, data=data), Query, SECRETARY)
-    path = PATH.format(team=TEAM, person=SECRETARY, about="A1", secret=SECRET, which="en-csv")
+    path = FILE_PATH.format(team=TEAM, person=SECRETARY, about="A1", secret=SECRET, which="en-csv")
     app = web.Application()
     app.add_routes(FileRoutes(world.store).routes())
     async with TestClient(TestServer(app)) as client:

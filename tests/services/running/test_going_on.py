@@ -9,7 +9,7 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, Preside, begin, preside
+from bot.services.meetings.chairing import Begin, Preside, begin, preside
 from bot.services.meetings.ratification import Ratified, Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from tests.services.running.helpers.going_on import THREE, leave

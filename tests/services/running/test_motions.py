@@ -6,17 +6,17 @@ from datetime import timedelta
 
 import pytest
 
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
 from bot.rules.calendar.notice import check_notice
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Choice
 from bot.rules.terms.reading import TermsError, read_terms
-from bot.services.decision_corrections import CorrectDecision, correct_decision
-from bot.services.decisions.proposal import OpenDecision
+from bot.services.decisions.editing import CorrectDecision, correct_decision
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.missed import missed_by
-from bot.services.petitions.joining import Join, join
+from bot.services.participants.attendance_history import missed_by
 from bot.services.petitions.meeting_requests import AskForMeeting, ask_for_meeting
+from bot.services.petitions.supporting import Join, join
 from bot.text import words
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemState

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime, timedelta
 
 from bot.rules.facts.record import Choice
-from bot.services.decisions.reminding import RemindedNow, RemindNow, remind_now
+from bot.services.decisions.reminders import RemindedNow, RemindNow, remind_now
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from tests.support.services.world import ATTENDING, DEADLINE, PEOPLE, SEATS, SECRETARY, refused
 

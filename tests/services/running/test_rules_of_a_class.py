@@ -6,7 +6,7 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.votes.recorded_votes import RecordVote, VoteRecorded, record_vote
 from storage.facts import ReceivedBy
 from tests.services.running.helpers.rules_of_a_class import with_class

@@ -8,11 +8,11 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from bot import jobs
+from bot.jobs import periodic
 from bot.rules.facts.findings import Waiting
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
+from bot.services.bodies.profiles import RememberPerson, remember_person
 from bot.services.decisions.signature import Sign, Signed, sign
+from bot.services.decisions.spending_flags import SayMoney, TakeMoneyBack, say_money, take_money_back
 from bot.services.votes.consensus import AnswerConsensus, answer_consensus
 from storage.facts import DecisionState, Person, PersonKind, Said
 from tests.services.running.helpers.around_votes import DAY, PLAIN, VETO, carried
@@ -48,14 +48,14 @@ async def deliver(world, moment, *, but=()):
 async def beat(world, moment, context=None):
     world.store._engine.clock = lambda _link: world.now
     world.now = moment
-    await jobs.record_heartbeat(world.store, context)
+    await periodic.record_heartbeat(world.store, context)
 
 
 async def go_down(world, start, end, monkeypatch):
     """Record one outage. The heartbeats of a running server are left out afterwards."""
     await beat(world, start)
     await beat(world, end)
-    monkeypatch.setattr(jobs, "record_heartbeat", AsyncMock())
+    monkeypatch.setattr(periodic, "record_heartbeat", AsyncMock())
 
 
 async def use_email(world, person):
@@ -192,7 +192,7 @@ async def can_be_vetoed(world, decision, moment):
 
 
 async def test_a_veto_period_runs_from_the_delivery_of_the_request(world, monkeypatch):
-    monkeypatch.setattr(jobs, "record_heartbeat", AsyncMock())
+    monkeypatch.setattr(periodic, "record_heartbeat", AsyncMock())
     await where(world, signature=VETO)
     decision = await carried(world)
     assert await can_be_vetoed(world, decision, DEADLINE + 10 * DAY)

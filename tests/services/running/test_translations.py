@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.rules.terms.titles import elsewhere_of
-from bot.services.common.fields import FieldErrors
-from bot.services.read_models.decision_log import LogQuery, Search
-from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.record.frozen import text_digest
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.briefs.search import LogQuery, Search
+from bot.services.checks.fields import FieldErrors
+from bot.services.decisions.opening import text_digest
 from bot.text import words
-from bot.views.decisions.register import register as drawn_register
+from bot.views.decisions.log import register as drawn_register
 from bot.views.messages import render
 from tests.support.services.shown import list_log_lines
 from tests.support.services.world import CHANNEL, PEOPLE

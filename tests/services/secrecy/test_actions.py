@@ -6,16 +6,16 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.rules.days.ladder import RungKind
+from bot.rules.days.reminders import RungKind
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.duties.lists import DutiesQuery, duties_of
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.actions import AddAction, add_action
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
-from bot.services.reminders.calendar_entries import entries_of
+from bot.services.reminders.calendars import entries_of
 from bot.services.reminders.reminders import recipients
 from tests.services.duties.owing import named, owed
 from tests.support.services.meeting_world import LEAD, attended, gathered, look, matters

@@ -9,16 +9,16 @@ import pytest
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Channel, Ruling
 from bot.services.bodies.appointments import EndAppointment, end_appointment
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.briefs import editions
+from bot.services.briefs.meeting_lists import MeetingsQuery, minutes_meant
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.meetings.attendance import NoteActing, NoteSelf, note_acting, note_self
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.confidence import is_item_hidden
-from bot.services.people.covered_business import list_covered_meetings
-from bot.services.people.in_body import has_part
-from bot.services.read_models import minutes_editions
-from bot.services.read_models.meetings import MeetingsQuery, minutes_meant
+from bot.services.participants.body_roles import has_part
+from bot.services.participants.confidentiality import is_item_hidden
+from bot.services.participants.meeting_roles import list_covered_meetings
 from bot.services.votes.my_votes import VotesQuery, my_votes
-from bot.views.decisions.readers import is_vote_changeable
+from bot.views.decisions.own_vote import is_vote_changeable
 from storage.facts import PresenceState
 from tests.services.minutes.stored_world import (
     DISPUTE_NOTE,
@@ -222,7 +222,7 @@ async def test_a_deputy_for_one_meeting_gets_its_minutes_until_their_member_leav
 async def test_minutes_that_were_stored_without_a_deputys_edition_give_them_part_one(world, monkeypatch):
     held = await hold_with_deputy(world, "ticked")
     with monkeypatch.context() as patch:
-        patch.setattr(minutes_editions, "_list_special_readers", lambda *_: [])
+        patch.setattr(editions, "_list_special_readers", lambda *_: [])
         await send(world, held)
     await approve(world, held)
     minutes = await text(world, held, COLLEAGUE, part_two=True)

@@ -13,11 +13,11 @@ from bot.services.alternates.nominations import (
     nominate_alternate,
 )
 from bot.services.bodies.appointments import EndAppointment, end_appointment
-from bot.services.bodies.outside_addresses import give_address
-from bot.services.duties.owed import owed_by
+from bot.services.bodies.profiles import give_address
+from bot.services.duties.tasks import owed_by
 from bot.services.meetings.attendance import NoteActing, note_acting
-from bot.services.record.ratification_roll import asked_at
-from bot.services.record.rules_input import load_facts
+from bot.services.results.roll import asked_at
+from bot.services.results.rules_input import load_facts
 from bot.services.web.address_changes import (
     AnswerAddressChange,
     AskToChangeAddress,

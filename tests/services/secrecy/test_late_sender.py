@@ -9,7 +9,7 @@ import pytest
 
 from bot.delivery import outbox
 from bot.delivery.outbox import LEASE_SECONDS
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from storage.queries.outbox import list_keys_to
 from tests.support.outside.post_room import open_post_room

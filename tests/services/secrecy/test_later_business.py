@@ -7,16 +7,16 @@ from datetime import date
 import pytest
 
 from bot.delivery import outbox
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.agenda.later_business import find_open_followers
-from bot.services.decision_corrections import CorrectDecision, correct_decision
-from bot.services.decisions.disclosure import Disclose, disclose
-from bot.services.decisions.proposal import OpenDecision
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.petitions.joining import Join, join
-from bot.services.record.matter_links import RESCINDS
+from bot.services.decisions.confidentiality import Disclose, disclose
+from bot.services.decisions.editing import CorrectDecision, correct_decision
+from bot.services.decisions.form_data import OpenDecision
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.petitions.supporting import Join, join
+from bot.services.results.earlier_matters import RESCINDS
 from bot.text import words
-from bot.views.meetings.confidences import describe_marking
+from bot.views.meetings.confidentiality import describe_marking
 from tests.support.outside.post_room import open_post_room
 from tests.support.services.deciding import TALKS
 from tests.support.services.decisions.spending import finish, start

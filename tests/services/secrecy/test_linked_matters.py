@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.declaration_options import DeclarationQuery
-from bot.services.decisions.matter_interests import join_matters
+from bot.services.conflicts.subjects import DeclarationQuery
+from bot.services.decisions.interests import join_matters
 from tests.services.minutes.stored_world import DISPUTE_NOTE, STAFFING_NOTE, change, hold_meeting, send, text
 from tests.support.services.conflicts.conflicts import declare, rule
 from tests.support.services.meeting_world import add, called, matters

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.delivery import outbox
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
 from bot.services.decisions.signature import Sign, sign
 from tests.support.outside.post_room import open_post_room

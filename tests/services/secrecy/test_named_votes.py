@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from tests.services.participation.helpers.leaving import resign
 from tests.support.services.secrecy.outsiders import as_text
 from tests.support.services.world import ATTENDING, PEOPLE, SEATS

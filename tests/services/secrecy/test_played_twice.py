@@ -7,7 +7,7 @@ from itertools import count
 
 import pytest
 
-from bot.services.record import totals
+from bot.services.ledger import spending
 from storage.queries import scope
 from tests.support.services.secrecy.months import WHY, Secrets, play_cluster, play_planning_group
 from tests.support.services.secrecy.outsiders import ID_PREFIX, Outsiders
@@ -68,7 +68,7 @@ async def test_outsiders_cannot_tell_whether_a_confidential_decision_had_a_cost(
 
 
 async def test_the_comparison_finds_a_balance_that_counts_confidential_spending(tmp_path, monkeypatch):
-    monkeypatch.setattr(totals, "list_hidden", lambda *_: ())
+    monkeypatch.setattr(spending, "list_hidden", lambda *_: ())
     plays = await play_twice(play_planning_group, tmp_path, monkeypatch)
     with pytest.raises(pytest.fail.Exception, match="£80,649"):
         check_alike(*plays)

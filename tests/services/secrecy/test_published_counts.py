@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.services.common.visibility import Readers
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.checks.visibility import Readers
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from tests.support.services.meeting_world import put
 from tests.support.services.meetings.proxy_world import instruct, plan, start
 from tests.support.services.meetings.unnamed_counts import count

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.common.files import FILE, PROGRESS, RECALL
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.shared_writes.files import FILE, PROGRESS, RECALL
 from bot.text import words
-from bot.views.papers.documents import drawn
-from bot.views.papers.files import title_of
+from bot.views.papers.downloads import drawn, title_of
 from tests.support.services.meeting_world import LEAD, called, gathered, matters
 from tests.support.services.running.own_terms import where
 from tests.support.services.secrecy.months import accepted

@@ -6,17 +6,17 @@ from dataclasses import replace
 import pytest
 
 from bot import message_loading
-from bot.handlers.core.stored_minutes import send_and_store
+from bot.handlers.core.meeting_answers import send_and_store
 from bot.message_loading import load_message_data, share_reads
-from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_agenda
-from bot.services.agenda.invitations import Invite, invite
-from bot.services.bodies.matters import MarkMatter, mark_matter
-from bot.services.common.visibility import WITHHELD
+from bot.services.agenda.adding_items import AddItem, AgreeAgenda, add_item, agree_agenda
+from bot.services.agenda.guests import Invite, invite
+from bot.services.bodies.risks import MarkMatter, mark_matter
+from bot.services.briefs.meeting import meeting_brief
+from bot.services.checks.visibility import WITHHELD
+from bot.services.meetings.motions import record_show_of_hands
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.show_of_hands import record_show_of_hands
 from bot.services.minutes.minutes import SendMinutes
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meeting import meeting_brief
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from bot.text import words
 from bot.views.messages import render

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.handlers import VERBS
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.interactions import Interaction
-from bot.handlers.core.stored_minutes import send_and_store
+from bot.handlers.core.meeting_answers import send_and_store
 from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.minutes.minutes import SendMinutes
 from tests.support.services.meeting_world import look

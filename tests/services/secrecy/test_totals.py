@@ -5,10 +5,15 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.bodies.parent_naming import NameParent, name_parent
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.bodies.parents import NameParent, name_parent
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
 from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
-from bot.services.record.budgets import budgets_of
+from bot.services.ledger.budgets import budgets_of
 from bot.text import words
 from bot.views.bodies.budgets import budgets
 from bot.views.decisions.card import card

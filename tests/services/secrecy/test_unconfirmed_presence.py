@@ -9,7 +9,7 @@ import pytest
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms
 from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.record.rules_input import build_record, load_facts, serialize_record
+from bot.services.results.rules_input import build_record, load_facts, serialize_record
 from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
 from tests.services.secrecy.helpers.deputies_and_leavers import DENTIST, SECRET, make_confidential
 from tests.services.secrecy.helpers.deputy_addresses import check, enter
@@ -69,7 +69,7 @@ async def test_confirming_the_address_later_does_not_change_a_closed_consensus(w
 async def test_a_consensus_that_counted_the_deputy_before_this_rule_keeps_its_count(world, monkeypatch):
     meeting, item, _ = await gather(world, (*FIVE, "ahp"))
     with monkeypatch.context() as earlier_release:
-        earlier_release.setattr("bot.services.record.rules_input.is_unconfirmed_on", lambda *_: False)
+        earlier_release.setattr("bot.services.results.rules_input.is_unconfirmed_on", lambda *_: False)
         motion = await put(world, meeting, item=item, consensus="agreed")
     assert await count_present(world, motion.decision) == 7
 

@@ -4,16 +4,15 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.duties.owed import to_do
-from bot.services.duties.settled import SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
+from bot.services.duties.marking_done import SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
+from bot.services.duties.tasks import to_do
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.votes.approvals import NeedApproval, need_approval
-from bot.services.votes.statements import LackAuthority, lack_authority
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.votes.statements import LackAuthority, NeedApproval, lack_authority, need_approval
 from bot.text import words
 from bot.views.decisions import wording
 from bot.views.decisions.result import result
-from bot.views.votes.further_buttons import acts_after
+from bot.views.votes.details import acts_after
 from tests.services.duties.conftest import PMG_FILL, PMG_SEATS
 from tests.services.duties.owing import CCG, COUNCIL
 from tests.support.services.alternates.naming import appoint

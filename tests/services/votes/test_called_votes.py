@@ -6,15 +6,14 @@ from datetime import timedelta
 
 import pytest
 
-from bot import jobs
+from bot.jobs import periodic
 from bot.rules.facts.record import THIRD_EDITION, Choice, Ruling
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.decisions.closing import NotDue
-from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
+from bot.services.decisions.spending_flags import SayMoney, TakeMoneyBack, say_money, take_money_back
 from bot.services.meetings.ratification import Ratified
-from bot.services.votes.calling import CallVote, VoteCalled, call_vote
-from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.votes.full_votes import CallVote, VoteCalled, call_vote
+from bot.services.votes.proxies import AnswerProxy, CastForProxy, GiveProxy, answer_proxy, cast_for_proxy, give_proxy
 from bot.services.votes.recorded_votes import RecordVote, record_vote
 from storage.facts import ReceivedBy
 from tests.support.services.conflicts.conflicts import declare, rule
@@ -70,7 +69,7 @@ async def backdate_edition(world, decision):
 async def test_no_one_is_asked_or_reminded_to_vote(world):
     decision = await propose(world)
     world.now = DEADLINE - timedelta(days=1)
-    await jobs.sweep(world.store)
+    await periodic.sweep(world.store)
     assert await world.parcels("reminder") == []
     assert not (await world.brief(decision, PEOPLE["gp"])).reader.owes
 
@@ -218,7 +217,7 @@ async def test_a_vote_against_that_starts_to_matter_later_calls_the_vote(world, 
     await world.do(say_money, SayMoney, PEOPLE["dental"], decision=decision, reason="It is not in the plan")
     await world.vote(decision, "gp", Choice.AGAINST)
     await world.do(take_money_back, TakeMoneyBack, PEOPLE["dental"], decision=decision)
-    await (jobs.sweep(world.store) if noticed_by == "sweep" else world.close(decision))
+    await (periodic.sweep(world.store) if noticed_by == "sweep" else world.close(decision))
     brief = await world.brief(decision)
     assert (brief.decision.current_state, brief.needs_no_vote) == ("open", False)
     assert brief.decision.closes_at > DEADLINE
@@ -248,7 +247,7 @@ async def test_it_becomes_a_vote_if_its_proposers_interest_has_no_ruling_at_the_
     decision = await propose(world)
     await declare(world, decision, "lead")
     world.now = DEADLINE
-    await (jobs.sweep(world.store) if noticed_by == "sweep" else world.close(decision))
+    await (periodic.sweep(world.store) if noticed_by == "sweep" else world.close(decision))
     brief = await world.brief(decision)
     assert (brief.decision.current_state, brief.needs_no_vote) == ("open", False)
     assert (await world.close(decision, brief.decision.closes_at)).result == "inquorate"

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Ruling
-from bot.services.decisions.disclosure import Disclose, disclose
-from bot.services.votes.comments import AddComment, Commented, add_comment
+from bot.services.decisions.confidentiality import Disclose, disclose
+from bot.services.votes.statements import AddComment, Commented, add_comment
 from bot.text import words
-from bot.views.decisions.comments import offer_comment, render_form
+from bot.views.decisions.card import offer_comment, render_form
 from bot.views.emails import write_text
 from tests.services.proof.helpers.erasing import erased, everything
 from tests.support.services.conflicts.conflicts import declare, rule

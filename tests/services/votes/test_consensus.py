@@ -5,10 +5,10 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.common.fields import FieldErrors
+from bot.services.briefs.explanation import ExplainQuery, VerifyQuery, explain, verify
+from bot.services.briefs.register import list_choices
+from bot.services.checks.fields import FieldErrors
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.read_models.decision_choices import list_choices
-from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
 from bot.services.votes.consensus import (
     AnswerConsensus,
     ConsensusAnswered,

@@ -9,8 +9,8 @@ import pytest
 from bot.rules.facts.record import Capacity, Channel, Choice, Ruling
 from bot.services.decisions.closing import find_result_recipients
 from bot.services.decisions.signature import bar_to_signing
-from bot.services.people.room import Room
-from bot.services.record.rules_input import load_facts
+from bot.services.participants.decision_roles import Room
+from bot.services.results.rules_input import load_facts
 from storage.facts import (
     CastBallotFact,
     Conflict,

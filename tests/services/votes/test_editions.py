@@ -8,7 +8,7 @@ import pytest
 
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import EDITION, FIRST_EDITION, Choice
-from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
+from bot.services.briefs.explanation import ExplainQuery, VerifyQuery, explain, verify
 from tests.support.services.deciding import TALKS, adopt
 from tests.support.services.world import DEADLINE, FILL, PEOPLE, Query, terms_data
 

@@ -6,11 +6,10 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
-from bot.services.conflicts.received import RecordVoteInterest, record_vote_interest
-from bot.services.read_models.away import AwayQuery, read_away_options
-from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.briefs.absences import AwayQuery, read_away_options
+from bot.services.conflicts.declaring_and_ruling import RuleOnConflict, rule_on_conflict
+from bot.services.conflicts.recording import RecordVoteInterest, record_vote_interest
+from bot.services.votes.proxies import AnswerProxy, CastForProxy, GiveProxy, answer_proxy, cast_for_proxy, give_proxy
 from tests.support.services.alternates import naming
 from tests.support.services.meeting_world import LEAD
 from tests.support.services.meetings.proxy_world import (

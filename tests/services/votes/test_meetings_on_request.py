@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.common.fields import FieldErrors
-from bot.services.duties.owed import to_do
+from bot.services.checks.fields import FieldErrors
+from bot.services.duties.tasks import to_do
 from bot.services.meetings.calling import CallingQuery, CallMeeting, call_meeting, calling
-from bot.services.petitions.joining import Join, join
 from bot.services.petitions.meeting_requests import (
     AskForMeeting,
     AskingQuery,
@@ -16,6 +15,7 @@ from bot.services.petitions.meeting_requests import (
     wanted,
     where_to_ask,
 )
+from bot.services.petitions.supporting import Join, join
 from storage.facts.petitions import Petition
 from tests.support.services.residents import CHANNEL, RESIDENTS, residents
 from tests.support.services.world import PEOPLE, STRANGER, refused

@@ -11,15 +11,15 @@ import pytest
 from bot.evidence.bundle import BundleQuery, bundled
 from bot.evidence.verifier.main import verify as verify_bundle
 from bot.rules.facts.record import Choice
-from bot.services.common.visibility import Readers
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.checks.visibility import Readers
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.my_votes import VotesQuery, my_votes
 from bot.text import words
 from bot.views.decisions.result import choices
-from bot.views.papers.documents import drawn
-from bot.views.votes.decided import render_modal
+from bot.views.papers.downloads import drawn
+from bot.views.votes.explanation import render_modal
 from tests.services.decisions.helpers.settings_of_the_vote import governed
 from tests.support.services.world import PEOPLE, SEATS, SECRETARY, terms_data
 

@@ -9,7 +9,7 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import GiveProxy, give_proxy
 from tests.services.votes.helpers.one_vote import acts, moves, seated

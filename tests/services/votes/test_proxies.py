@@ -4,12 +4,13 @@ import pytest
 
 from bot.rules.facts.record import Choice
 from bot.services.votes.proxies import (
+    CastForProxy,
     ProxyGiven,
     ProxyRevoked,
     RevokeProxy,
+    cast_for_proxy,
     revoke_proxy,
 )
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
 from storage.facts import OfferState
 from tests.support.services.votes.proxies import answer, give
 from tests.support.services.world import ATTENDING, COLLEAGUE, DEADLINE, PEOPLE, SECRETARY, SIGNATORY, refused

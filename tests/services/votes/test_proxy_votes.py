@@ -4,13 +4,17 @@ import pytest
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.rules.terms.reading import read_terms
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.votes.proxies import GiveProxy, RevokeProxy, give_proxy, revoke_proxy
-from bot.services.votes.proxy_votes import ProxyVoteCast
+from bot.services.votes.proxies import GiveProxy, ProxyVoteCast, RevokeProxy, give_proxy, revoke_proxy
 from bot.text import words
-from bot.views.votes.vote_details import render_details
+from bot.views.votes.details import render_details
 from tests.services.bodies.helpers.appointing import end as end_place
 from tests.services.votes.helpers.proxy_votes import choose, give
 from tests.support.services import meeting_world as meetings

@@ -10,12 +10,12 @@ import pytest
 from bot.rules.editing.edit import Written
 from bot.rules.facts.record import Choice
 from bot.services.console.commands import put_with_all_in_favour
+from bot.services.meetings.motions import PutDecision
 from bot.services.meetings.ratification import Ratified
-from bot.services.meetings.tabling import PutDecision
 from bot.text import words
 from bot.views.messages import RENDER
-from bot.views.votes.decided import render_modal
-from bot.views.votes.vote_details import render_details
+from bot.views.votes.details import render_details
+from bot.views.votes.explanation import render_modal
 from tests.services.meetings.helpers.agreed import remove_consensus
 from tests.services.meetings.helpers.ratification_interests import records
 from tests.services.meetings.helpers.ratification_roll import convene

@@ -3,9 +3,9 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.common.fields import FieldErrors
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.checks.fields import FieldErrors
 from bot.services.decisions.objections import Objected
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.recorded_votes import VoteRecorded
 from tests.support.services.alternates.alternates import answer as answers_nomination
 from tests.support.services.alternates.alternates import nominate

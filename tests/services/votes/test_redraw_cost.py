@@ -7,7 +7,7 @@ from itertools import count
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.read_models.register import BriefQuery, brief
+from bot.services.briefs.register import BriefQuery, brief
 from tests.support.services.world import CHANNEL, PEOPLE
 
 VOTERS = ("gp", "dental", "pharmacy")

@@ -8,16 +8,20 @@ import pytest
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from bot.services.decisions.vote_reminders import Remind, remind
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.decisions.reminders import Remind, remind
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.minutes.minutes import SendMinutes, send_minutes
 from bot.services.votes.consensus import AnswerConsensus, MoveToVote, answer_consensus, move_to_vote
-from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.votes.proxies import AnswerProxy, CastForProxy, GiveProxy, answer_proxy, cast_for_proxy, give_proxy
 from storage import tables as t
 from storage.facts import Said
 from tests.support.faults.slack_requests import rows

@@ -8,10 +8,15 @@ import pytest
 
 from bot.rules.facts.record import EDITION, FOURTH_EDITION, Choice, Ruling
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.read_models.explanation import VerifyQuery, verify
 from tests.services.conflicts.helpers.heading_interests import declare
 from tests.services.corrections.helpers.waiting_ties import cast as give_casting
 from tests.services.running.helpers.going_on import THREE, leave

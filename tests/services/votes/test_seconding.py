@@ -6,11 +6,11 @@ from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from bot.services.bodies.erasure import Erase, WordsErased, erase
-from bot.services.decision_corrections import CorrectDecision, correct_decision
+from bot.services.decisions.editing import CorrectDecision, correct_decision
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import Opened
-from bot.services.decisions.proposal import OpenDecision
-from bot.services.petitions.joining import Joined
-from bot.services.votes.seconding import ToBeSeconded
+from bot.services.petitions.supporting import Joined
+from bot.services.votes.petitions import ToBeSeconded
 from tests.services.votes.helpers.seconding import ADVISER, CHAIR, EAST, NORTH, SOUTH, opened, proposes, seconds
 from tests.support.services.alternates.naming import appoint
 from tests.support.services.residents import CHANNEL, RESIDENTS, residents

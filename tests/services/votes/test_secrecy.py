@@ -3,9 +3,9 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice
+from bot.services.briefs.explanation import ExplainQuery, explain
+from bot.services.briefs.search import LogQuery
 from bot.services.duties.home import HomeQuery, home_of
-from bot.services.read_models.decision_log import LogQuery
-from bot.services.read_models.explanation import ExplainQuery, explain
 from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
 from tests.services.decisions.helpers.settings_of_the_vote import governed
 from tests.support.services.alternates.alternates import answer as answers_nomination

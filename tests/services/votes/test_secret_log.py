@@ -6,9 +6,8 @@ import json
 
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandates import GiveStandingProxy, give_standing_proxy
-from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.votes.proxies import AnswerProxy, CastForProxy, GiveProxy, answer_proxy, cast_for_proxy, give_proxy
 from storage import tables as t
 from tests.support.services.votes.recording import takes_down
 from tests.support.services.world import PEOPLE, TEAM, Query

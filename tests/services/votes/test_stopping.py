@@ -5,12 +5,16 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
 from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.petitions.joining import Join, join
-from bot.services.petitions.stopping import AskToStop, StopAsked, ask_to_stop
+from bot.services.petitions.supporting import AskToStop, Join, StopAsked, ask_to_stop, join
 from bot.text import words
-from bot.views.votes.further_buttons import acts
+from bot.views.votes.details import acts
 from storage.facts import DecisionState
 from tests.services.votes.helpers.seconding import opened, proposes, seconds
 from tests.services.votes.helpers.stopping import ADVISER, CHAIR, EAST, NORTH, SOUTH, WEST, a_vote, asks, state

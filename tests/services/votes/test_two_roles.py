@@ -13,10 +13,10 @@ from bot.services.bodies.members import MembersQuery, members
 from bot.services.console.starting import StartMeeting, list_expected, start_meeting
 from bot.services.corrections.options import list_attendance
 from bot.services.meetings.attendance import NoteOthers, note, note_others
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.came import Came, came_by_member
+from bot.services.participants.attendance_history import Came, came_by_member
+from bot.services.participants.meeting_roles import load_meeting
 from bot.text import title_of, words
-from bot.views.bodies.changes import members_changed
+from bot.views.bodies.announcements import members_changed
 from bot.views.papers import minute_attendance
 from bot.views.people.members import members as render_members
 from storage.facts import PresenceState

@@ -6,12 +6,16 @@ from datetime import timedelta
 
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
 from bot.services.decisions.proposals import DeclineProposal, decline
-from bot.services.duties.owed import to_do
+from bot.services.duties.tasks import to_do
 from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.petitions.meeting_requests import AskForMeeting
-from bot.services.petitions.single_requests import DeclineRequest, ask_chair_for_meeting, decline_request
+from bot.services.petitions.meeting_requests import (
+    AskForMeeting,
+    DeclineRequest,
+    ask_chair_for_meeting,
+    decline_request,
+)
 from bot.text import words
-from bot.views.votes.meeting_requests import render_request
+from bot.views.votes.petitions import render_request
 from tests.services.minutes.stored_world import change
 from tests.support.services.world import OTHER, PEOPLE, SECRETARY, refused
 from tests.support.views.reading import buttons

@@ -4,15 +4,13 @@ from __future__ import annotations
 
 from contextlib import contextmanager
 
-from bot.handlers.core.stored_minutes import answer_and_store, approve_and_store, send_and_store
+from bot.handlers.core.meeting_answers import answer_and_store, approve_and_store, send_and_store
 from bot.rules.facts.record import Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.meetings.absences import ReportAbsence, report_absence
-from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
-from bot.services.meetings.officer_cover import RecordAbsence, record_absence
-from bot.services.meetings.recorded_apologies import RecordApologies, record_apologies
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.meetings.absences import NameDeputy, ReportAbsence, name_deputy, report_absence
+from bot.services.meetings.officer_cover import RecordAbsence, RecordApologies, record_absence, record_apologies
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.minutes.corrections import AnswerCorrection, Correct, correct
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes

@@ -6,10 +6,7 @@ from datetime import UTC, datetime
 
 from bot.rules.terms.interests import Confirms
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.bodies.contacts import KeepContact, keep_contact
-from bot.services.bodies.guidance import EnterGuidance, enter_guidance
 from bot.services.bodies.handovers import change_places
-from bot.services.bodies.known_people import RememberPerson, remember_person
 from bot.services.bodies.languages import (
     ChannelLanguage,
     ChooseLanguage,
@@ -18,24 +15,26 @@ from bot.services.bodies.languages import (
     choose_language,
     set_channel_language,
 )
-from bot.services.bodies.matters import MarkMatter, mark_matter
-from bot.services.bodies.parent_naming import NameParent, name_parent
+from bot.services.bodies.members import KeepContact, keep_contact
+from bot.services.bodies.parents import NameParent, name_parent
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.bodies.risks import MarkMatter, mark_matter
 from bot.services.bodies.sub_groups import KeepSubGroup, keep_sub_group
+from bot.services.bodies.terms import EnterGuidance, enter_guidance
 from bot.services.decisions.budgets import EnterBudget, enter_budget
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
-from bot.services.decisions.proposal import OpenDecision
 from bot.services.decisions.proposals import Propose, propose
-from bot.services.duties.sending_up import SendUp, send_up
-from bot.services.duties.settled import SayDutyDone, say_duty_done
-from bot.services.imports.taking_in import TakeEarlier, take_earlier
+from bot.services.duties.marking_done import SayDutyDone, say_duty_done
+from bot.services.duties.parent_reports import SendUp, send_up
+from bot.services.imports.record_imports import TakeEarlier, take_earlier
 from bot.services.interests.confirmations import ConfirmYearly, confirm_yearly
 from bot.services.interests.declarations import ChangeInterest, DeclareInterest, change_interest, declare_interest
-from bot.services.petitions.joining import Join, join
 from bot.services.petitions.meeting_requests import AskForMeeting, ask_for_meeting
+from bot.services.petitions.supporting import Join, join
 from bot.services.reminders.calendars import MakeFeed, make_feed
 from bot.services.setup.activation import AnswerDraft, SubmitDraft, answer_draft, submit_draft
-from bot.services.setup.blanks import FillBlanks, fill_blanks
-from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, start_draft
+from bot.services.setup.drafts import ChooseTerms, FillBlanks, StartDraft, choose_terms, fill_blanks, start_draft
 from bot.services.setup.people import NameOfficers, SeatPeople, name_officers, seat_people
 from storage.facts import Person
 from tests.support.services.duties.confirming import FILL as GROUP_FILL

@@ -4,11 +4,18 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.services.agenda.uploads import UploadPaper, upload_paper
-from bot.services.bodies.outside_addresses import add_outside_person
+from bot.services.agenda.papers import UploadPaper, upload_paper
+from bot.services.bodies.profiles import add_outside_person
 from bot.services.web.address_changes import ChangeOwnAddress, change_own_address
-from bot.services.web.sign_in import SignIn, sign_in
-from bot.services.web.slack_accounts import IssueCode, LinkAccount, issue_link_code, issue_web_code, link_account
+from bot.services.web.sign_in import (
+    IssueCode,
+    LinkAccount,
+    SignIn,
+    issue_link_code,
+    issue_web_code,
+    link_account,
+    sign_in,
+)
 from storage.facts import Person
 from storage.facts.addresses import CodePurpose
 from tests.support.services.bodies.approving_interviews import CHAIR, SEATS, activate, agree

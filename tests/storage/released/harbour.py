@@ -5,10 +5,10 @@ It is a body of its own so that the other bodies end in the same state in every 
 
 from __future__ import annotations
 
-from bot.services.console.note_drafts import KeepDraft, keep_draft
-from bot.services.decisions.rule_answers import AnswerRules, answer_rules
+from bot.services.console.notes import KeepDraft, keep_draft
+from bot.services.decisions.confirming import AnswerRules, answer_rules
 from bot.services.meetings.absences import ReportAbsence, report_absence
-from bot.services.votes.comments import AddComment, add_comment
+from bot.services.votes.statements import AddComment, add_comment
 from storage.facts.record_corrections import HowDecided, ResultChange
 from storage.facts.stating import Verdict
 from tests.support.services.budget_years import enter_years, move

@@ -4,9 +4,15 @@ from __future__ import annotations
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.conflicts.declaring_and_ruling import (
+    ChangeRuling,
+    DeclareConflict,
+    RuleOnConflict,
+    change_ruling,
+    declare_conflict,
+    rule_on_conflict,
+)
 from bot.services.meetings.absences import ReportAbsence, report_absence
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.votes.proxies import AnswerProxy, answer_proxy

@@ -6,20 +6,19 @@ from datetime import UTC, datetime
 
 from bot.rules.facts.record import Ruling
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
-from bot.services.agenda.invitations import Invite, TakeBack, invite, take_back
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.decisions.presence_denied import Deny, deny
+from bot.services.agenda.guests import Invite, TakeBack, invite, take_back
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.decisions.objections import Deny, deny
 from bot.services.meetings.alternate_confirmations import AnswerSending, answer_sending
 from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.moving import MoveMeeting, move_meeting
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.rescheduling import MoveMeeting, move_meeting
 from bot.services.meetings.running import CloseMeeting, SettleItem, TakeItem, close_meeting, settle_item, take_item
 from bot.services.minutes.actions import AddAction, FinishAction, add_action, finish_action
 from bot.services.minutes.copies import CopyMinutes, copy_minutes
 from bot.services.minutes.corrections import AnswerCorrection, Correct, answer_correction, correct
-from bot.services.minutes.minutes import SendMinutes, send_minutes
-from bot.services.minutes.witnessing import WitnessRecord, witness_record
+from bot.services.minutes.minutes import SendMinutes, WitnessRecord, send_minutes, witness_record
 from storage.facts import ItemState, PresenceState
 from storage.facts.around_meetings import Denies
 from tests.support.services.meeting_world import LEAD, agree, attended, called, close, here, look, matters, put

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import ItemState

@@ -7,10 +7,10 @@ import io
 import docx
 
 from bot.delivery.files import issue, make_file
-from bot.services.read_models.asking import AskFile, ask_file
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.read_models.letterheads import KeepLetterhead, keep_letterhead
-from bot.writers.word_base import empty
+from bot.documents.writers.word import empty
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.documents.downloads import AskFile, ask_file
+from bot.services.documents.letterheads import KeepLetterhead, keep_letterhead
 from tests.support.services.world import SECRETARY
 
 

@@ -8,11 +8,11 @@ from datetime import UTC, datetime, timedelta
 from itertools import count
 from typing import Any
 
-from bot.delivery.guests import GUEST_KINDS, invite_or_remove_guest
-from bot.delivery.rate_limit import EditLimit, Priority
+from bot.delivery.rate_limits import EditLimit, Priority
+from bot.delivery.sending import GUEST_KINDS, invite_or_remove_guest
 from bot.rules.facts.findings import Refusal
 from bot.services.bodies.practice import BeginPractice, begin_practice
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.decisions.signature import Sign, sign
 from storage.facts.limits import TokenBucket
 from tests.storage.released import (

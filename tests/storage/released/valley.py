@@ -9,10 +9,10 @@ from datetime import UTC, datetime
 
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice
-from bot.services.agenda.after_votes import BringToMeeting, bring_to_meeting
-from bot.services.agenda.agenda import LeaveOut, leave_out
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.adding_items import BringToMeeting, LeaveOut, bring_to_meeting, leave_out
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.agenda.papers import AddPaper, SendPapers, add_paper, send_papers
+from bot.services.alternates.at_meetings import AnswerReturn, AskToReturn, answer_return, ask_to_return
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.alternates.nominations import (
@@ -21,8 +21,7 @@ from bot.services.alternates.nominations import (
     answer_nomination,
     nominate_alternate,
 )
-from bot.services.alternates.returns import AnswerReturn, AskToReturn, answer_return, ask_to_return
-from bot.services.alternates.standing_in import NameStandIn, name_stand_in
+from bot.services.alternates.stand_ins import NameStandIn, name_stand_in
 from bot.services.bodies.appointments import Appoint, EndAppointment, end_appointment
 from bot.services.bodies.channels import (
     ChannelBack,
@@ -35,28 +34,26 @@ from bot.services.bodies.channels import (
 from bot.services.bodies.erasure import Erase, erase
 from bot.services.bodies.handovers import AnswerHandover, answer_handover, change_places
 from bot.services.bodies.publishing import SetPublic, set_public
-from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.abstaining import AskToAbstain, ask_to_abstain
-from bot.services.decision_corrections import CorrectDecision, correct_decision
+from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.declaring_and_ruling import AskToAbstain, ask_to_abstain
 from bot.services.decisions.casting_vote import ConfirmResult, GiveCastingVote, confirm_result, give_casting_vote
 from bot.services.decisions.closing import CloseDecision, close_decision
-from bot.services.decisions.disclosure import Disclose, disclose
+from bot.services.decisions.confidentiality import Disclose, disclose
+from bot.services.decisions.editing import CorrectDecision, correct_decision
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
-from bot.services.decisions.proposal import OpenDecision
 from bot.services.decisions.proposals import DeclineProposal, Propose, decline, propose
-from bot.services.decisions.reminding import RemindNow, remind_now
-from bot.services.duties.settled import SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
+from bot.services.decisions.reminders import RemindNow, remind_now
+from bot.services.duties.marking_done import SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
 from bot.services.interests.declarations import DeclareInterest, EndInterest, declare_interest, end_interest
-from bot.services.meetings.attendance import NoteActing, note_acting
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
-from bot.services.meetings.guests_invited import InviteGuest, invite_guest
-from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.services.meetings.attendance import InviteGuest, NoteActing, invite_guest, note_acting
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.rescheduling import StandDown, stand_down
+from bot.services.meetings.running import CloseMeeting, NobodyDeclares, close_meeting, nobody_declares
 from bot.services.minutes.corrections import AmendNotes, amend_notes
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
 from bot.services.reminders.calendars import MakeFeed, StopFeed, make_feed, stop_feed
-from bot.services.reminders.notices import ChooseNotices, choose_notices
+from bot.services.reminders.preferences import ChooseNotices, choose_notices
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.proxies import RevokeProxy, revoke_proxy
 from bot.services.votes.typed_votes import TypedWords, nudge

@@ -6,12 +6,11 @@ from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, NameAlternate, give_standing_proxy, name_alternate
 from bot.services.alternates.nominations import NominateAlternate, nominate_alternate
-from bot.services.conflicts.on_decisions import RuleOnConflict, rule_on_conflict
-from bot.services.decisions.money import SayMoney, TakeMoneyBack, say_money, take_money_back
+from bot.services.conflicts.declaring_and_ruling import RuleOnConflict, rule_on_conflict
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
+from bot.services.decisions.spending_flags import SayMoney, TakeMoneyBack, say_money, take_money_back
 from bot.services.votes.consensus import AnswerConsensus, MoveToVote, answer_consensus, move_to_vote
-from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.votes.proxies import AnswerProxy, CastForProxy, GiveProxy, answer_proxy, cast_for_proxy, give_proxy
 from bot.services.votes.statements import ShareViews, share_views
 from storage.facts import Said
 from tests.support.services.conflicts.conflicts import declare

@@ -6,9 +6,8 @@ from types import SimpleNamespace
 
 from slack_sdk.oauth.installation_store import Installation
 
-from bot.oauth.accounts import Accounts
-from bot.oauth.sdk_stores import KeptInstallations, KeptStates
-from bot.oauth.vault import Vault
+from bot.oauth.accounts import Accounts, Vault
+from bot.oauth.routes import KeptInstallations, KeptStates
 from tests.support.services.world import SECRETARY, TEAM
 
 KEY, TOKEN, REFRESH_TOKEN = "sample-key-of-the-released-databases", "sample-token", "sample-refresh-token"

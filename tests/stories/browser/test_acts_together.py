@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 import pytest
 import yaml
 
-from bot.cli.adopting import adopt, read_bodies
+from bot.adoption import adopt, read_bodies
 from bot.services.bodies.adoption import Adopted
 from tests.stories.acts import MESSAGES, OPEN, Step, play
 from tests.support.services.residents import SEATS, TERMS

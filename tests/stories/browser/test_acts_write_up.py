@@ -7,7 +7,7 @@ from unittest.mock import patch
 
 import pytest
 
-from bot.services.bodies.terms_versions import NewVersion, add_version
+from bot.services.bodies.terms import NewVersion, add_version
 from bot.terms.reading import read_terms_data
 from tests.stories.acts import OPEN, Step, play
 from tests.support.services.world import FILL, Query

@@ -9,9 +9,9 @@ import pytest
 from openpyxl import load_workbook
 from playwright.async_api import expect
 
+from bot.documents.writers.workbook import write
 from bot.text import words
-from bot.views.papers.earlier import empty_workbook
-from bot.writers.workbook import write
+from bot.views.papers.workbooks import empty_workbook
 from tests.support.stories.window import PICTURES
 
 pytestmark = pytest.mark.browser

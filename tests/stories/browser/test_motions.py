@@ -6,7 +6,7 @@ from copy import deepcopy
 
 import pytest
 
-from bot.cli import adopting
+from bot import adoption
 from bot.terms.reading import read_terms_data
 from tests.stories.acts import OPEN, Step, play
 from tests.support.databases import sqlite_url
@@ -27,7 +27,7 @@ async def demo(tmp_path, monkeypatch):
     """Built from the start, because the prepared demo has already adopted the shipped terms."""
     own = deepcopy(read_terms_data("pcpg"))
     own["channels"]["meeting"]["seconded"] = {"clause": "9", "rule": {"count": "present", "at_least": 2}}
-    monkeypatch.setattr(adopting, "read_terms_data", lambda name, **_: own if name == "pcpg" else read_terms_data(name))
+    monkeypatch.setattr(adoption, "read_terms_data", lambda name, **_: own if name == "pcpg" else read_terms_data(name))
     async with open_workspace(sqlite_url(tmp_path)) as workspace:
         with each_sent_twice(workspace.slack):
             yield workspace

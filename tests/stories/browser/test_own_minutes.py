@@ -7,8 +7,8 @@ from datetime import datetime
 import pytest
 from playwright.async_api import expect
 
-from bot.handlers.meetings import own_minutes
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.handlers.meetings import minutes
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from storage.facts import Act
 from tests.support.outside.pages import run
 from tests.support.stories.meetings.running import LEAD, SECRETARY, console
@@ -47,7 +47,7 @@ async def test_the_secretarys_own_minutes_are_sent_kept_approved_and_given_a_pub
         await window.type("/quorate minutes")
         await expect(window.dialog).to_be_visible()
 
-    monkeypatch.setattr(own_minutes, "WAIT_SECONDS", 0)  # Reading a PDF can take longer than Slack waits.
+    monkeypatch.setattr(minutes, "WAIT_SECONDS", 0)  # Reading a PDF can take longer than Slack waits.
     PICTURES.mkdir(exist_ok=True)
     demo.now = datetime.fromisoformat((await demo.move(seconds=1))["now"])
     await hold_meeting(demo)

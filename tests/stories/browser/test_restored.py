@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Channel
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
-from bot.services.decisions.proposal import OpenDecision
 from tests.stories.steps import MESSAGES
 from tests.support.operating.restoring import act, find_cluster, hold
 from tests.support.stories.window import PICTURES

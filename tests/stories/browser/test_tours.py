@@ -11,8 +11,8 @@ from playwright.async_api import expect
 
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Capacity, Channel, Choice, Ruling
-from bot.services.record.status_facts import read_outcome
-from bot.services.record.urgency import is_urgent
+from bot.services.results.periods import is_urgent
+from bot.services.results.status import read_outcome
 from storage.facts import Act, OfferState, SittingState
 from tests.stories.browser.visitor import SUBJECTS, Visitor
 from tests.support.databases import sqlite_url

@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 import pytest
 from playwright.async_api import expect
 
-from bot.handlers.decisions import vote_papers
+from bot.handlers.decisions import proposals
 from tests.stories.steps import MESSAGES
 from tests.support.stories.workspace import CHANNEL
 from tests.support.stories.years import YEAR
@@ -20,14 +20,14 @@ FIRST, SECOND = (f"cluster-{YEAR}-{number}" for number in (1, 2))
 
 async def propose_slowly(window, monkeypatch):
     """Propose a vote with two files, and send the form again while they are checked."""
-    release, read_paper = asyncio.Event(), vote_papers.read_paper
+    release, read_paper = asyncio.Event(), proposals.read_paper
 
     async def read_when_released(*arguments):
         await release.wait()
         return await read_paper(*arguments)
 
-    monkeypatch.setattr(vote_papers, "read_paper", read_when_released)
-    monkeypatch.setattr(vote_papers, "WAIT_SECONDS", 0)
+    monkeypatch.setattr(proposals, "read_paper", read_when_released)
+    monkeypatch.setattr(proposals, "WAIT_SECONDS", 0)
     await window.type("/quorate open")
     await window.fill(title="Flu clinics", text="That we open on Saturdays.")
     file = {"mimeType": "application/octet-stream", "buffer": make_word()}

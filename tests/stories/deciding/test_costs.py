@@ -6,7 +6,7 @@ from datetime import datetime
 
 import pytest
 
-from bot.services.bodies.terms_versions import NewVersion, add_version
+from bot.services.bodies.terms import NewVersion, add_version
 from storage.facts import Act
 from tests.support.services.cost_world import banded_terms
 from tests.support.services.world import FILL, Query

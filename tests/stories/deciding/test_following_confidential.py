@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from storage.facts import Act
 from tests.stories.meetings.helpers.long_agenda import open_screen
 from tests.support.stories.forms import read_store

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.briefs.explanation import VerifyQuery, verify
 from tests.stories.helpers.new_decision import find_decision, follow
 from tests.support.outside.phone import Phone
 from tests.support.simulated import list_dms

@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.briefs.explanation import VerifyQuery, verify
 from tests.storage.released import heath
 from tests.stories.deciding.helpers.upgraded import open_upgraded_workspace
 from tests.support.stories.console import Console

@@ -6,8 +6,8 @@ import asyncio
 
 import pytest
 
-from bot.handlers.core import vote_rate
-from bot.handlers.votes import own_vote
+from bot.handlers.core import open_screens
+from bot.handlers.votes import voting
 from tests.stories.deciding.talks import workspace
 from tests.support.simulated import list_dms
 from tests.support.stories.workspace import CHANNEL, shown
@@ -63,14 +63,14 @@ async def test_a_member_checks_their_vote_then_casts_and_changes_it_in_details(w
     assert len(list_dms(slack, "U0AHP")) == 2, "a double tap reminds no one twice"
 
 
-@pytest.mark.parametrize("limit", [(own_vote, "MAX_COMMANDS_DURING_DELAY", -1), (vote_rate, "MAX_VOTES", 0)])
+@pytest.mark.parametrize("limit", [(voting, "MAX_COMMANDS_DURING_DELAY", -1), (open_screens, "MAX_VOTES", 0)])
 async def test_no_receipt_is_shown_in_the_channel_for_a_refused_vote_or_during_a_burst(workspace, monkeypatch, limit):
     await workspace.tap("U0FINANCE", "vote.for")
     await workspace.told("U0FINANCE", "not recorded")
     monkeypatch.setattr(*limit)
     await workspace.tap(HUW, "vote.for")
     await workspace.told(HUW, "You voted For.")
-    await asyncio.sleep(own_vote.RECEIPT_DELAY_SECONDS * 5)
+    await asyncio.sleep(voting.RECEIPT_DELAY_SECONDS * 5)
     assert list_private(workspace, HUW) == []
     refusal = await workspace.shown_privately("U0FINANCE", "was not recorded")
     assert [message["ts"] for message in list_private(workspace, "U0FINANCE")] == [refusal["ts"]]

@@ -8,8 +8,8 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.bodies.outside_addresses import store_invitee
-from bot.services.reminders.notices import ChooseNotices, choose_notices
+from bot.services.bodies.profiles import store_invitee
+from bot.services.reminders.preferences import ChooseNotices, choose_notices
 from storage.facts import Notices
 from tests.stories.helpers.new_decision import find_decision
 from tests.support.outside.phone import HUW, Phone

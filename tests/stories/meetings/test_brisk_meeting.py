@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from bot.delivery import outbox, rate_limit
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.delivery import outbox, rate_limits
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from storage.facts import Act
 from tests.support.stories.forms import read_store
 from tests.support.stories.meetings.brisk import MEMBERS, open_brisk_meeting
@@ -39,7 +39,7 @@ async def test_every_vote_is_confirmed_and_a_move_edits_only_the_card(tmp_path, 
 async def test_confidential_words_are_hidden_when_other_edits_must_wait(workspace, monkeypatch):
     monkeypatch.setattr(outbox, "CHANNEL_PACE_SECONDS", 0.01)
     monkeypatch.setattr(outbox, "CARD_SECONDS", 0.01)
-    monkeypatch.setattr(rate_limit, "_find_free_time", lambda *_: workspace.now.timestamp() + 3600)
+    monkeypatch.setattr(rate_limits, "_find_free_time", lambda *_: workspace.now.timestamp() + 3600)
     notice = await called(workspace)
     assert "Flu clinics" in shown(notice)
     meeting = next(block for block in notice["blocks"] if block["type"] == "actions")["elements"][1]["value"]

@@ -6,10 +6,10 @@ from unittest.mock import patch
 
 import pytest
 
-from bot.cli import adopting
+from bot import adoption
 from bot.services.agenda.notes import merge_notes
-from bot.services.meetings import closing_checks
-from bot.services.people.stays import load_attendance
+from bot.services.meetings import closing_votes
+from bot.services.participants.attendance import load_attendance
 from bot.terms.reading import read_terms_data
 from bot.views.components.blocks import button
 from tests.support.databases import sqlite_url
@@ -138,7 +138,7 @@ async def test_the_secretarys_record_closes_the_vote(workspace, secretary):
 async def test_two_people_see_the_same_step_and_the_chair_closes_what_the_secretary_may_not(
     workspace, chair, secretary, monkeypatch
 ):
-    monkeypatch.setattr(closing_checks, "has_interest", lambda _tx, _matter, person: person == SECRETARY)
+    monkeypatch.setattr(closing_votes, "has_interest", lambda _tx, _matter, person: person == SECRETARY)
     await secretary.submit(text=MOTION)
     assert MOTION in await chair.open()
     await chair.submit(how="hands")
@@ -339,7 +339,7 @@ async def confirming_group(tmp_path):
         confirmation = {"confirmation": {"clause": "6", "words": "The chair confirms."}} if name == "pcpg" else {}
         return {**read_terms_data(name, **where), **confirmation}
 
-    with patch.object(adopting, "read_terms_data", read_terms):
+    with patch.object(adoption, "read_terms_data", read_terms):
         async with open_workspace(sqlite_url(tmp_path)) as made:
             yield made
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.handlers.core import vote_screens
+from bot.handlers.core import open_screens
 from tests.support.stories.meetings.console import MOTION, chair, read_item, secretary
 from tests.support.stories.meetings.running import GP, workspace
 
@@ -13,7 +13,7 @@ __all__ = ["chair", "secretary", "workspace"]
 
 @pytest.fixture(autouse=True)
 def look_often(monkeypatch):
-    monkeypatch.setattr(vote_screens, "LOOK_SECONDS", 0.05)
+    monkeypatch.setattr(open_screens, "LOOK_SECONDS", 0.05)
 
 
 async def vote(workspace, user):

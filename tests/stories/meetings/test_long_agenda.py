@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.services.common.fields import ITEM_TITLE_LIMIT
+from bot.services.checks.fields import ITEM_TITLE_LIMIT
 from tests.stories.meetings.helpers.long_agenda import open_screen
 from tests.support.outside.rendering import show
 from tests.support.stories.console import Console

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.terms.bank_holidays import bank_holidays
+from bot.terms.countries import bank_holidays
 from tests.support.simulated import list_dms
 from tests.support.stories.forms import read_store
 from tests.support.stories.meetings.running import (

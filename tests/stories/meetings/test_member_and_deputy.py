@@ -7,7 +7,7 @@ import pytest
 from bot.rules.facts.record import Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.meetings.attendance import guest_key
 from storage.facts import Act
 from tests.support.stories.forms import read_store

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.common.roles import Role
+from bot.services.checks.permissions import Role
 from tests.stories.meetings.helpers.agenda_check import answer_declarations, find_row, paste
 from tests.stories.meetings.helpers.long_agenda import open_screen
 from tests.support.simulated import list_dms
@@ -139,7 +139,7 @@ async def test_the_answer_survives_turning_the_page(workspace):
 async def test_a_draft_from_an_earlier_release_is_asked_about_before_it_is_called(workspace, monkeypatch):
     screen = await call(workspace, SECRETARY)
     with monkeypatch.context() as earlier:
-        earlier.setattr("bot.services.meetings.drafts.PART_TWO", "unasked")
+        earlier.setattr("bot.services.meetings.calling.PART_TWO", "unasked")
         await screen.submit(part_two=["None"])
     await workspace.answer(LEAD, "Roof", "meeting.call-draft")
     await workspace.slack.submit(LEAD, {})

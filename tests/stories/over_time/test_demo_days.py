@@ -2,7 +2,7 @@ from datetime import date, datetime
 
 import pytest
 
-from bot.cli.demo import meeting_day
+from bot.demo.app import meeting_day
 from tests.support.databases import sqlite_url
 from tests.support.stories.workspace import open_workspace, shown
 

@@ -10,7 +10,7 @@ from unittest.mock import patch
 import aiohttp
 import pytest
 
-from bot.delivery import rate_limit
+from bot.delivery import rate_limits
 from tests.clauses.cluster.held import NINE, seats
 from tests.clauses.room import Room
 from tests.stories.over_time.not_held import mark_meetings_not_held
@@ -42,7 +42,7 @@ class DatedRoom(Room):
 @pytest.fixture
 async def room(tmp_path):
     unpaced = {"MESSAGES_PER_SECOND": 1e6, "MAX_BURST": 1e6, "MAX_UPDATES": 10**6}
-    with patch.multiple(rate_limit, **unpaced):
+    with patch.multiple(rate_limits, **unpaced):
         async with open_prepared_workspace(tmp_path) as workspace:
             now = datetime.fromisoformat((await workspace.move(seconds=1))["now"])
             yield DatedRoom(workspace, "C0CLUSTER", now)

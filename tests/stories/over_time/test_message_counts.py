@@ -14,8 +14,8 @@ from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
-from bot.cli.demo import Demo
 from bot.delivery.outbox import Delivery
+from bot.demo.app import Demo
 from tests.simulation.checked_steps import CheckedSteps, open_checked_workspace
 from tests.simulation.repeatable import run_repeatably
 from tests.support.stories.console import Console

@@ -9,10 +9,10 @@ from datetime import timedelta
 import docx
 import pytest
 
-from bot.services.common.visibility import Readers
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.checks.visibility import Readers
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from storage.facts import Act
 from tests.stories.meetings.helpers.edit_agenda import choose, open_editor
 from tests.support.simulated import list_dms

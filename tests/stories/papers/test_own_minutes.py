@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.handlers.meetings import own_minutes
-from bot.writers.uploads import MAX_BYTES
+from bot.documents.writers.uploads import MAX_BYTES
+from bot.handlers.meetings import minutes
 from tests.support.simulated import list_dms
 from tests.support.stories.meetings.running import SECRETARY, workspace
 from tests.support.stories.papers.own_minutes import WORD, hold_meeting, start_next_meeting, submit
@@ -14,7 +14,7 @@ MEMBER = "U0PHARMACY"
 
 
 async def test_a_bad_file_is_explained_and_a_good_one_reaches_members_with_the_note(workspace, monkeypatch):
-    monkeypatch.setattr(own_minutes, "WAIT_SECONDS", 30)
+    monkeypatch.setattr(minutes, "WAIT_SECONDS", 30)
     slack = workspace.slack
     await hold_meeting(workspace)
     await workspace.answer(SECRETARY, "Check and send the draft minutes", "minutes.own")
@@ -40,7 +40,7 @@ async def test_a_bad_file_is_explained_and_a_good_one_reaches_members_with_the_n
 
 
 async def test_minutes_that_were_circulated_outside_quorate_are_uploaded_at_the_next_meeting(workspace, monkeypatch):
-    monkeypatch.setattr(own_minutes, "WAIT_SECONDS", 30)
+    monkeypatch.setattr(minutes, "WAIT_SECONDS", 30)
     await hold_meeting(workspace)
     screen = await start_next_meeting(workspace)
     assert "Approved, but not Quorate’s draft" in screen.options("minutes")

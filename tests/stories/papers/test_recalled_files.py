@@ -7,14 +7,13 @@ from datetime import timedelta
 import pytest
 
 from bot.delivery import uploading
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.bodies.erasure import Erase, WordsErased, erase
-from bot.services.bodies.paper_erasure import ErasePaper, erase_paper
-from bot.services.common import sent_files
-from bot.services.read_models.asking import AskFile, FileAsked, ask_file
-from bot.services.read_models.documents import Document, DocumentQuery
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.bodies.erasure import Erase, ErasePaper, WordsErased, erase, erase_paper
+from bot.services.briefs.documents import Document, DocumentQuery
+from bot.services.documents.downloads import AskFile, FileAsked, ask_file
+from bot.services.shared_writes import files
 from storage.facts import Act
-from storage.tables import Outbox
+from storage.facts.acts import Outbox
 from tests.support.faults.slack_requests import rows
 from tests.support.services.world import Query
 from tests.support.simulated import list_dms
@@ -76,7 +75,7 @@ class Office:
 @pytest.fixture
 async def office(tmp_path, monkeypatch):
     monkeypatch.setattr("bot.delivery.outbox.SEEN_SECONDS", 0.05)
-    monkeypatch.setattr(sent_files, "SHARING_TIME", timedelta())
+    monkeypatch.setattr(files, "SHARING_TIME", timedelta())
     async with open_prepared_workspace(tmp_path) as workspace:
         await open_form(workspace.slack)
         await submit(workspace.slack, "rota.pdf", make_pdf("Rota"))

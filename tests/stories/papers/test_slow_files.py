@@ -6,9 +6,9 @@ import asyncio
 
 import pytest
 
-from bot.handlers.bodies import earlier, founding, letterheads
+from bot.handlers.bodies import earlier, records, setup
 from bot.handlers.core import uploaded_files
-from bot.handlers.decisions import vote_papers
+from bot.handlers.decisions import proposals
 from tests.stories.papers.helpers.earlier_records import HEAD
 from tests.stories.papers.helpers.list_in_a_file import workbook
 from tests.support.imports.workbooks import save
@@ -52,7 +52,7 @@ def submit_slowly(workspace, monkeypatch):
 
     monkeypatch.setattr(uploaded_files, "download_file", download_late)
     monkeypatch.setattr(uploaded_files, "_ACKNOWLEDGED_SECONDS", 0)
-    for module in (earlier, founding, letterheads, vote_papers):
+    for module in (earlier, setup, records, proposals):
         monkeypatch.setattr(module, "WAIT_SECONDS", 0)
     yield submit
     answered.set()  # Otherwise a failed test would wait for the download for ever.

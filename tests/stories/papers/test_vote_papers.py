@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 
 import pytest
 
-from bot.handlers.decisions import vote_papers
+from bot.handlers.decisions import proposals
 from bot.rules.facts.record import Choice
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from tests.support.outside.phone import Phone
@@ -106,11 +106,11 @@ async def test_an_unfit_file_keeps_the_form_whether_it_is_checked_quickly_or_slo
     slack = workspace.slack
     await slack.command(LEAD, CHANNEL, "/quorate open")
     large = hand_in(slack, "Scan.pdf", b"%PDF-" + bytes(10 * 2**20 - 4))
-    monkeypatch.setattr(vote_papers, "WAIT_SECONDS", 20)
+    monkeypatch.setattr(proposals, "WAIT_SECONDS", 20)
     errors = (await slack.submit(LEAD, {**CLINIC, "file": [hand_in(slack, "Quote.docx", WORD), large]})).errors
     assert errors == {"file": "Choose a file of up to 10 MB. Split a larger paper, or link to it. File: Scan.pdf"}
 
-    monkeypatch.setattr(vote_papers, "WAIT_SECONDS", 0)
+    monkeypatch.setattr(proposals, "WAIT_SECONDS", 0)
     await slack.submit(LEAD, {**CLINIC, "file": [hand_in(slack, "Quote.docx", WORD[:200])]})
     assert "checking the file" in (await slack.submit(LEAD, {})).errors["file"]
     await wait_for(workspace, LEAD, "can’t read this file")

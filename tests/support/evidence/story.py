@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Choice
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.minutes.witnessing import WitnessRecord, witness_record
+from bot.services.minutes.minutes import WitnessRecord, witness_record
 from tests.support.services.meeting_world import HELD, LEAD, attended, called, close, put
 from tests.support.services.world import SEATS, SECRETARY
 

@@ -14,13 +14,13 @@ from datetime import datetime, timedelta
 from urllib.error import URLError
 from urllib.request import urlopen
 
-from bot import clock
 from bot.app import Quorate
-from bot.clock import Clock
 from bot.delivery import outbox as delivery
-from bot.logs import set_up_logs
-from bot.settings import Settings
-from bot.shutdown import GRACE_SECONDS, ShutdownSignal
+from bot.runtime import clock
+from bot.runtime.clock import Clock
+from bot.runtime.logs import set_up_logs
+from bot.runtime.settings import Settings
+from bot.runtime.shutdown import GRACE_SECONDS, ShutdownSignal
 from storage import store
 from storage.database import sqlite
 from tests.bench import SECRET

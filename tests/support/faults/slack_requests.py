@@ -15,8 +15,8 @@ from urllib.parse import quote
 from sqlalchemy import select
 
 from bot.rules.facts.record import Channel
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import Opened, open_decision
-from bot.services.decisions.proposal import OpenDecision
 from storage import tables as t
 from storage.facts import Act
 from storage.store import Store

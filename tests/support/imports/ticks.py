@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.services.imports.reading import read_roster
+from bot.services.imports.member_lists import read_roster
 from bot.services.imports.rosters import ListAnswers, Part
 from tests.support.stories.forms import list_fields, submit
 from tests.support.waiting import LoopLimit

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import re
 
-from bot.interview.documents.read import read_text
-from bot.interview.examples import list_examples, run_facts
-from bot.interview.optional_rules import list_in_use
-from bot.interview.state import Interview
-from bot.interview.steps import add_document, find_open_step, render_step, submit_step
-from bot.interview.terms import build_terms
 from bot.rules.terms.reading import read_terms
+from bot.terms.interview.documents.read import read_text
+from bot.terms.interview.examples import list_examples, run_facts
+from bot.terms.interview.state import Interview
+from bot.terms.interview.steps import add_document, find_open_step, render_step, submit_step
+from bot.terms.interview.terms import build_terms
+from bot.terms.interview.topic_steps import list_in_use
 from bot.text import words
 from tests.support.waiting import LoopLimit
 

@@ -9,7 +9,7 @@ import aiohttp
 from aiohttp import web
 from yarl import URL
 
-from bot.slack_simulator import SlackSimulator
+from bot.demo.simulator import SlackSimulator
 from tests.bench import SECRET
 from tests.support.simulated import hand_in
 

@@ -13,13 +13,13 @@ from bot.cli.command import main
 from bot.rules.facts.record import Channel, Choice
 from bot.services.bodies.erasure import Erase, WordsErased, erase
 from bot.services.consequences import open_store
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import Opened, open_decision
-from bot.services.decisions.proposal import OpenDecision
-from bot.services.record.restored import AcceptLoss, Freeze, LossAccepted, freeze
 from bot.services.restore.acceptance import accept_loss
+from bot.services.shared_writes.restored_bodies import AcceptLoss, Freeze, LossAccepted, freeze
 from bot.services.votes.ballots import BallotCast, CastBallot, cast_ballot
 from bot.text import words
-from bot.views.bodies.erasing import instead
+from bot.views.bodies.erasure import instead
 from storage.facts import Act
 from storage.snapshot import open_snapshot
 from tests.support.clock import read_now

@@ -10,7 +10,7 @@ import pytest
 from bot import app
 from bot.delivery import outbox
 from bot.rules.facts.record import Choice
-from bot.services.bodies.outside_addresses import give_address
+from bot.services.bodies.profiles import give_address
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from storage.facts import Act
 from storage.store import Store

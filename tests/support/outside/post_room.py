@@ -12,14 +12,14 @@ from datetime import timedelta
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_slack_response import AsyncSlackResponse
 
-from bot.clock import Clock
 from bot.delivery.mail_server import MailServer
 from bot.delivery.outbox import LEASE_SECONDS, Delivery
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.personal.confidential_messages import render_own_message
-from bot.services.bodies.outside_addresses import give_address
-from bot.views.components.message_window import OPEN_MESSAGE
+from bot.runtime.clock import Clock
+from bot.services.bodies.profiles import give_address
+from bot.views.components.message_parts import OPEN_MESSAGE
 from storage.facts import PersonKind
 from storage.facts.addresses import Address
 from tests.support.services.minutes.smtp_server import SmtpServer, open_post_box

@@ -3,8 +3,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.rules.facts.findings import Refusal
-from bot.services.bodies.outside_addresses import give_address
-from bot.services.common.fields import FieldErrors
+from bot.services.bodies.profiles import give_address
+from bot.services.checks.fields import FieldErrors
 from storage.facts import Act, PersonKind
 from tests.support.form_mode import build_command
 from tests.support.outside.phone import Phone

@@ -4,9 +4,9 @@ from collections import defaultdict
 
 import htpy as h
 
-from bot.portal.blocks import Renderer
-from bot.portal.page import Page
 from bot.text import words
+from bot.web.portal.page import Page
+from bot.web.portal.rendering import Renderer
 from tests.support.outside.phone import Shown
 
 

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from bot.services.decisions.budget_moves import MoveSpending, move_spending
-from bot.services.decisions.budgets import BudgetsQuery, budgets_shown
+from bot.services.decisions.budgets import BudgetsQuery, MoveSpending, budgets_shown, move_spending
 from bot.text import words
 from bot.views.bodies.budgets import budgets
 from tests.support.services.bodies.budgets import enters

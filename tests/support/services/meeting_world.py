@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
-from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_agenda
+from bot.services.agenda.adding_items import AddItem, AgreeAgenda, add_item, agree_agenda
+from bot.services.briefs.meeting import meeting_brief
 from bot.services.meetings.agenda_editing import AddItems, add_items
 from bot.services.meetings.attendance import NoteOthers, NoteSelf, note_others, note_self
-from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.meetings.ending_votes import CloseVote, close_vote
-from bot.services.meetings.tabling import PutDecision, put_decision
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meeting import meeting_brief
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.closing_votes import CloseVote, close_vote
+from bot.services.meetings.motions import PutDecision, put_decision
+from bot.services.participants.meeting_facts import MeetingQuery
 from storage.facts import ItemKind, PresenceState
 from tests.support.services.world import PEOPLE
 

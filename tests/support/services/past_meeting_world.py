@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from bot.handlers.core.stored_minutes import confirm_and_store
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
+from bot.handlers.core.meeting_answers import confirm_and_store
+from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.services.console.starting import StartMeeting, start_meeting
-from bot.services.decisions.entry_answers import AnswerEntries
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.decisions.confirming import AnswerEntries
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from storage.facts.meeting_entries import MeetingEntry
 from tests.support.services.deciding import adopt, casting_terms
 from tests.support.services.meeting_world import HELD, call, look

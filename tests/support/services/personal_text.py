@@ -9,8 +9,14 @@ from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandat
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.bodies.erasure import Erase, erase
-from bot.services.conflicts.changed_rulings import ChangeRuling, change_ruling
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.conflicts.declaring_and_ruling import (
+    ChangeRuling,
+    DeclareConflict,
+    RuleOnConflict,
+    change_ruling,
+    declare_conflict,
+    rule_on_conflict,
+)
 from bot.services.meetings.officer_cover import EndCoverAsOfficer, RecordAbsence, end_cover_as_officer, record_absence
 from bot.services.minutes.minutes import SendMinutes, send_minutes
 from storage.facts.record_corrections import InterestChange

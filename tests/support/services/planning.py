@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.services.bodies.profiles import RememberPerson, remember_person
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from storage.facts import Person, PersonKind
 from tests.support.services.duties.confirming import FILL
 from tests.support.services.meeting_world import HELD, called

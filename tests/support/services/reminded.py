@@ -7,8 +7,8 @@ from typing import Any
 
 from sqlalchemy import select
 
-from bot.jobs import sweep
-from bot.services.meetings.standing_down import StandDown, stand_down
+from bot.jobs.periodic import sweep
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from bot.services.reminders.digests import DigestQuery, digest
 from storage import tables as t
 from storage.facts import ActionPoint, Person

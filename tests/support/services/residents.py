@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.services.bodies.profiles import RememberPerson, remember_person
 from bot.terms.strict_yaml import read_yaml
 from storage.facts import Person, PersonKind
 from tests.support.services.world import SECRETARY, TEAM

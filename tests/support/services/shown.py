@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.services.conflicts.declaration_options import read_declaration_options
+from bot.services.briefs.search import search_log
+from bot.services.conflicts.subjects import read_declaration_options
 from bot.services.minutes.action_log import read_action_log
-from bot.services.read_models.decision_log import search_log
 
 
 def list_log_lines(tx, query):

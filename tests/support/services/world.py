@@ -16,12 +16,12 @@ import bot.terms
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel, Choice
 from bot.services.bodies.adoption import AdoptBody, Adopted, adopt_body
-from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.briefs.register import BriefQuery, brief
 from bot.services.consequences import open_store
 from bot.services.decisions.closing import CloseDecision, close_decision
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import Opened, open_decision
-from bot.services.decisions.proposal import OpenDecision
-from bot.services.read_models.register import BriefQuery, brief
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.terms.strict_yaml import read_yaml
 from storage import tables as t

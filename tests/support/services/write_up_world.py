@@ -7,11 +7,11 @@ from datetime import timedelta
 
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier import main as auditor
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.console.commands import FinishItem, finish_item
-from bot.services.decisions.entry_answers import AnswerEntries, answer_entries
+from bot.services.decisions.confirming import AnswerEntries, answer_entries
+from bot.services.meetings.motions import record_show_of_hands
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.show_of_hands import record_show_of_hands
-from bot.services.read_models.explanation import VerifyQuery, verify
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from tests.support.evidence import tampering
 from tests.support.services.deciding import adopt, casting_terms

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import literal, select, text
 
-from storage.tables import METADATA
+from storage.facts.base import METADATA
 from tests.support.services.world import TEAM
 
 if TYPE_CHECKING:

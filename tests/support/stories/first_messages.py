@@ -7,7 +7,7 @@ import pickle
 from contextlib import contextmanager
 from unittest.mock import patch
 
-from bot.slack_simulator import SlackSimulator
+from bot.demo.simulator import SlackSimulator
 
 _WORLD = ("channels", "direct", "read", "_last", "_count")
 _LEDGER = ("entries", "_by_method")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.views.bodies.paging import read_page as find_page
+from bot.views.bodies.setup import read_page as find_page
 from storage.facts import Act
 from tests.support.services.world import Query
 from tests.support.stories.agenda_check import submit_and_accept

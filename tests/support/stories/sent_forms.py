@@ -8,14 +8,14 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 from unittest.mock import patch
 
+from bot.demo.simulator.deliveries import Deliveries
 from bot.handlers.core import context
-from bot.slack_simulator.deliveries import Deliveries
 from tests.support.waiting import TIMEOUT_SECONDS
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from bot.slack_simulator import SlackSimulator
+    from bot.demo.simulator import SlackSimulator
 
 
 UPDATED = re.compile(r'Updated [^"]*')

@@ -12,18 +12,18 @@ from unittest.mock import AsyncMock, patch
 
 import aiohttp
 
-from bot.cli.demo import Demo
-from bot.clock import Clock
 from bot.delivery import outbox as delivery
-from bot.handlers.bodies import earlier, founding, letterheads
+from bot.demo import controls
+from bot.demo.app import Demo
+from bot.demo.controls import CLOCK_PATH
+from bot.demo.simulator import SlackSimulator
+from bot.demo.simulator.frontend.guide import Step
+from bot.demo.simulator.workspace import triggers
+from bot.handlers.bodies import earlier, records, setup
 from bot.handlers.core import context
-from bot.slack_simulator import SlackSimulator
-from bot.slack_simulator.frontend.guide import Step
-from bot.slack_simulator.workspace import passes
-from bot.views.components.message_window import OPEN_MESSAGE
+from bot.runtime.clock import Clock
+from bot.views.components.message_parts import OPEN_MESSAGE
 from bot.views.decisions.card import CARD_BLOCK
-from bot.web import demo_clock
-from bot.web.demo_clock import PATH
 from tests.support.databases import copy_of, run_folder, sqlite_url
 from tests.support.simulated import list_dms, remove_message
 from tests.support.stories.agenda_check import submit_and_accept
@@ -188,13 +188,13 @@ class Workspace:
 
     async def move(self, **by: Any) -> dict[str, Any]:
         """Move the clock as the page does: `moment=`, `seconds=` or `to=`."""
-        async with aiohttp.ClientSession() as session, session.post(self.demo.bot.url + PATH, json=by) as answer:
+        async with aiohttp.ClientSession() as session, session.post(self.demo.bot.url + CLOCK_PATH, json=by) as answer:
             assert answer.status == 200, await answer.text()
             return await answer.json()
 
     async def moments(self, by: str = "id") -> dict[str, str]:
         """Return the times that the clock can jump to, keyed by `id` or by `label`."""
-        async with aiohttp.ClientSession() as session, session.get(self.demo.bot.url + PATH) as answer:
+        async with aiohttp.ClientSession() as session, session.get(self.demo.bot.url + CLOCK_PATH) as answer:
             return {moment[by]: moment["at"] for moment in (await answer.json())["moments"]}
 
     async def advance(self, step: timedelta) -> None:
@@ -293,7 +293,7 @@ def _extend_timeouts(slack: SlackSimulator, stack: AsyncExitStack) -> None:
     """Stories do not test Slack's three-second deadline, which a busy machine can miss."""
     slack.deliveries.deadline_seconds = TIMEOUT_SECONDS
     stack.enter_context(patch.object(context, "ANSWER_SECONDS", TIMEOUT_SECONDS))
-    for handlers in (earlier, founding, letterheads):
+    for handlers in (earlier, setup, records):
         stack.enter_context(patch.object(handlers, "WAIT_SECONDS", TIMEOUT_SECONDS))
-    stack.enter_context(patch.object(passes, "TRIGGER_SECONDS", TIMEOUT_SECONDS))
-    stack.enter_context(patch.object(demo_clock, "SETTLE_SECONDS", TIMEOUT_SECONDS))
+    stack.enter_context(patch.object(triggers, "TRIGGER_SECONDS", TIMEOUT_SECONDS))
+    stack.enter_context(patch.object(controls, "SETTLE_SECONDS", TIMEOUT_SECONDS))

@@ -5,15 +5,14 @@ from __future__ import annotations
 import dataclasses
 from datetime import timedelta
 
-from bot.services.alternates.mandate_spans import MeetingLine
-from bot.services.alternates.members_choice import ProposingBrief
-from bot.services.alternates.overview import ActingBrief, Carrier, MandateLine
-from bot.services.read_models.away import Absence, AwayBrief
+from bot.services.alternates.chairs_deputy import ProposingBrief
+from bot.services.alternates.cover_list import ActingBrief, Carrier, MandateLine
+from bot.services.alternates.mandate_periods import MeetingLine
+from bot.services.briefs.absences import Absence, AwayBrief
 from bot.text import words
-from bot.views.people import members_choice
-from bot.views.people import overview as acting
-from bot.views.people.away import render_naming_form
-from bot.views.people.officer_cover import render_absence_form, render_ending_form
+from bot.views.people import chairs_deputy
+from bot.views.people import cover_list as acting
+from bot.views.people.absences import render_absence_form, render_ending_form, render_naming_form
 from storage.facts import Mandate, MandateKind, OfferState
 from tests.support.views import briefs as b
 
@@ -129,5 +128,5 @@ def forms(own: str):
     yield "name a deputy", render_naming_form(away, SAY, {})
     yield "record an absence", render_absence_form(officer, SAY)
     proposing = ProposingBrief(body=b.body(name=own), chair=own, needed=7, people=(("U0ALTERNATE1", "Ffion Morris"),))
-    yield "ask the members for a deputy", members_choice.render_form(proposing, SAY)
+    yield "ask the members for a deputy", chairs_deputy.render_form(proposing, SAY)
     yield "end cover", render_ending_form(officer, SAY)

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from bot.services.minutes.action_log import PAGE_SIZE, ActionLine, ActionLog
-from bot.services.minutes.arising import Arising
+from bot.services.minutes.actions import Arising
 from bot.text import words
-from bot.views.minutes import action_forms, arising
-from bot.views.minutes.action_log import Position, render_log
+from bot.views.minutes import actions as action_views
+from bot.views.minutes.actions import Position, render_log
 from tests.support.views import briefs as b
 from tests.support.views.meetings.meeting_briefs import action, closed
 
@@ -20,7 +20,10 @@ def views(own: str):
     log = ActionLog(lines=lines[:PAGE_SIZE], total=200, meetings=((body, "M0"),), has_arising=True, has_others=True)
     yield "action log", render_log(log, Position(), SAY)
     yield "action log, empty", render_log(ActionLog(), Position(), SAY)
-    yield "add action, from the log", action_forms.render_add(meeting, SAY, back="/open/0")
-    yield "change action", action_forms.render_change(meeting, actions[0], SAY)
-    yield "remove action", action_forms.render_remove(meeting, actions[0], SAY)
-    yield "earlier actions", arising.render_form(meeting, Arising(actions=actions[:15], names={"U0DENTAL": own}), SAY)
+    yield "add action, from the log", action_views.render_add(meeting, SAY, back="/open/0")
+    yield "change action", action_views.render_change(meeting, actions[0], SAY)
+    yield "remove action", action_views.render_remove(meeting, actions[0], SAY)
+    yield (
+        "earlier actions",
+        action_views.render_form(meeting, Arising(actions=actions[:15], names={"U0DENTAL": own}), SAY),
+    )

@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.rules.facts.findings import Finding
-from bot.services.alternates.cover_answers import ComingAbsence
-from bot.services.alternates.mandate_spans import Span
+from bot.services.alternates.cover import ComingAbsence
+from bot.services.alternates.mandate_periods import Span
+from bot.services.briefs.absences import Absence, AwayBrief, add_standing_options, add_vote_cover
 from bot.services.meetings.absences import AbsenceRecorded
-from bot.services.read_models.away import Absence, AwayBrief, add_standing_options, add_vote_cover
 from bot.text import words
-from bot.views.people.away import render_confirmation, render_form, render_naming_form
+from bot.views.people.absences import render_confirmation, render_form, render_naming_form
 from tests.support.views import acting_briefs
 from tests.support.views import briefs as b
 

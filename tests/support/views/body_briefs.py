@@ -8,8 +8,8 @@ from datetime import UTC, date, datetime
 from bot.rules.facts.findings import Finding
 from bot.rules.terms.reading import read_terms
 from bot.services.bodies.members import Held, MembersBrief
-from bot.services.people.places import offices_of
-from bot.services.read_models.drafts import DraftBrief
+from bot.services.briefs.setup import DraftBrief
+from bot.services.participants.body_roles import offices_of
 from bot.terms.reading import read_terms_data
 from bot.text import words
 from storage.facts import Contact, Draft, PlaceKind, Version

@@ -6,8 +6,8 @@ import dataclasses
 
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import Choice, Ruling
-from bot.rules.forecast.standing import Outlook
-from bot.services.read_models.decision import (
+from bot.rules.forecast.progress import Outlook
+from bot.services.briefs.decision import (
     CastingBrief,
     ConfirmingBrief,
     DecisionBrief,
@@ -18,7 +18,7 @@ from bot.services.read_models.decision import (
     UncheckedBrief,
     Via,
 )
-from bot.services.read_models.readers import ReaderBrief
+from bot.services.briefs.readers import ReaderBrief
 from storage.facts import Body, DecisionState, OfferState, Person, Said, StepKind
 from tests.support.views.handed_in import (
     CLOSES,

@@ -6,12 +6,13 @@ import dataclasses
 from types import SimpleNamespace
 
 from bot.rules.facts.findings import Finding
-from bot.services.decision_routes import DecisionRoutes, find_extra_meeting_kind
-from bot.services.decisions.proposal import OpeningBrief
+from bot.services.briefs.available_actions import DecisionRoutes
+from bot.services.decisions.form_data import OpeningBrief
+from bot.services.petitions.meeting_requests import find_extra_meeting_kind
 from bot.text import words
-from bot.views.decisions.new_decision import render_chooser
+from bot.views.decisions.opening import render_chooser
 from bot.views.votes import petitions
-from bot.views.votes.meeting_requests import render_decline_form
+from bot.views.votes.petitions import render_decline_form
 from tests.support.views import briefs as b
 
 SAY = words().at(b.OPENED)

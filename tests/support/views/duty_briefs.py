@@ -7,22 +7,21 @@ from dataclasses import replace
 from datetime import UTC, date, datetime
 from itertools import chain
 
-from bot.rules.days.ladder import Ladder, RungKind
-from bot.services.duties.awaited import Awaited
+from bot.rules.days.reminders import Ladder, RungKind
 from bot.services.duties.committee_page import CommitteePage
-from bot.services.duties.committee_summary import CommitteeSummary
+from bot.services.duties.decision_duties import Awaited
 from bot.services.duties.duty import Duty
-from bot.services.duties.home import HomeBrief
-from bot.services.duties.home_sections import Deputising, HomeMeeting, HomeRole
+from bot.services.duties.home import CommitteeSummary, Deputising, HomeBrief, HomeMeeting, HomeRole
 from bot.services.duties.lists import BodyDuties, DutiesBrief, DutyLine, SaidLine
 from bot.services.reminders.digests import DigestBrief, DigestLine
-from bot.services.web.browsers import Access
+from bot.services.web.sign_in import Access
 from bot.text import words
 from bot.views.components.blocks import Block, Message
-from bot.views.duties import committees, menus, task
-from bot.views.duties.digest import digest
+from bot.views.duties import committee_page, lists
+from bot.views.duties import home as home_views
+from bot.views.duties.digests import digest
 from bot.views.duties.home import home
-from bot.views.people import access, notices
+from bot.views.people import preferences, sign_in
 from storage.facts import Meeting, Notices, Person, PersonKind
 from storage.facts.addresses import Browser
 from storage.facts.duties import DutyDone
@@ -126,19 +125,19 @@ def list_access_views(own: str) -> Iterator[tuple[str, Block]]:
     facts = {"team": "T1", "person": huw.id, "digest": "", "seal": "", "made_at": b.CLOSES, "seen_at": b.CLOSES}
     browsers = tuple(Browser(id=ident, own_device=True, **facts) for ident in ("W1", "W2"))
     entry = Access(person=huw, email="huw@dental.example", browsers=browsers, zone="Europe/London")
-    yield "own browsers", access.render_own(entry, "W1", SAY)
-    yield "people on the web page", access.render_people("B0", [entry, replace(entry, email="", browsers=())], SAY)
-    yield "change an address", access.render_address_form("B0", entry, SAY)
-    yield "give an address", access.render_address_form("B0", replace(entry, email=""), SAY)
-    yield "change own address", access.render_own_form(SAY)
-    yield "finish changing own address", access.render_next_step(own, SAY)
-    yield "move to Slack", access.render_link_code("7Q3F-2KXM-90AB", SAY)
+    yield "own browsers", sign_in.render_own(entry, "W1", SAY)
+    yield "people on the web page", sign_in.render_people("B0", [entry, replace(entry, email="", browsers=())], SAY)
+    yield "change an address", sign_in.render_address_form("B0", entry, SAY)
+    yield "give an address", sign_in.render_address_form("B0", replace(entry, email=""), SAY)
+    yield "change own address", sign_in.render_own_form(SAY)
+    yield "finish changing own address", sign_in.render_next_step(own, SAY)
+    yield "move to Slack", sign_in.render_link_code("7Q3F-2KXM-90AB", SAY)
 
 
 def views(own: str) -> Iterator[tuple[str, Block]]:
     for act in dict.fromkeys(chain(*SETTLED_BY.values())):
         yield f"home, {act}", home(page(waiting(act, own)), SAY)
-        yield f"task, {act}", task.render_page(task.render_task(waiting(act, own), SAY), "B0:key", SAY)
+        yield f"task, {act}", lists.render_page(lists.render_task(waiting(act, own), SAY), "B0:key", SAY)
     member, chair, secretary = role(own, "gp"), role(own, "lead"), role(own, offices=("secretariat",))
     votes = [replace(waiting(title=own), owed=replace(waiting(title=own).owed, key=f"vote:D{n}")) for n in range(8)]
     yield "home", home(page(*votes, roles=(member,), vote=b.opened(title=own), meetings=(meeting(member),)), SAY)
@@ -152,12 +151,14 @@ def views(own: str) -> Iterator[tuple[str, Block]]:
     yield "home without a committee", home(page(bodies=()), SAY)
     summary = committee(own, without_minutes=(b.CLOSES,), overdue_signatures=1, overdue_tasks=7, vacancies=2)
     yield "home of twenty committees", home(page(roles=(secretary,), overdue=overdue, committees=(summary,) * 20), SAY)
-    yield "your committees", committees.render_list((summary,) * 120, SAY)
+    yield "your committees", committee_page.render_list((summary,) * 120, SAY)
     yield (
         "committee",
-        committees.render_page(CommitteePage(summary=replace(summary, awaited=Awaited(unsigned=2)), open_votes=1), SAY),
+        committee_page.render_page(
+            CommitteePage(summary=replace(summary, awaited=Awaited(unsigned=2)), open_votes=1), SAY
+        ),
     )
-    yield "admin", menus.render_admin(SAY, is_officer=True)
-    yield "settings", menus.render_settings(SAY, has_page=True)
+    yield "admin", home_views.render_admin(SAY, is_officer=True)
+    yield "settings", home_views.render_settings(SAY, has_page=True)
     yield from list_access_views(own)
-    yield "notifications", notices.page(Notices.ALL, SAY)
+    yield "notifications", preferences.page(Notices.ALL, SAY)

@@ -7,31 +7,30 @@ from datetime import UTC, datetime
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Ruling
-from bot.services.alternates.vote_stand_ins import StandIn
-from bot.services.decisions.checking_actions import ActionChecked
-from bot.services.decisions.proposal import OpeningBrief
-from bot.services.read_models.comments import CommentBrief
-from bot.services.read_models.decision import RecordingBrief, RegisterLine, SigningBrief
-from bot.services.read_models.decision_log import DecisionLog, Search
-from bot.services.read_models.explanation import Explanation
-from bot.services.record.signatories import Naming
-from bot.services.record.withdrawn_actions import Withdrawal
-from bot.services.restore.gate import Pause
-from bot.services.restore.questions import Business, LossQuestions
+from bot.services.alternates.stand_ins import StandIn
+from bot.services.briefs.decision import CommentBrief, RecordingBrief, RegisterLine, SigningBrief
+from bot.services.briefs.explanation import Explanation
+from bot.services.briefs.search import DecisionLog, Search
+from bot.services.decisions.form_data import OpeningBrief
+from bot.services.decisions.opening import ActionChecked
+from bot.services.restore.acceptance import Business, LossQuestions
+from bot.services.restore.holds import Pause
+from bot.services.results.signatories import Naming
+from bot.services.results.withdrawals import Withdrawal
 from bot.text import words
-from bot.views.bodies.accepting_loss import render_questions
-from bot.views.bodies.paused import render_pause_page
+from bot.views.bodies.restore import render_pause_page, render_questions
 from bot.views.components import pages as pages_views
 from bot.views.components.form import MORE
 from bot.views.console.forms import render_unsaved_notes
-from bot.views.decisions import log_search, opening_form
-from bot.views.decisions.plain import explanation_lines
-from bot.views.decisions.register import register
+from bot.views.decisions import log as log_views
+from bot.views.decisions import opening as opening_views
+from bot.views.decisions.log import register
+from bot.views.decisions.result import explanation_lines
 from bot.views.messages import RENDER
-from bot.views.votes import decision_forms, stand_ins
 from bot.views.votes import explanation as pages
-from bot.views.votes.chairs_actions import render_check
-from bot.views.votes.decided import render_readings
+from bot.views.votes import forms, stand_ins
+from bot.views.votes.chairs_action import render_check
+from bot.views.votes.explanation import render_readings
 from storage.facts import DecisionState
 from storage.facts.record_corrections import Hold
 from tests.support.views import (
@@ -313,17 +312,17 @@ def views(own: str):
     """Yield (name, view) for every form and page."""
     running, over, withdrawn = decisions(own)
     asking = (pages.needed,)
-    for render in (*asking, decision_forms.decline_signature, decision_forms.withdraw, pages.explanation):
+    for render in (*asking, forms.decline_signature, forms.withdraw, pages.explanation):
         for state, brief in (("open", running), ("closed", over), ("withdrawn", withdrawn)):
             yield f"{render.__name__} ({state})", render(brief, SAY)
     outsider = dataclasses.replace(running, reader=b.reader("finance", attendee="finance", owes=False))
     for render in asking:
         yield f"{render.__name__} (in attendance)", render(outsider, SAY)
     for ratified in (True, False):
-        yield f"ratify {ratified}", decision_forms.ratify(over, SAY, ratified=ratified)
+        yield f"ratify {ratified}", forms.ratify(over, SAY, ratified=ratified)
         for noted in (True, False):
             meeting = b.asked(noted=noted)
-            yield f"ratify {ratified}, {noted}", decision_forms.ratify(over, SAY, ratified=ratified, asked=meeting)
+            yield f"ratify {ratified}, {noted}", forms.ratify(over, SAY, ratified=ratified, asked=meeting)
     when = datetime(2026, 12, 3, 14, tzinfo=UTC)
     listed = (
         Business(id="D1", title=own, ref="cluster-2026-1"),
@@ -337,16 +336,16 @@ def views(own: str):
     yield from result_briefs.views(own)
     allowed = {"may_open": Finding(code="in-order", met=True), "earliest": b.CLOSES, "zone": "Europe/London"}
     opening = OpeningBrief(body=b.body(name=own), terms=b.terms(), **allowed)
-    yield "opening", opening_form.opening([opening], SAY)
+    yield "opening", opening_views.opening([opening], SAY)
     refused = dataclasses.replace(opening, body=b.body(id="B1", name=own), may_open=NO_VOTE)
     entered = {"class": "planned", "title": own, "text": own, "amount": own, "plan_line": own, "body": "B1"}
     past = Finding(code="deadline-past", met=False, facts={"now": b.OPENED.isoformat()})
     yield (
         "opening, half filled in",
-        opening_form.opening([opening, refused], SAY, entered=entered, errors={"date": past}),
+        opening_views.opening([opening, refused], SAY, entered=entered, errors={"date": past}),
     )
-    yield "opening, more options", opening_form.opening([opening], SAY, entered={MORE: "yes"})
-    yield "chair's action", opening_form.opening([opening], SAY, form_of="urgent")
+    yield "opening, more options", opening_views.opening([opening], SAY, entered={MORE: "yes"})
+    yield "chair's action", opening_views.opening([opening], SAY, form_of="urgent")
     checked = ActionChecked(
         request="r1", person="U0LEAD", form={}, title=own, amount_pence=240_000, is_held=False, needs_signature=True,
         signatories=(own,), withdraws="cluster-2026-2",
@@ -354,7 +353,7 @@ def views(own: str):
     yield "chair's action, check", render_check(checked, SAY, about="r1")
     yield from decision_briefs.views(opening, own)
     yield from form_briefs.views(opening, own)
-    yield "opening, not allowed", opening_form.opening([refused], SAY)
+    yield "opening, not allowed", opening_views.opening([refused], SAY)
     yield from acting_briefs.forms(own)
     yield "receipt", pages_views.receipt(SAY.say("disclosed-done"), SAY)
     yield "refusal", pages_views.refusal(NO_VOTE, b.terms(), SAY)
@@ -363,7 +362,7 @@ def views(own: str):
     search = Search(body="B0", words=own[:100], after="D0")
     log = DecisionLog(search=search, body=b.body(name=own), lines=(line(own),) * 10, has_more=True, years=(2026,))
     yield "rules applied", render_readings(b.closed(title=own), SAY)
-    yield "decision log", log_search.render_modal(log, SAY)
+    yield "decision log", log_views.render_modal(log, SAY)
     yield from duty_briefs.views(own)
     yield from interest_briefs.views(own)
     yield from interest_briefs.publication_views(own)

@@ -8,10 +8,10 @@ from functools import cache
 
 from bot.rules.facts.record import Capacity, Channel, Choice, MeetingVote
 from bot.rules.terms.parts import Terms
-from bot.services.common.to_rule import ToRule
-from bot.services.decisions.money import MoneyBrief
-from bot.services.read_models.decision import ConflictBrief
-from bot.services.record.ratification_votes import MeetingAsked
+from bot.services.briefs.decision import ConflictBrief
+from bot.services.decisions.spending_flags import MoneyBrief
+from bot.services.participants.recusals import ToRule
+from bot.services.results.ratification_votes import MeetingAsked
 from bot.terms.reading import load_terms
 from storage.facts import (
     Conflict,

@@ -7,19 +7,16 @@ from datetime import date
 
 from bot.rules.facts.findings import Finding
 from bot.rules.terms.interests import Confirms
-from bot.services.conflicts.declaration_options import DeclarationOptions
-from bot.services.conflicts.items_ahead import ItemToDeclareOn
-from bot.services.interests.open_votes import OpenVote
-from bot.services.interests.publication import Publication
-from bot.services.interests.publication_notices import OwnInterests, PublicInterest
+from bot.services.conflicts.subjects import DeclarationOptions, ItemToDeclareOn
+from bot.services.interests.declarations import OpenVote
+from bot.services.interests.publication import OwnInterests, Publication, PublicInterest
 from bot.services.interests.register import DeclaredBy, DeclaredOn, InterestsBrief, Outstanding
-from bot.services.registers.asked import Asked
-from bot.services.registers.published import Site, SitePreview
+from bot.services.registers.public_site import Site, SitePreview
+from bot.services.registers.scope import Asked
 from bot.text import words
-from bot.views.bodies import publication, publishing
+from bot.views.bodies import publishing
 from bot.views.people import interests
-from bot.views.people import yearly as confirming
-from bot.views.people.declaration_form import render_form
+from bot.views.people.interests import render_form
 from storage.facts import Conflict, Interest, Round
 from tests.support.views import briefs as b
 from tests.support.views.handed_in import decision, vary
@@ -152,9 +149,9 @@ def views(own: str):
     yield "change", interests.changing(entry, SAY)
     yield "end", interests.ending(entry, "2026-11-24", SAY)
     yield "no body", interests.nobody(SAY)
-    yield "confirm", confirming.confirming(full, SAY)
-    yield "confirm, nothing asked", confirming.confirming(register(people=()), SAY)
-    yield "confirm, barred", confirming.confirming(register(barred=barred, people=()), SAY)
+    yield "confirm", interests.confirming(full, SAY)
+    yield "confirm, nothing asked", interests.confirming(register(people=()), SAY)
+    yield "confirm, barred", interests.confirming(register(barred=barred, people=()), SAY)
 
 
 def publication_views(own: str):
@@ -166,8 +163,8 @@ def publication_views(own: str):
     )
     rows = tuple(PublicInterest(declaration=interest(nature=own, organisation=own), publication=s) for s in states)
     page = OwnInterests(body=b.body(name=own, public=True), zone="Europe/London", now=b.OPENED, interests=rows)
-    yield "withhold details", publication.render_page(page, SAY)
-    yield "withhold details, no interests", publication.render_page(None, SAY)
+    yield "withhold details", publishing.render_page(page, SAY)
+    yield "withhold details, no interests", publishing.render_page(None, SAY)
     query = Asked(body=b.body(name=own), terms=b.terms(), now=b.OPENED)
     site = Site(asked=query, decisions=(), meetings=(), holders={}, names={})
     yield "site preview", publishing.render_preview(SitePreview(site=site, pending=rows), None, SAY)

@@ -6,11 +6,11 @@ from dataclasses import replace
 from types import SimpleNamespace
 
 from bot.rules.facts.findings import Result
+from bot.services.briefs.decision import RatifyingBrief
 from bot.services.meetings.ratification_outcomes import Pending, PendingRatifications
-from bot.services.read_models.decision import RatifyingBrief
 from bot.text import words
 from bot.views.messages import RENDER
-from bot.views.votes.outcome_form import render_form
+from bot.views.votes.ratification import render_form
 from tests.support.views import briefs as b
 
 SAY = words()

@@ -3,7 +3,7 @@ from __future__ import annotations
 import re
 import unicodedata
 
-from bot.slack_simulator.blocks.mrkdwn import broadcasts
+from bot.demo.simulator.blocks.surfaces import broadcasts
 from tests.support.views import briefs as b
 
 HOSTILE = [

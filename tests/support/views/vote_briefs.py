@@ -5,17 +5,16 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.rules.facts.record import Channel, Choice, Ruling
-from bot.services.people.room import Room
-from bot.services.read_models.decision import RecordingBrief
-from bot.services.record.periods import Periods
+from bot.services.briefs.decision import RecordingBrief
+from bot.services.participants.decision_roles import Room
+from bot.services.results.periods import Periods
 from bot.services.votes.my_votes import MyVote
 from bot.views.decisions.card import card
-from bot.views.votes import recorded_interests, statement_forms
-from bot.views.votes.my_votes import my_votes
-from bot.views.votes.objection import render_objection
-from bot.views.votes.receipts import render_own_vote
-from bot.views.votes.requests import reminder
-from bot.views.votes.vote_details import render_details
+from bot.views.votes import forms, rulings
+from bot.views.votes.details import render_details
+from bot.views.votes.objections import render_objection
+from bot.views.votes.receipts import my_votes, render_own_vote
+from bot.views.votes.reminders import reminder
 from tests.support.views import briefs as b
 
 NAMES = {"U0LEAD": "Carys Llewellyn", "U0DENTAL": "Huw Bevan"}
@@ -91,6 +90,6 @@ def views(own, words):
         title=own, reader=b.reader(), decision_class="ordinary", recording=RecordingBrief(votes=(b.recorded(),))
     )
     for form in ("concern", "against", "money", "record", "confirm_result"):
-        yield f"{form} form", getattr(statement_forms, form)(brief, words)
-    yield "record interest form", recorded_interests.render_form(brief, words)
+        yield f"{form} form", getattr(forms, form)(brief, words)
+    yield "record interest form", rulings.render_recording_form(brief, words)
     yield "objection form", render_objection(brief, words)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, date, datetime
 
-from bot.papers import Book, Bullets, Chart, Column, Heading, Paper, Para, Run, Sheet, Table
+from bot.documents.model import Book, Bullets, Chart, Column, Heading, Paper, Para, Run, Sheet, Table
 
 AT = datetime(2027, 1, 18, 9, 12, tzinfo=UTC)
 NASTY = (

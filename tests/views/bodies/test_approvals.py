@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.slack_simulator.blocks.surfaces import check_message, check_view
+from bot.demo.simulator.blocks.surfaces import check_message, check_view
 from tests.support.views.bodies.approvals import messages, views
 from tests.support.views.safe import HOSTILE, _no_harm
 

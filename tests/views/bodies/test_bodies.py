@@ -6,14 +6,14 @@ import dataclasses
 
 import pytest
 
+from bot.demo.simulator.blocks.surfaces import check_message, check_view
 from bot.rules.facts.findings import Finding
 from bot.services.bodies.members import Held
-from bot.slack_simulator.blocks.surfaces import check_message, check_view
 from bot.terms.reading import load_terms
 from bot.views.bodies import setup as founding
 from bot.views.bodies.setup import first_days
 from bot.views.messages import RENDER
-from bot.views.people import contacts, members
+from bot.views.people import members
 from storage.facts import PlaceKind
 from tests.support.views import briefs as b
 from tests.support.views.bodies.bodies import messages, views
@@ -126,7 +126,7 @@ def test_first_days_ask_for_everybody_and_for_each_holder_by_place_and_name():
 
 
 def test_people_outside_are_offered_by_office_name_and_address():
-    view = contacts.keeping(membership("Ann Lee"), SAY)
+    view = members.keeping(membership("Ann Lee"), SAY)
     (who,) = (one for one in view["blocks"] if one.get("block_id") == "contact")
     assert [one["text"]["text"] for one in who["element"]["options"]] == [
         "Someone new",

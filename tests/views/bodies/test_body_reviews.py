@@ -6,8 +6,8 @@ import dataclasses
 
 import pytest
 
-from bot.services.read_models.drafts import remarks_on
-from bot.views.bodies.review import is_looking, review
+from bot.services.briefs.setup import remarks_on
+from bot.views.bodies.activation import is_looking, review
 from bot.views.messages import RENDER
 from tests.support.views.bodies.bodies import told
 from tests.support.views.body_briefs import SAY, brief

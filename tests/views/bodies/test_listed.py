@@ -6,7 +6,7 @@ import pytest
 
 from bot.rules.terms.reading import read_terms
 from bot.text import words
-from bot.views.bodies.listed import listed
+from bot.views.bodies.member_lists import listed
 from tests.support.imports.ticks import read_ticked
 from tests.support.services.world import FILL, terms_data
 from tests.support.views.bodies.listed import FOLK, LIST

@@ -12,8 +12,7 @@ from bot.rules.terms.reading import read_terms
 from bot.terms.reading import load_terms
 from bot.terms.ten_answers import recover_answers
 from bot.text import words
-from bot.views.bodies.rule_forms import render_form
-from bot.views.bodies.rule_topics import compare_topics
+from bot.views.bodies.rule_changes import compare_topics, render_form
 from bot.views.bodies.rules import list_rules
 from tests.support.services.world import FILL, terms_data
 from tests.support.ten_questions import ANSWERS, read_answered, read_committee

@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 
 from bot.views.bodies import setup as founding
-from bot.views.bodies.your_rules import render_page
+from bot.views.bodies.rule_changes import render_page
 from tests.support.views.body_briefs import DATA, SAY, brief
 from tests.support.views.reading import buttons, read
 

@@ -11,9 +11,8 @@ from bot.rules.terms.bands import find_band, get_class_title
 from bot.rules.terms.reading import read_terms
 from bot.terms.reading import load_terms
 from bot.text import words
-from bot.views.bodies.conditions import Describer
-from bot.views.bodies.rules import list_rules
-from bot.views.bodies.written_terms import _place, written_terms
+from bot.views.bodies.rules import Describer, list_rules
+from bot.views.bodies.terms import _place, written_terms
 from tests.support.rules.editing import editing
 from tests.support.services.world import FILL, terms_data
 from tests.support.views.reading import read

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import dataclasses
 
+from bot.demo.simulator.blocks.surfaces import check_message
 from bot.rules.facts.findings import Outcome, Result, Waiting
-from bot.slack_simulator.blocks.surfaces import check_message
 from bot.text import words
 from bot.views.messages import RENDER
 from storage.facts import Said

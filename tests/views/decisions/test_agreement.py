@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from bot.demo.simulator.blocks.surfaces import check_message
 from bot.rules.facts.findings import Finding, Outcome, Result
-from bot.slack_simulator.blocks.surfaces import check_message
 from bot.views.decisions.card import card
 from bot.views.decisions.result import result
-from bot.views.duties.buttons import duty_buttons
+from bot.views.duties.tasks import duty_buttons
 from bot.views.votes import explanation as pages
 from tests.support.views import briefs as b
 from tests.support.views.duty_briefs import waiting

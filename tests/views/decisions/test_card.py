@@ -7,11 +7,9 @@ import dataclasses
 import pytest
 
 from bot.rules.facts.record import Choice, Ruling
-from bot.rules.forecast.missing import Missing
+from bot.rules.forecast.progress import Missing
 from bot.text import words
-from bot.views.decisions.card import card, history
-from bot.views.decisions.turnout import MAX_DOTS, render_dots
-from bot.views.decisions.vote_blocks import render_vote
+from bot.views.decisions.card import MAX_DOTS, card, history, render_dots, render_vote
 from bot.views.messages import RENDER
 from storage.facts import DecisionState
 from tests.support.views import briefs as b
@@ -129,7 +127,7 @@ def test_a_member_who_was_asked_to_abstain_is_not_said_to_have_declared():
 
 @pytest.mark.parametrize(("voters", "dots"), [(MAX_DOTS, MAX_DOTS), (MAX_DOTS + 1, 0)])
 def test_a_large_committee_has_no_dots(monkeypatch, voters, dots):
-    monkeypatch.setattr("bot.views.decisions.turnout.count_turnout", lambda _brief: (1, voters))
+    monkeypatch.setattr("bot.views.decisions.card.count_turnout", lambda _brief: (1, voters))
     assert len(render_dots(b.opened())) == dots
 
 

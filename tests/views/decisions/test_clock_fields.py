@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.common.fields import parse_deadline
-from bot.slack_simulator.blocks.surfaces import check_view
+from bot.demo.simulator.blocks.surfaces import check_view
+from bot.services.checks.fields import parse_deadline
 from bot.text import words
-from bot.views.components.clock_fields import WHICH, which_of
-from bot.views.decisions import opening_form
+from bot.views.components.fields import WHICH, which_of
+from bot.views.decisions import opening
 from bot.views.meetings import forms as meeting_forms
 from tests.support.views.meetings.meeting_briefs import calling
 from tests.support.views.reading import read
@@ -25,7 +25,7 @@ def _field(view):
 
 def forms(found):
     entered = {"date": "2027-10-31", "time": "01:30", "which": "second"}
-    yield opening_form.opening([_opening()], SAY, entered=entered, errors={"time": found})
+    yield opening.opening([_opening()], SAY, entered=entered, errors={"time": found})
     yield meeting_forms.calling(calling(clock=found), SAY, entered)
 
 
@@ -51,7 +51,7 @@ def test_both_forms_say_which_are_the_nearest_to_a_time_that_does_not_exist():
 
 
 def test_on_any_other_night_nothing_is_asked():
-    for view in (opening_form.opening([_opening()], SAY), meeting_forms.calling(calling(), SAY)):
+    for view in (opening.opening([_opening()], SAY), meeting_forms.calling(calling(), SAY)):
         assert WHICH not in {block.get("block_id") for block in view["blocks"]}
 
 

@@ -6,20 +6,20 @@ import dataclasses
 
 import pytest
 
+from bot.demo.simulator.blocks.surfaces import check_message, check_view
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import Channel, Choice
-from bot.services.decisions.proposal import OpeningBrief
-from bot.services.read_models.decision import RecordingBrief
+from bot.services.briefs.decision import RecordingBrief
+from bot.services.decisions.form_data import OpeningBrief
 from bot.services.votes.my_votes import MyVote
-from bot.slack_simulator.blocks.surfaces import check_message, check_view
-from bot.views.decisions import opening_form
+from bot.views.decisions import opening as opening_views
 from bot.views.decisions.card import history
 from bot.views.messages import RENDER
 from bot.views.votes import explanation as pages
-from bot.views.votes import statement_forms
-from bot.views.votes.further_buttons import acts, acts_after
-from bot.views.votes.my_votes import my_votes
-from bot.views.votes.objection import render_objection
+from bot.views.votes import forms
+from bot.views.votes.details import acts, acts_after
+from bot.views.votes.objections import render_objection
+from bot.views.votes.receipts import my_votes
 from storage.facts import Said, StepKind
 from tests.support.views import briefs as b
 from tests.support.views.handed_in import vary
@@ -133,28 +133,28 @@ def test_each_reader_has_the_buttons_of_their_own_part():
 def test_every_form_passes_and_asks_what_it_must():
     brief = b.opened(reader=b.reader())
     for made in (
-        statement_forms.concern(brief, SAY),
-        statement_forms.concern(seeking(terms=own_terms(), reader=b.reader()), SAY),
-        statement_forms.concern(brief, SAY, block=True),
-        statement_forms.record(brief, SAY),
+        forms.concern(brief, SAY),
+        forms.concern(seeking(terms=own_terms(), reader=b.reader()), SAY),
+        forms.concern(brief, SAY, block=True),
+        forms.record(brief, SAY),
         render_objection(vary(brief, recording=RecordingBrief(votes=(b.recorded(),)), reader=b.reader("dental")), SAY),
-        statement_forms.confirm_result(brief, SAY),
+        forms.confirm_result(brief, SAY),
         _position(("council",)),
         _position(("ccg", "council")),
     ):
         check_view(made, kind="modal")
         assert made["private_metadata"] == brief.decision.id
-    asked = [block.get("block_id") for block in statement_forms.record(brief, SAY)["blocks"]]
+    asked = [block.get("block_id") for block in forms.record(brief, SAY)["blocks"]]
     assert asked[1:5] == ["seat", "choice", "received", "evidence"]
 
 
 def _position(organisations):
     seat = next(one for one in b.terms("pmg").seats if one.organisations == organisations)
-    return statement_forms.position(b.opened(terms=b.terms("pmg"), reader=b.reader(seats=(seat.id,))), SAY)
+    return forms.position(b.opened(terms=b.terms("pmg"), reader=b.reader(seats=(seat.id,))), SAY)
 
 
 def test_no_vote_is_taken_down_for_somebody_who_has_voted():
-    form = statement_forms.record(b.opened(reader=b.reader("lead")), SAY)
+    form = forms.record(b.opened(reader=b.reader("lead")), SAY)
     offered = {option["value"] for option in form["blocks"][1]["element"]["options"]}
     assert offered == {seat.id for seat in b.terms().seats} - set(b.ANSWERED)
 
@@ -164,7 +164,7 @@ def test_the_forms_that_open_a_decision_ask_what_each_way_needs(kind, asks):
     met = Finding(code="in-order", met=True)
     opening = OpeningBrief(body=b.body(), terms=b.terms(), may_open=met, earliest=b.CLOSES, zone="Europe/London")
     entered = {"title": "A clinic", "class": "financial", "amount": "12.50"}
-    made = opening_form.opening([opening], SAY, entered=entered, form_of=kind, after="D1" if kind == "again" else "")
+    made = opening_views.opening([opening], SAY, entered=entered, form_of=kind, after="D1" if kind == "again" else "")
     check_view(made, kind="modal")
     fields = [block["block_id"] for block in made["blocks"] if block["type"] == "input"]
     assert asks in fields

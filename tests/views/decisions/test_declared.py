@@ -8,12 +8,12 @@ import pytest
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Ruling
-from bot.services.read_models.explanation import Explanation
+from bot.services.briefs.explanation import Explanation
 from bot.text import words
 from bot.views.decisions.card import card
-from bot.views.decisions.plain import explanation_lines
+from bot.views.decisions.result import explanation_lines
 from bot.views.votes import explanation as pages
-from bot.views.votes import ruling_request as asking
+from bot.views.votes import rulings as asking
 from tests.support.views import briefs as b
 from tests.support.views.reading import read
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.rules.terms.reading import read_terms
-from bot.services.read_models.explanation import Explanation
+from bot.services.briefs.explanation import Explanation
 from bot.views.components.clauses import clause_text
-from bot.views.decisions.plain import explanation_lines
+from bot.views.decisions.result import explanation_lines
 from bot.views.votes import explanation as pages
-from bot.views.votes.decided import render_readings
+from bot.views.votes.explanation import render_readings
 from tests.support.services.world import FILL, terms_data
 from tests.support.views import briefs as b
 from tests.support.views.reading import read

@@ -8,21 +8,21 @@ import pytest
 
 from bot.rules.facts.record import Channel
 from bot.services.bodies.members import Held
-from bot.services.common.redaction import redact
-from bot.services.read_models.decision import RatifyingBrief, RecordingBrief, SigningBrief
-from bot.services.record.disputes import Dispute
-from bot.services.record.how_reached import HowReached
-from bot.services.record.signatories import Naming
+from bot.services.briefs.decision import RatifyingBrief, RecordingBrief, SigningBrief
+from bot.services.checks.visibility import redact
+from bot.services.results.disputes import Dispute
+from bot.services.results.how_reached import HowReached
+from bot.services.results.signatories import Naming
 from bot.text import words
 from bot.views.corrections.messages import render_result
 from bot.views.decisions.card import card
-from bot.views.decisions.one_line import put_line
-from bot.views.decisions.register import register
+from bot.views.decisions.log import register
 from bot.views.decisions.result import result
+from bot.views.decisions.status import put_line
 from bot.views.messages import RENDER
 from bot.views.people import members
 from bot.views.votes import explanation as pages
-from bot.views.votes.objection import render_objection
+from bot.views.votes.objections import render_objection
 from storage.facts import DecisionState, PlaceKind
 from tests.support.views import briefs as b
 from tests.support.views.body_briefs import membership

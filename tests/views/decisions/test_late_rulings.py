@@ -12,8 +12,7 @@ from bot.rules.facts.record import Ruling
 from bot.text import words
 from bot.views.decisions.card import card
 from bot.views.decisions.result import result
-from bot.views.duties.buttons import duty_buttons
-from bot.views.duties.naming import duty_name
+from bot.views.duties.tasks import duty_buttons, duty_name
 from bot.views.messages import RENDER
 from bot.views.votes import explanation as pages
 from storage.facts import DecisionState

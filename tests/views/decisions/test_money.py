@@ -6,19 +6,19 @@ import dataclasses
 
 import pytest
 
+from bot.demo.simulator.blocks.surfaces import check_message, check_view
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding
-from bot.services.decisions.money import MoneyBrief
-from bot.services.meetings.closing_checks import Unheard
-from bot.services.read_models.explanation import Explanation
-from bot.slack_simulator.blocks.surfaces import check_message, check_view
+from bot.services.briefs.explanation import Explanation
+from bot.services.decisions.spending_flags import MoneyBrief
+from bot.services.meetings.closing_votes import Unheard
 from bot.text import words
 from bot.views.decisions.card import card
-from bot.views.decisions.plain import explanation_lines
-from bot.views.meetings import before_vote
+from bot.views.decisions.result import explanation_lines
+from bot.views.meetings import forms
 from bot.views.messages import RENDER
 from bot.views.votes import explanation as pages
-from bot.views.votes import statement_forms
+from bot.views.votes import forms as form_views
 from tests.support.rules.bodies import REMOTE, cluster, first, record
 from tests.support.views import briefs as b
 from tests.support.views.reading import buttons, read
@@ -48,7 +48,7 @@ def test_the_button_stands_behind_what_is_still_needed_while_there_is_something_
 
 def test_whoever_has_no_vote_is_told_to_whom_to_say_it():
     finance = b.reader("finance", attendee="finance", owes=False, seats=())
-    said = " ".join(read(statement_forms.money(b.opened(reader=finance, **HIDDEN), SAY)["blocks"]))
+    said = " ".join(read(form_views.money(b.opened(reader=finance, **HIDDEN), SAY)["blocks"]))
     assert "Tell the Lead or another member." in said
 
 
@@ -90,13 +90,13 @@ def test_nobody_is_offered_what_they_may_not_say_or_what_would_change_nothing(ch
 
 
 def test_the_form_says_what_follows_and_is_none_where_nothing_would():
-    view = statement_forms.money(b.opened(reader=b.reader(), **HIDDEN), SAY)
+    view = form_views.money(b.opened(reader=b.reader(), **HIDDEN), SAY)
     check_view(view, kind="modal")
     shown = "\n".join(read(view["blocks"]))
     assert "Spending needs three quarters of the members, and" in shown
     assert "(clause 3.2.4)" in shown
     assert view["callback_id"] == "money.say"
-    view = statement_forms.money(b.opened(reader=b.reader()), SAY)
+    view = form_views.money(b.opened(reader=b.reader()), SAY)
     assert "The spending rule already applies, because the type of decision is “Financial”" in "\n".join(
         read(view["blocks"])
     )
@@ -163,20 +163,18 @@ def test_whoever_closes_a_vote_reads_who_took_a_word_on_money_back_and_says_that
     back = Finding(code="money-taken-back", clause="2.1", met=False, facts=facts)
     silent = Finding(code="not-all-voted", clause="5.1", met=False, facts={"seats": ("gp",)})
     left = Unheard(findings=(silent, back), terms=b.terms(), money="M000000002")
-    view = before_vote.unheard(left, "D000000001", words(language))
+    view = forms.unheard(left, "D000000001", words(language))
     check_view(view, kind="modal")
     said = " ".join(read(view["blocks"]))
     assert "@U0DENTAL" in said
     assert view["blocks"][-1]["element"]["options"][0]["value"] == "M000000002"
     planned = dataclasses.replace(back, facts={**facts, "planned": True})
     labels = {
-        before_vote.unheard(dataclasses.replace(left, findings=(one,)), "D1", words(language))["blocks"][-1]["label"][
-            "text"
-        ]
+        forms.unheard(dataclasses.replace(left, findings=(one,)), "D1", words(language))["blocks"][-1]["label"]["text"]
         for one in (back, planned)
     }
     assert len(labels) == 2
-    asked = before_vote.unheard(dataclasses.replace(left, findings=(silent,), money=""), "D000000001", words(language))
+    asked = forms.unheard(dataclasses.replace(left, findings=(silent,), money=""), "D000000001", words(language))
     assert [one["type"] for one in asked["blocks"]] == ["rich_text"]
 
 
@@ -187,7 +185,7 @@ def test_what_whoever_presides_rules_is_told_as_a_ruling_and_the_form_shows_what
     said = RENDER["money-said"](b.opened(**HIDDEN, money=money), {"word": ruled.id}, SAY).text
     assert "<@U0LEAD> has ruled that this involves no spending." in said
     presides = MoneyBrief(word=first, takes_back=frozenset({"U0LEAD"}))
-    form = statement_forms.money_back(b.opened(**{**SAID, "money": presides}, reader=b.reader("lead")), SAY)
+    form = form_views.money_back(b.opened(**{**SAID, "money": presides}, reader=b.reader("lead")), SAY)
     check_view(form, kind="modal")
     assert f"says this involves spending:\n> {WHY}" in "\n".join(read(form["blocks"]))
 

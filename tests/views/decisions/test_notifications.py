@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.facts.record import Choice
-from bot.services.read_models.decision import RecordingBrief
+from bot.services.briefs.decision import RecordingBrief
 from bot.text import words
 from bot.views.messages import RENDER, render
 from tests.support.views import briefs as b

@@ -9,7 +9,7 @@ import pytest
 from bot.rules.facts.findings import Result
 from bot.text import words
 from bot.views.decisions.buttons import offer_cover
-from bot.views.decisions.number_needed import describe_need, explain_need
+from bot.views.decisions.majorities import describe_need, explain_need
 from tests.support.views import briefs as b
 
 SAY, TERMS = words(), b.opened().terms

@@ -6,10 +6,10 @@ import dataclasses
 
 import pytest
 
-from bot.services.read_models.decision import SeatBrief
+from bot.services.briefs.decision import SeatBrief
 from bot.text import words
 from bot.views.decisions.card import card
-from bot.views.decisions.presence import silent
+from bot.views.decisions.turnout import silent
 from bot.views.messages import render
 from bot.views.votes import explanation as pages
 from tests.support.views import briefs as b

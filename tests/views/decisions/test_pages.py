@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.slack_simulator.blocks.surfaces import check_message
-from bot.views.decisions.register import register
+from bot.demo.simulator.blocks.surfaces import check_message
+from bot.views.decisions.log import register
 from storage.facts import DecisionState
 from tests.support.views import briefs as b
 from tests.support.views import every

@@ -10,10 +10,10 @@ import pytest
 
 from bot.exports import for_export
 from bot.rules.facts.findings import Result, Waiting
-from bot.services.record.decision_status import Conditions, MayAct
-from bot.services.record.disputes import Dispute
-from bot.services.registers.decisions import DecisionLine
 from bot.services.registers.financial_log import LogLine
+from bot.services.registers.registers import DecisionLine
+from bot.services.results.disputes import Dispute
+from bot.services.results.status import Conditions, MayAct
 from bot.text import words
 from bot.views.papers.financial_log import _describe_status
 from storage.facts import DecisionState

@@ -11,11 +11,11 @@ import pytest
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Finding, Result, Waiting
 from bot.rules.facts.record import Ballot, Channel, Choice, Record
-from bot.services.common.redaction import redact
-from bot.services.read_models.decision import RatifyingBrief, SigningBrief, Via
+from bot.services.briefs.decision import RatifyingBrief, SigningBrief, Via
+from bot.services.checks.visibility import redact
 from bot.views.decisions.card import card
 from bot.views.decisions.result import choices, result, told_once
-from bot.views.decisions.ties import explain_tie
+from bot.views.decisions.tallies import explain_tie
 from bot.views.decisions.wording import following
 from bot.views.messages import RENDER
 from bot.views.votes import explanation as pages

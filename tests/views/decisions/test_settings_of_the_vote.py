@@ -9,12 +9,12 @@ import pytest
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel, Choice
-from bot.rules.forecast.missing import Missing
-from bot.rules.forecast.standing import Numbers, Ruling
-from bot.rules.schema.slots import EarlyCloseForm, OpenFor
-from bot.services.decisions.proposal import OpeningBrief
+from bot.rules.forecast.progress import Missing, Numbers, Ruling
+from bot.rules.schema.calendar import OpenFor
+from bot.rules.schema.membership import EarlyCloseForm
+from bot.services.decisions.form_data import OpeningBrief
 from bot.text import words
-from bot.views.decisions import opening_form
+from bot.views.decisions import opening
 from bot.views.decisions.card import card
 from bot.views.votes import explanation as pages
 from bot.views.votes.receipts import receipt
@@ -161,7 +161,7 @@ def test_the_form_tells_the_earliest_deadline_of_the_class_that_was_chosen():
         body=b.body(), terms=terms, may_open=Finding(code="in-order", met=True), earliest=soon,
         zone="Europe/London", earliest_of={"financial": soon, "ordinary": later},
     )  # fmt: skip
-    said = {name: whole(opening_form.opening([form], SAY, {"class": name})) for name in ("financial", "ordinary", "")}
+    said = {name: whole(opening.opening([form], SAY, {"class": name})) for name in ("financial", "ordinary", "")}
     assert "29 Nov" in said["ordinary"]
     assert "25 Nov" in said["financial"]
     assert "25 Nov" in said[""]

@@ -7,10 +7,10 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.facts.findings import Finding, Result, Waiting
-from bot.services.common.redaction import redact
-from bot.services.read_models.decision_log import list_outcomes
-from bot.services.record.decision_status import Conditions, State, derive_status
-from bot.services.record.disputes import Dispute
+from bot.services.briefs.search import list_outcomes
+from bot.services.checks.visibility import redact
+from bot.services.results.disputes import Dispute
+from bot.services.results.status import Conditions, State, derive_status
 from bot.text import words
 from bot.views.decisions.status import describe_status, name_status
 from storage.facts import DecisionState

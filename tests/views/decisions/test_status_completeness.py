@@ -11,11 +11,11 @@ from types import SimpleNamespace
 import pytest
 
 from bot.rules.facts.findings import Outcome, Result
-from bot.services.common.redaction import redact
-from bot.services.duties import settled_decisions
-from bot.services.read_models import decision_log
-from bot.services.read_models.decision import DecisionBrief
-from bot.services.record.decision_status import (
+from bot.services.briefs import search
+from bot.services.briefs.decision import DecisionBrief
+from bot.services.checks.visibility import redact
+from bot.services.duties import decision_duties
+from bot.services.results.status import (
     IN_FORCE,
     NO_DECISION,
     PENDING,
@@ -25,20 +25,20 @@ from bot.services.record.decision_status import (
     DecisionStatus,
     MayAct,
     State,
+    read_conditions,
 )
-from bot.services.record.status_facts import read_conditions
 from bot.text import words
 from bot.views import emails
-from bot.views.meetings import result_status
-from bot.views.papers import codes, in_short
+from bot.views.meetings import items
+from bot.views.papers import codes, minute_summaries
 from storage.facts import DecisionState
 
 CONDITIONS = {field.name for field in fields(Conditions)}
 TABLES = {
-    "decision_log._OUTCOMES": decision_log._OUTCOMES,
+    "decision_log._OUTCOMES": search._OUTCOMES,
     "codes._CODES": codes._CODES,
-    "in_short._LABELS": in_short._LABELS,
-    "result_status._AFTER_RATIFYING": result_status._AFTER_RATIFYING,
+    "in_short._LABELS": minute_summaries._LABELS,
+    "result_status._AFTER_RATIFYING": items._AFTER_RATIFYING,
 }
 
 
@@ -53,9 +53,9 @@ def test_a_table_has_every_state(name):
 
 
 def test_a_meetings_summary_has_a_line_for_every_label():
-    assert set(filter(None, result_status._AFTER_RATIFYING.values())) <= set(result_status._NAMES)
-    assert {*in_short._LABELS.values(), *result_status._NAMES} <= set(in_short.ORDER)
-    assert [label for label in in_short.ORDER if not words().has(f"paper-short-{label}")] == []
+    assert set(filter(None, items._AFTER_RATIFYING.values())) <= set(items._NAMES)
+    assert {*minute_summaries._LABELS.values(), *items._NAMES} <= set(minute_summaries.ORDER)
+    assert [label for label in minute_summaries.ORDER if not words().has(f"paper-short-{label}")] == []
 
 
 @pytest.mark.parametrize("reader", [read_conditions, DecisionBrief.conditions.fget], ids=["logs", "card"])
@@ -84,7 +84,7 @@ def test_any_state_that_stops_a_carried_decision_is_news_by_email():
 @pytest.mark.parametrize("state", sorted(PENDING))
 def test_a_pending_decision_is_not_settled_even_if_it_awaits_no_step(state, monkeypatch):
     """The search for decisions that are not final skips settled ones."""
-    monkeypatch.setattr(settled_decisions, "read_status", lambda *_: DecisionStatus(state=state))
-    monkeypatch.setattr(settled_decisions, "is_committed_amount_due", lambda *_: False)
-    monkeypatch.setattr(settled_decisions, "opened_again", lambda *_: ())
-    assert not settled_decisions.is_settled(None, SimpleNamespace(state=DecisionState.CLOSED))
+    monkeypatch.setattr(decision_duties, "read_status", lambda *_: DecisionStatus(state=state))
+    monkeypatch.setattr(decision_duties, "is_committed_amount_due", lambda *_: False)
+    monkeypatch.setattr(decision_duties, "opened_again", lambda *_: ())
+    assert not decision_duties.is_settled(None, SimpleNamespace(state=DecisionState.CLOSED))

@@ -3,8 +3,7 @@ from __future__ import annotations
 import dataclasses
 from datetime import UTC, datetime
 
-from bot.services.reminders.calendar_entries import Entry, EntryKind
-from bot.services.reminders.calendars import CalendarBrief
+from bot.services.reminders.calendars import CalendarBrief, Entry, EntryKind
 from tests.support.views import briefs as b
 
 NOW = datetime(2026, 11, 24, 9, tzinfo=UTC)

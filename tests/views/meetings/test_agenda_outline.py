@@ -6,9 +6,9 @@ from dataclasses import replace
 
 import pytest
 
-from bot.services.common.redaction import redact
-from bot.services.read_models.items import ItemBrief
-from bot.slack_simulator.blocks.surfaces import check_message
+from bot.demo.simulator.blocks.surfaces import check_message
+from bot.services.briefs.items import ItemBrief
+from bot.services.checks.visibility import redact
 from bot.views.messages import AT_MEETINGS
 from bot.views.notifications import guard_notification
 from storage.facts import ItemState, SittingState

@@ -6,10 +6,10 @@ import dataclasses
 
 import pytest
 
-from bot.services.read_models.around_meeting import Around
+from bot.services.briefs.meeting_details import Around
 from bot.text import words
 from bot.views.messages import AT_MEETINGS
-from bot.views.minutes.drafted import minutes_blocks
+from bot.views.minutes.minutes import minutes_blocks
 from storage.facts.around_meetings import Sending
 from tests.support.views.meetings.meeting_briefs import HELD, brief, closed
 from tests.support.views.reading import buttons, read

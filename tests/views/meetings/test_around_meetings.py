@@ -6,17 +6,16 @@ import dataclasses
 
 import pytest
 
-from bot.services.common.redaction import redact
+from bot.demo.simulator.blocks.surfaces import check_message, check_view
+from bot.services.briefs.meeting_lists import NamedMeeting
+from bot.services.checks.visibility import redact
 from bot.services.console.steps import Stage
-from bot.services.read_models.meetings import NamedMeeting
-from bot.slack_simulator.blocks.surfaces import check_message, check_view
-from bot.views.meetings import invitations as inviting
-from bot.views.meetings import moving
+from bot.views.meetings import guests as inviting
 from bot.views.meetings import pages as meeting_pages
+from bot.views.meetings import rescheduling
 from bot.views.meetings.items import item_line
 from bot.views.messages import AT_MEETINGS
-from bot.views.minutes import copy_forms as copying
-from bot.views.minutes import drafted as minutes
+from bot.views.minutes import minutes
 from storage.facts import ItemState, PresenceState
 from tests.support.views.meetings.around_briefs import copies, items_with_recusal, move, with_around
 from tests.support.views.meetings.around_meetings import CYMRAEG, DATA, SAY, messages, views
@@ -78,10 +77,10 @@ def test_everybody_reads_from_when_to_when_why_and_that_all_else_goes_with_it():
 
 
 def test_the_form_for_another_day_says_the_sum_and_the_earliest_day():
-    said = " ".join(read(moving.moving(move(), SAY)["blocks"]))
+    said = " ".join(read(rescheduling.moving(move(), SAY)["blocks"]))
     assert "7 clear days’ notice" in said
-    assert "Earliest date" in " ".join(read(moving.moving(move(notice=None), SAY)["blocks"]))
-    refused = moving.moving(move(refusal=NO), SAY)
+    assert "Earliest date" in " ".join(read(rescheduling.moving(move(notice=None), SAY)["blocks"]))
+    refused = rescheduling.moving(move(refusal=NO), SAY)
     assert (refused["callback_id"], "submit" in refused) == ("page.refusal", False)
 
 
@@ -205,10 +204,10 @@ def test_the_minutes_say_that_nothing_was_declared_and_who_has_a_copy():
 
 def test_the_text_to_send_names_people_and_the_form_offers_those_without_a_copy():
     about = NamedMeeting(brief=with_around(closed()), names={"U0DENTAL": "Huw Bevan", "U0ALTERNATE1": "Ffion Morris"})
-    text = copying.plain_minutes(about, SAY)
+    text = minutes.plain_minutes(about, SAY)
     assert "Huw Bevan" in text
     assert "U0DENTAL" not in text
-    page = copying.copying(about, SAY)
+    page = minutes.copying(about, SAY)
     (field,) = [one for one in page["blocks"] if one.get("block_id") == "recipients"]
     assert [one["value"] for one in field["element"]["options"]] == ["C9"]
     assert "initial_options" not in field["element"]  # nobody is recorded as having them by a tap too quick

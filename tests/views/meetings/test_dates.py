@@ -8,13 +8,13 @@ from datetime import date
 
 import pytest
 
-from bot.rules.calendar.rhythm import Proposal
+from bot.demo.simulator.blocks.surfaces import check_message, check_view
+from bot.rules.calendar.frequency import ProposedDay
 from bot.rules.facts.findings import Finding
-from bot.services.meetings.dates import DatesBrief
-from bot.slack_simulator.blocks.surfaces import check_message, check_view
+from bot.services.meetings.calling import DatesBrief
 from bot.text import words
-from bot.views.components import home_pages
-from bot.views.meetings.dates import dates
+from bot.views.components import pages
+from bot.views.meetings.forms import dates
 from tests.support.rules import bodies
 from tests.support.views import briefs as b
 from tests.support.views.meetings import meeting_briefs
@@ -25,7 +25,7 @@ FREE = Finding(code="no-notice-named", clause="5", met=True, facts={"kind": "ord
 
 
 def proposal(on=date(2027, 2, 11), **changes):
-    return dataclasses.replace(Proposal(on=on, usual=on, moved="", latest=date(2027, 2, 28), notice=FREE), **changes)
+    return dataclasses.replace(ProposedDay(on=on, usual=on, moved="", latest=date(2027, 2, 28), notice=FREE), **changes)
 
 
 def brief(*proposals, **changes):
@@ -109,4 +109,4 @@ def test_slack_takes_the_message_and_the_page_in_both_languages(language):
     say = words(language)
     made = dates(brief(*(proposal(moved=moved) for moved in ("", "soon", "holiday", "taken"))), say)
     check_message(made.blocks)
-    check_view(home_pages.page("dates", made.blocks, say), kind="modal")
+    check_view(pages.render_reply_page("dates", made.blocks, say), kind="modal")

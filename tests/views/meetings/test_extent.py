@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bot.services.agenda.extent import Extent
+from bot.services.agenda.sub_items import Extent
 from bot.text import words
-from bot.views.meetings.extent import render_extent
+from bot.views.meetings.items import render_extent
 from storage.facts import ItemKind
 from tests.support.views.meetings.meeting_briefs import item
 from tests.support.views.reading import read

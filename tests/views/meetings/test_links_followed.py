@@ -7,12 +7,12 @@ from dataclasses import replace
 
 import pytest
 
-from bot.papers import Run
+from bot.documents.model import Run
 from bot.text import linked
 from bot.text.marks import elements
-from bot.views.components.from_paper import _render_section
+from bot.views.components.documents import _render_section
 from bot.views.messages import AT_MEETINGS
-from bot.views.papers.runs import typed as render_typed
+from bot.views.papers.layout import typed as render_typed
 from tests.support.views.meetings.meeting_briefs import DATA, SAY, called
 
 TEAMS = "https://teams.example.org/l/meetup-join/" + "19%3ameeting_" * 40

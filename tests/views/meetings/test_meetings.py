@@ -6,15 +6,15 @@ import dataclasses
 
 import pytest
 
-from bot.services.read_models.items import ItemBrief
-from bot.slack_simulator.blocks.surfaces import check_message, check_view
+from bot.demo.simulator.blocks.surfaces import check_message, check_view
+from bot.services.briefs.items import ItemBrief
 from bot.views.console.forms import render_agenda
 from bot.views.meetings import forms as meeting_forms
-from bot.views.meetings import invitations as inviting
+from bot.views.meetings import guests as inviting
 from bot.views.messages import AT_MEETINGS
-from bot.views.minutes import drafted as minutes
-from bot.views.minutes.notes import note_fields
-from bot.views.votes import decision_forms
+from bot.views.minutes import minutes
+from bot.views.minutes.corrections import note_fields
+from bot.views.votes import forms
 from storage.facts import ItemState, MinutesState
 from tests.support.views import briefs as b
 from tests.support.views.meetings.meeting_briefs import (
@@ -148,9 +148,9 @@ def test_how_long_it_is_called_for_stands_in_the_notice_and_to_whom_it_is_moved_
 
 def test_the_form_that_ratifies_warns_while_declarations_are_outstanding():
     at = brief()
-    assert "Take declarations" not in str(decision_forms.ratify(b.closed(), SAY, ratified=True, at=at))
+    assert "Take declarations" not in str(forms.ratify(b.closed(), SAY, ratified=True, at=at))
     wanting = brief(around=dataclasses.replace(at.around, undeclared=("lead", "gp")))
-    view = decision_forms.ratify(b.closed(), SAY, ratified=True, at=wanting)
+    view = forms.ratify(b.closed(), SAY, ratified=True, at=wanting)
     assert "declared" not in [block.get("block_id") for block in view["blocks"]]
     text = " ".join(read(view["blocks"]))
     assert "(clause 3.2.7). No declaration from: Cluster Lead and General Practice" in text

@@ -7,16 +7,16 @@ from datetime import timedelta
 
 import pytest
 
+from bot.demo.simulator.blocks.surfaces import check_view
+from bot.services.briefs.items import ItemBrief
 from bot.services.meetings.quorum import TooFew
-from bot.services.read_models.items import ItemBrief
-from bot.services.record.disputes import Dispute
-from bot.slack_simulator.blocks.surfaces import check_view
+from bot.services.results.disputes import Dispute
 from bot.text import words
-from bot.views.duties.buttons import duty_buttons
-from bot.views.meetings.confidences import redact_for_notification
+from bot.views.duties.tasks import duty_buttons
+from bot.views.meetings.confidentiality import redact_for_notification
 from bot.views.messages import AT_MEETINGS
-from bot.views.minutes import drafted as minutes
-from bot.views.minutes import notes as minutes_acts
+from bot.views.minutes import corrections as minutes_acts
+from bot.views.minutes import minutes
 from storage.facts import ItemKind, MinutesState
 from tests.support.views import briefs as b
 from tests.support.views.duty_briefs import REVIEW

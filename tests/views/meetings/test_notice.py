@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bot.services.console.steps import Stage
-from bot.services.meetings.missing_reports import MissingReport
+from bot.services.meetings.calling import MissingReport
 from bot.text import words
 from bot.views.meetings import forms, pages
 from bot.views.messages import AT_MEETINGS

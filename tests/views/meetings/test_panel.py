@@ -9,7 +9,7 @@ import pytest
 
 from bot.views.meetings import pages as meeting_pages
 from bot.views.messages import AT_MEETINGS
-from bot.views.minutes import drafted as minutes
+from bot.views.minutes import minutes
 from storage.facts import PresenceState
 from tests.support.views.meetings.meeting_briefs import SAY, THERE, brief, called, closed, quorum, reader
 from tests.support.views.reading import buttons, read

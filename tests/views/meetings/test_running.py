@@ -7,10 +7,10 @@ from datetime import timedelta
 
 import pytest
 
+from bot.demo.simulator.blocks.surfaces import check_view
+from bot.services.briefs.items import ItemBrief
+from bot.services.briefs.meeting_lists import NamedMeeting
 from bot.services.console.steps import Stage
-from bot.services.read_models.items import ItemBrief
-from bot.services.read_models.meetings import NamedMeeting
-from bot.slack_simulator.blocks.surfaces import check_view
 from bot.views.meetings import pages as meeting_pages
 from bot.views.meetings.attendance import attendance
 from bot.views.meetings.items import item_line

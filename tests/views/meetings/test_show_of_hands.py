@@ -4,27 +4,27 @@ import io
 
 import pytest
 
+from bot.demo.simulator.blocks.surfaces import check_view
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier.main import verify as verify_bundle
 from bot.rules.facts.record import Choice
 from bot.services.alternates.mandates import NameAlternate, name_alternate
+from bot.services.briefs import editions
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.decisions.objections import ObjectToVote, WithdrawObjection, object_to_vote, withdraw_objection
 from bot.services.meetings.attendance import NoteActing, note_acting
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.show_of_hands import record_show_of_hands
-from bot.services.read_models import outside
-from bot.services.read_models.explanation import VerifyQuery, verify
-from bot.services.registers.asked import Asked
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.motions import record_show_of_hands
+from bot.services.registers.scope import Asked
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
-from bot.slack_simulator.blocks.surfaces import check_view
 from bot.text import words
 from bot.views.components import form
 from bot.views.decisions.consensus import rows
 from bot.views.meetings.show_of_hands import read_show_of_hands, render_show_of_hands
 from bot.views.messages import RENDER
-from bot.views.papers.notice import notice
-from bot.views.votes import decided
-from bot.views.votes.objection import render_objection
+from bot.views.papers.decision_notice import notice
+from bot.views.votes import explanation
+from bot.views.votes.objections import render_objection
 from tests.support.databases import new_database
 from tests.support.services.alternates.naming import answer, lodge
 from tests.support.services.meeting_world import HELD, LEAD, attended, called, close, gathered, here, put
@@ -206,12 +206,12 @@ async def test_details_the_explanation_and_the_notice_say_show_of_hands(world, m
     await world.vote(motion, "dental", Choice.FOR)
     await close(world, motion)
     sentence = f"Voted partly by show of hands. {recorder}"
-    assert sentence in read(decided.render_modal(await world.brief(motion), words())["blocks"])
+    assert sentence in read(explanation.render_modal(await world.brief(motion), words())["blocks"])
 
     def find_notice(tx):
         body = tx.body(world.body)
         asked = Asked(body=body, terms=tx.terms(body.terms), now=tx.now(), reader=LEAD)
-        return outside.notice(tx, asked, tx.decision(motion))
+        return editions.notice(tx, asked, tx.decision(motion))
 
     assert "Voted partly by show of hands." in repr(notice(await world.look(find_notice), words()))
 

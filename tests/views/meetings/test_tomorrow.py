@@ -6,7 +6,7 @@ import dataclasses
 
 import pytest
 
-from bot.slack_simulator.blocks.surfaces import check_message
+from bot.demo.simulator.blocks.surfaces import check_message
 from bot.text import words
 from bot.views.messages import AT_MEETINGS, render
 from storage.facts import PresenceState

@@ -11,7 +11,7 @@ from bot.rules.facts.findings import Finding
 from bot.services.console.steps import Stage
 from bot.text import words
 from bot.views.meetings import pages as meeting_pages
-from bot.views.meetings.who_is_there import quorum_line
+from bot.views.meetings.quorum import quorum_line
 from bot.views.messages import AT_MEETINGS
 from storage.facts import PresenceState
 from tests.support.views.meetings.consoles import screen

@@ -6,9 +6,9 @@ from dataclasses import replace
 
 import pytest
 
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
 from bot.text import words
-from bot.views.papers.minutes_note import build_note
+from bot.views.papers.minutes import build_note
 from tests.support.views.meetings import meeting_briefs
 
 

@@ -7,15 +7,15 @@ from datetime import timedelta
 
 import pytest
 
-from bot.papers import Heading, Table
-from bot.services.common.visibility import Readers
-from bot.services.people.stays import Attendance, Stay
-from bot.services.read_models.documents import Document, DocumentBrief
-from bot.services.read_models.items import ItemBrief
-from bot.services.read_models.minuted import Minuted
+from bot.documents.model import Heading, Table
+from bot.services.briefs.documents import Document, DocumentBrief
+from bot.services.briefs.items import ItemBrief
+from bot.services.briefs.meeting_details import Minuted
+from bot.services.checks.visibility import Readers
+from bot.services.participants.attendance import Attendance, Stay
 from bot.text import words
 from bot.views.papers import agenda, minutes
-from bot.views.papers.documents import file_name
+from bot.views.papers.downloads import file_name
 from storage.facts import ItemKind, ItemState, MinutesState, SittingState
 from tests.support.views.meetings import meeting_briefs as at
 from tests.support.views.papers.reading import headings, lines, said

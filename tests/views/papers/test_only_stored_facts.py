@@ -7,12 +7,12 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.common.visibility import WITHHELD
-from bot.services.read_models.items import ItemBrief
+from bot.services.briefs.items import ItemBrief
+from bot.services.checks.visibility import WITHHELD
 from bot.text import words
-from bot.views.minutes.drafted import over
+from bot.views.minutes.minutes import over
 from bot.views.papers.minutes import minutes, note
-from bot.views.votes.decided import render_modal
+from bot.views.votes.explanation import render_modal
 from storage.facts import InError, ItemState, MinutesState, SittingState
 from tests.support.views import briefs
 from tests.support.views.handed_in import vary

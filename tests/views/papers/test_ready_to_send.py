@@ -10,13 +10,13 @@ from zipfile import ZipFile
 import pytest
 from pypdf import PdfReader
 
-from bot.papers import Para, Table
-from bot.papers.kept import said_in
-from bot.services.read_models.items import ItemBrief
+from bot.documents.model import Para, Table
+from bot.documents.model.kept import said_in
+from bot.documents.writers import pdf, word
+from bot.services.briefs.items import ItemBrief
 from bot.text import words
-from bot.views.papers import agenda, first_minutes, minutes
-from bot.views.papers.approval import mark_approved
-from bot.writers import pdf, word
+from bot.views.papers import agenda, minutes, original_minutes
+from bot.views.papers.stored_minutes import mark_approved
 from storage.facts import ItemState, MinutesState
 from tests.support.views.meetings import meeting_briefs as at
 from tests.support.views.papers.reading import lines, said
@@ -48,7 +48,7 @@ def test_the_summary_names_every_item_but_the_first_layout_is_unchanged():
     brief = with_items(7, ItemState.REFERRED)
     titles = [f"Topic {number} (item {number})" for number in range(1, 8)]
     assert f"Referred: {'; '.join(titles)}." in said_in(minutes.note(brief, EN))
-    earlier = said_in(first_minutes.minutes(brief, EN))
+    earlier = said_in(original_minutes.minutes(brief, EN))
     assert f"Deferred: {'; '.join(titles[:3])}; and 4 more." in earlier
     assert WELSH_LINE in earlier
 

@@ -7,9 +7,9 @@ from datetime import timedelta
 
 import pytest
 
-from bot.papers.kept import said_in
-from bot.services.people.stays import Attendance, Stay
-from bot.services.read_models.items import ItemBrief
+from bot.documents.model.kept import said_in
+from bot.services.briefs.items import ItemBrief
+from bot.services.participants.attendance import Attendance, Stay
 from bot.text import words
 from bot.views.papers.minute_attendance import list_attendance
 from storage.facts import ItemState

@@ -2,9 +2,9 @@
 
 import pytest
 
-from bot.services.decisions.checking_actions import ActionChecked
+from bot.services.decisions.opening import ActionChecked
 from bot.text import words
-from bot.views.votes.chairs_actions import render_check
+from bot.views.votes.chairs_action import render_check
 from tests.support.views.reading import read
 
 

@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.rules.facts.record import Ruling
-from bot.services.read_models.decision import RecordingBrief
+from bot.services.briefs.decision import RecordingBrief
 from bot.text import words
 from bot.views.votes.receipts import receipt, render_own_vote
 from tests.support.views import briefs as b

@@ -8,9 +8,9 @@ import pytest
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
-from bot.services.people.seated import Seated
+from bot.services.participants.viewers import Seated
 from bot.text import words
-from bot.views.votes import refused
+from bot.views.votes import answers
 from tests.support.rules.finding_codes import CODES as RULES
 from tests.support.services.refusal_codes import CODES as SERVICES
 from tests.support.views import briefs as b
@@ -89,7 +89,7 @@ def test_a_button_does_what_can_be_done_instead_and_stands_only_where_it_works(c
 
 def test_a_page_in_the_place_of_a_form_offers_the_vote_and_no_further_page():
     def tapped(code, brief):
-        shown = refused.page(Finding(code=code, met=False, facts={"ref": "x", "closed_at": ""}), brief, words())
+        shown = answers.page(Finding(code=code, met=False, facts={"ref": "x", "closed_at": ""}), brief, words())
         return [one["action_id"] for one in buttons(shown["blocks"])]
 
     assert tapped("no-proxies", b.opened(reader=b.reader())) == VOTING
@@ -100,7 +100,7 @@ def test_what_was_refused_in_a_body_knows_its_members_and_its_words():
     place = Seated(terms=b.terms(), held={"gp": "Ffion Morris"}, mine=frozenset({"dental"}))
     finding = {"code": "not-in-charge", "met": False, "facts": {}}
     assert "Only the Lead, a vice-chair" in as_read("refusal", place, {"finding": finding})[0][0]
-    shown = refused.page(Finding(code="alternate-acts", met=False, facts={"seat": "gp"}), place, words())
+    shown = answers.page(Finding(code="alternate-acts", met=False, facts={"seat": "gp"}), place, words())
     assert read(shown["blocks"])[0] == "Nothing was recorded. Ffion Morris already has a deputy, so needs no proxy."
 
 
@@ -122,4 +122,4 @@ def test_a_refusal_starts_with_what_did_not_happen(act, code, ballot, outcome):
 
 
 def test_each_button_belongs_to_a_refusal_that_is_given():
-    assert refused.INSTEAD.keys() <= {*RULES, *SERVICES}
+    assert answers.INSTEAD.keys() <= {*RULES, *SERVICES}

@@ -7,9 +7,8 @@ import dataclasses
 import pytest
 
 from bot.rules.facts.record import Channel, Ruling
-from bot.rules.forecast.missing import Missing
-from bot.rules.forecast.standing import Numbers
-from bot.rules.forecast.standing import Ruling as Pending
+from bot.rules.forecast.progress import Missing, Numbers
+from bot.rules.forecast.progress import Ruling as Pending
 from bot.text import words
 from bot.views.messages import RENDER
 from tests.support.views import briefs as b

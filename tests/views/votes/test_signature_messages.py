@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bot.rules.facts.record import Channel
-from bot.services.read_models.decision import RatifyingBrief
+from bot.services.briefs.decision import RatifyingBrief
 from bot.views.messages import RENDER
 from bot.views.votes import explanation as pages
 from tests.support.views import briefs as b

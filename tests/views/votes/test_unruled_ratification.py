@@ -7,12 +7,12 @@ import dataclasses
 import pytest
 
 from bot.rules.facts.findings import Finding
-from bot.services.read_models.decision import RatifyingBrief
-from bot.services.record.awaited_rulings import Answered
+from bot.services.briefs.decision import RatifyingBrief
+from bot.services.shared_writes.ruling_requests import Answered
 from bot.text import words
 from bot.views.decisions.result import result
 from bot.views.messages import RENDER
-from bot.views.minutes.drafted import minutes_blocks
+from bot.views.minutes.minutes import minutes_blocks
 from storage.facts import ItemKind
 from tests.support.views import briefs as b
 from tests.support.views.meetings.meeting_briefs import brief as meeting

@@ -9,7 +9,7 @@ import pytest
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice, Ruling
 from bot.text import words
-from bot.views.votes.vote_details import render_details
+from bot.views.votes.details import render_details
 from tests.support.views import briefs as b
 from tests.support.views.reading import buttons, controls, read
 from tests.support.views.vote_briefs import NAMES, VOTER, in_state

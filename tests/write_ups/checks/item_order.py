@@ -7,17 +7,16 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from random import Random
 
-from bot.papers.kept import said_in
-from bot.services.console.commands import FinishItem, finish_item
-from bot.services.console.opening_items import OpenItem, open_item
+from bot.documents.model.kept import said_in
+from bot.services.briefs.meeting import meeting_brief
+from bot.services.console.commands import FinishItem, OpenItem, finish_item, open_item
 from bot.services.console.steps import Stage, find_step
-from bot.services.corrections.mistaken_ticks import save_attendance
+from bot.services.corrections.drafts import save_attendance
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting
-from bot.services.meetings.earlier_lists import ChooseList, choose_list
-from bot.services.meetings.untouched import WriteUpAnswers
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meeting import meeting_brief
+from bot.services.meetings.running import WriteUpAnswers
+from bot.services.meetings.write_up_attendance import ChooseList, choose_list
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.participants.meeting_roles import load_meeting
 from bot.text import words
 from bot.views.papers.minutes import minutes
 from storage.facts import ItemState

@@ -6,10 +6,10 @@ from dataclasses import replace
 
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Choice
-from bot.services.decisions.amounts import NONE
 from bot.services.decisions.casting_vote import GiveCastingVote, give_casting_vote
-from bot.services.record.outcomes import ended
-from bot.services.record.ties import is_waiting_tie
+from bot.services.decisions.costs import NONE
+from bot.services.results.outcomes import ended
+from bot.services.results.ties import is_waiting_tie
 from tests.model.counting import PMG, PMG_VOTERS
 from tests.write_ups.comparing import Differences, compare_plays
 from tests.write_ups.description import Motion

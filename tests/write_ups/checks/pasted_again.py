@@ -6,9 +6,9 @@ from dataclasses import replace
 from functools import partial, update_wrapper
 from random import Random
 
-from bot.services.common.rehearsal import make_rehearsal
 from bot.services.meetings.agenda_check import KEEP, LineAnswers
 from bot.services.meetings.agenda_editing import AddItems, add_items, preview_added_items
+from bot.services.shared_writes.rehearsal import make_rehearsal
 from storage.facts.proposals import PUBLIC
 from tests.model.reference import SECRETARY
 from tests.write_ups.comparing import Differences, compare_plays

@@ -10,15 +10,15 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from bot.rules.forecast.ratified import count_votes
-from bot.services.people.came import Came
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.meeting import meeting_brief
-from bot.services.record.outcomes import outcome_now
-from bot.services.record.rules_input import load_facts
-from bot.services.record.status_facts import read_outcome
-from bot.services.registers.asked import Asked
+from bot.rules.forecast.ratification import count_votes
+from bot.services.briefs.meeting import meeting_brief
+from bot.services.participants.attendance_history import Came
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.registers.registers import Register, registers
+from bot.services.registers.scope import Asked
+from bot.services.results.outcomes import outcome_now
+from bot.services.results.rules_input import load_facts
+from bot.services.results.status import read_outcome
 from bot.text import words
 from bot.views.papers.stored_minutes import current_minutes
 from tests.model.counting import ABSTAIN, AGAINST, CLUSTER, FOR

@@ -11,15 +11,23 @@ from random import Random
 
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.conflicts.recording import RecordInterest, record_interest
-from bot.services.corrections.drafts import DraftChange, DraftVotes, draft_change, draft_votes, list_drafts
-from bot.services.corrections.interest_changes import ChangeRecordedInterest, change_recorded_interest
+from bot.services.corrections.confirming import get_preview
+from bot.services.corrections.drafts import (
+    ChangeRecordedInterest,
+    DraftChange,
+    DraftVotes,
+    DraftWording,
+    change_recorded_interest,
+    draft_change,
+    draft_votes,
+    draft_wording,
+    list_drafts,
+)
 from bot.services.corrections.options import list_business
-from bot.services.corrections.waiting import get_preview
-from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.meetings.attendance import NoteOthers, note_others
 from bot.services.meetings.running import TakeItem, take_item
-from bot.services.record.matter_links import SAME
-from bot.services.record.ratification_roll import load_as_held
+from bot.services.results.earlier_matters import SAME
+from bot.services.results.roll import load_as_held
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange, HowDecided, ResultChange, SeatVote
 from tests.model.counting import PMG

@@ -4,7 +4,7 @@ import pytest
 
 from bot.services.console.commands import SetProgress, put_for_show_of_hands, set_progress
 from bot.services.console.steps import Stage
-from bot.services.meetings.tabling import PutDecision
+from bot.services.meetings.motions import PutDecision
 from tests.model.reference import SECRETARY
 from tests.write_ups.checks.slip_undone import compare
 from tests.write_ups.entering import begin_meeting, name_deputy

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import structlog
 
-from bot.writers import pdf
+from bot.documents.writers import pdf
 from tests.support.databases import run_folder
 from tests.write_ups.meetings.events import Label
 from tests.write_ups.meetings.playing import play

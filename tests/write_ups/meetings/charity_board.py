@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date, datetime
 
-from bot.services.agenda.agenda import AgreeAgenda, agree_agenda
+from bot.services.agenda.adding_items import AgreeAgenda, agree_agenda
 from tests.write_ups.meetings.committees import (
     ANN,
     BEN,

@@ -11,28 +11,29 @@ from unittest.mock import AsyncMock, patch
 from zoneinfo import ZoneInfo
 
 from bot.delivery import outbox
-from bot.handlers.core.slack_people import read_person
-from bot.handlers.core.stored_minutes import confirm_and_store
-from bot.papers import Paper
-from bot.papers.kept import said_in
+from bot.demo.simulator.workspace.world import Channel, Person
+from bot.documents.model import Paper
+from bot.documents.model.kept import said_in
+from bot.handlers.core.meeting_answers import confirm_and_store
+from bot.handlers.core.people import read_person
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.agenda.order import is_listed
 from bot.services.bodies.adoption import AdoptBody, adopt_body
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.common.fields import FieldErrors
-from bot.services.decisions.casting_vote import ConfirmResult, awaits_chair, confirm_result, presider
-from bot.services.decisions.entry_answers import AnswerEntries
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.checks.fields import FieldErrors
+from bot.services.decisions.casting_vote import ConfirmResult, awaits_chair, confirm_result
+from bot.services.decisions.confirming import AnswerEntries
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.agenda_editing import EditItem, edit_item
 from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.record.confirmation_requests import find_shared_motions, list_requests, map_other_entries
-from bot.services.record.signatories import to_be_signed
-from bot.slack_simulator.workspace.state import Channel, Person
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.participants.presiding import presider
+from bot.services.results.signatories import to_be_signed
+from bot.services.shared_writes.confirmations import find_shared_motions, list_requests, map_other_entries
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from storage.facts import Act
 from tests.support.databases import sqlite_url
 from tests.support.form_mode import build_command

@@ -6,13 +6,13 @@ import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from bot.papers import Book, Bullets, Heading, Paper, Para, Part
-from bot.papers.kept import said_in
+from bot.documents.model import Book, Bullets, Heading, Paper, Para, Part
+from bot.documents.model.kept import said_in
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-    from bot.papers.paper import Runs
+    from bot.documents.model.paper import Runs
 
 HEAD = "Head"
 """The name of the lines above the first heading of the minutes."""

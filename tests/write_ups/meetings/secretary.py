@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from bot.services.record.matter_links import FIELD_PREFIX
+from bot.services.results.earlier_matters import FIELD_PREFIX
 from tests.support.stories.console import Console
 
 MENUS = frozenset(

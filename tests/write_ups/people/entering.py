@@ -6,41 +6,39 @@ from copy import deepcopy
 from datetime import UTC, datetime, timedelta
 from functools import cache, partial
 
-from bot.handlers.core.stored_minutes import confirm_and_store
+from bot.handlers.core.meeting_answers import confirm_and_store
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import CastingReply, Channel, Choice, Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.bodies.adoption import AdoptBody, adopt_body
 from bot.services.bodies.appointments import Appoint, EndAppointment, appoint, end_appointment
-from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.console.commands import FinishItem, finish_item, put_for_show_of_hands, record_hands
-from bot.services.console.reading import Console, read_console
+from bot.services.console.screen import Console, read_console
 from bot.services.console.starting import CHAIR_FIELD, StartMeeting, start_meeting
 from bot.services.console.steps import Stage
-from bot.services.corrections.sending_answers import answer_sending_and_release
+from bot.services.corrections.late_entries import answer_sending_and_release
 from bot.services.decisions.casting_vote import ConfirmResult, awaits_chair, confirm_result
 from bot.services.decisions.closing import CloseDecision, close_decision
-from bot.services.decisions.entry_answers import AnswerEntries
+from bot.services.decisions.confirming import AnswerEntries
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
-from bot.services.decisions.proposal import OpenDecision
 from bot.services.meetings.absences import PROXY, ReportAbsence, report_absence
 from bot.services.meetings.agenda_editing import EditItem, edit_item
 from bot.services.meetings.alternate_confirmations import AnswerSending
 from bot.services.meetings.attendance import NoteActing, NoteOthers, note_acting, note_others
 from bot.services.meetings.calling import CallMeeting, call_meeting
-from bot.services.meetings.everybody import NobodyDeclares, nobody_declares
-from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.meetings.ratification_hands import add_hands, list_hands
-from bot.services.meetings.recorded_apologies import RecordApologies, record_apologies
-from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
-from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.tabling import PutDecision
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.record.confirmation_requests import map_other_entries
-from bot.services.record.confirmers import list_confirmers
-from bot.services.record.rules_input import load_facts
+from bot.services.meetings.closing_votes import RecordCastingVote, record_casting_vote
+from bot.services.meetings.motions import PutDecision
+from bot.services.meetings.officer_cover import RecordApologies, record_apologies
+from bot.services.meetings.ratification import Ratify, add_hands, list_hands, ratify
+from bot.services.meetings.running import CloseMeeting, NobodyDeclares, close_meeting, nobody_declares
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.results.rules_input import load_facts
+from bot.services.results.second_person import list_confirmers
+from bot.services.shared_writes.confirmations import map_other_entries
 from bot.services.votes.ballots import CastBallot, cast_ballot
 from bot.services.votes.show_of_hands import ConsensusReply, HandsEntered, RecordHands, ShowOfHands
 from bot.text import words

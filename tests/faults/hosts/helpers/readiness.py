@@ -3,7 +3,7 @@ from __future__ import annotations
 from contextlib import asynccontextmanager
 
 from bot.app import Quorate
-from bot.settings import Settings
+from bot.runtime.settings import Settings
 from tests.support.commands import SECRET
 
 

@@ -3,7 +3,7 @@ from datetime import date, datetime, timedelta
 from functools import cache
 from zoneinfo import ZoneInfo
 
-from bot.terms.bank_holidays import bank_holidays
+from bot.terms.countries import bank_holidays
 from tests.support.rules.proof.small import body, ready
 
 LONDON = ZoneInfo("Europe/London")

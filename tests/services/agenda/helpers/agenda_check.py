@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.services.common.rehearsal import make_rehearsal
+from bot.services.console.agenda_preview import describe_check
 from bot.services.meetings.agenda_check import (
     ITEM,
     NESTED,
@@ -14,7 +14,7 @@ from bot.services.meetings.agenda_check import (
     LineAnswers,
 )
 from bot.services.meetings.agenda_editing import AddItems, add_items
-from bot.services.read_models.agenda_check import describe_check
+from bot.services.shared_writes.rehearsal import make_rehearsal
 from bot.views.components.blocks import get_options
 from bot.views.meetings.agenda_check import START, add_check
 from storage.facts.proposals import PART_TWO, PUBLIC

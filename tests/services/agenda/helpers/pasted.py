@@ -2,9 +2,9 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.agenda.missing_items import AddMissingItem, add_missing_item
+from bot.services.agenda.adding_items import AddMissingItem, add_missing_item
 from bot.services.meetings.agenda_editing import AddItems, add_items
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.text import plainly, words
 from bot.views.meetings.items import numbered_title

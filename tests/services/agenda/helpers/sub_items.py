@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
 from bot.services.meetings.agenda_editing import EditItem, edit_item
 from storage.facts import ItemState
 from tests.support.services.meeting_world import HELD

@@ -1,8 +1,8 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Choice
-from bot.services.meetings.beginning import Begin, begin
 from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from storage.facts import ItemKind
 from tests.services.agenda.helpers.next_agenda import list_items

@@ -1,11 +1,6 @@
 from __future__ import annotations
 
-from bot.services.alternates.returns import (
-    AnswerReturn,
-    AskToReturn,
-    answer_return,
-    ask_to_return,
-)
+from bot.services.alternates.at_meetings import AnswerReturn, AskToReturn, answer_return, ask_to_return
 from tests.services.mandate_acts import sit
 from tests.support.services.alternates.naming import answer, meeting, name
 from tests.support.services.world import COLLEAGUE, PEOPLE

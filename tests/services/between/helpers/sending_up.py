@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.services.duties.sending_up import SendUp, send_up
+from bot.services.duties.parent_reports import SendUp, send_up
 from tests.support.services.duties.confirming import FILL as GROUP_FILL
 from tests.support.services.meeting_world import called
 from tests.support.services.planning import CHAIR, PCPG

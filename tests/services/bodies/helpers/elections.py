@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.papers.kept import said_in
+from bot.documents.model.kept import said_in
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.text import words
 from bot.views.papers.minutes import minutes

@@ -6,8 +6,13 @@ from bot.rules.facts.record import Ruling
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.bodies.appointments import Appoint, appoint
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
 from tests.support.services.meeting_world import LEAD
 from tests.support.services.world import COLLEAGUE, DEADLINE, OTHER, PEOPLE
 

@@ -2,9 +2,9 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.handlers.core.stored_minutes import approve_and_store
-from bot.services.corrections.settling import SettleDoubt, settle_doubt
-from bot.services.meetings.beginning import Begin, begin
+from bot.handlers.core.meeting_answers import approve_and_store
+from bot.services.corrections.doubts import SettleDoubt, settle_doubt
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, send_minutes
 from tests.support.services.corrections.correcting import (
     LEAD,

@@ -1,10 +1,10 @@
 from __future__ import annotations
 
 from bot.services.corrections.drafts import AcceptObjection, accept_objection
-from bot.services.meetings.show_of_hands import record_show_of_hands
+from bot.services.meetings.motions import record_show_of_hands
 from bot.services.votes.show_of_hands import HandsEntered, HandsQuery, RecordHands, find_show_of_hands
 from bot.text import words
-from bot.views.votes.objection import render_objection
+from bot.views.votes.objections import render_objection
 from tests.support.services.corrections.correcting import (
     TEN,
     confirm,

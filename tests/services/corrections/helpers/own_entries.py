@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from bot.rules.facts.record import Ruling
 from bot.services.conflicts.recording import RecordInterest, record_interest
-from bot.services.corrections.interest_changes import ChangeRecordedInterest, change_recorded_interest
+from bot.services.corrections.drafts import ChangeRecordedInterest, change_recorded_interest
 from tests.support.services.meetings.proxy_world import OTHERS, plan, start
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import PEOPLE, SECRETARY

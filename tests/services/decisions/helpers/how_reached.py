@@ -1,8 +1,8 @@
 from __future__ import annotations
 
-from bot.services.registers.asked import Asked
 from bot.services.registers.financial_log import financial_log
 from bot.services.registers.registers import registers
+from bot.services.registers.scope import Asked
 from bot.text import words
 from bot.views.papers import financial_log as log_views
 from bot.views.papers import registers as register_views

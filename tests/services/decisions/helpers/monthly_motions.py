@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from bot.services.people.meeting_facts import ItemQuery
+from bot.services.participants.meeting_facts import ItemQuery
 from tests.support.services import meeting_world as m
 from tests.support.services.past_meeting_world import write_up
 from tests.support.services.secrecy.months import accepted

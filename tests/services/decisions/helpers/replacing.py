@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from bot.services.record.status_facts import read_status
+from bot.services.results.status import read_status
 from bot.text import words
 from bot.views.decisions.same_matter import render_question
 from tests.services.conflicts.helpers.matters import EIGHT, declare

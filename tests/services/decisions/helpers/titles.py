@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.briefs.explanation import VerifyQuery, verify
 
 
 async def list_problems(world):

@@ -6,7 +6,7 @@ import asyncio
 
 import pytest
 
-from bot.services.bodies.known_people import RememberPerson, remember_person
+from bot.services.bodies.profiles import RememberPerson, remember_person
 from bot.services.reminders.calendars import MakeFeed, StopFeed, make_feed, opens, stop_feed
 from storage.facts import Person, PersonKind
 from tests.services.duties.by_calendar.helpers.calendars import DIGEST, GP, OTHER_DIGEST, calendar, made, under

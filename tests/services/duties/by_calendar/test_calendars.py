@@ -8,12 +8,11 @@ import pytest
 
 from bot.rules.facts.findings import Refusal
 from bot.services.alternates.nominations import AnswerNomination, answer_nomination
-from bot.services.bodies.terms_versions import NewVersion, add_version
+from bot.services.bodies.terms import NewVersion, add_version
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
-from bot.services.meetings.moving import MoveMeeting, move_meeting
-from bot.services.meetings.standing_down import StandDown, stand_down
-from bot.services.reminders.calendar_entries import EntryKind
+from bot.services.meetings.rescheduling import MoveMeeting, StandDown, move_meeting, stand_down
 from bot.services.reminders.calendars import (
+    EntryKind,
     MakeFeed,
 )
 from tests.services.duties.by_calendar.helpers.calendars import GP, calendar, made, under

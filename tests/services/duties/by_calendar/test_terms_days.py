@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import UTC, date, datetime, timedelta
 
-from bot.services.bodies.terms_versions import BringIntoForce, NewVersion, add_version
-from bot.services.duties.settled import SayDutyDone, say_duty_done
+from bot.services.bodies.terms import BringIntoForce, NewVersion, add_version
+from bot.services.duties.marking_done import SayDutyDone, say_duty_done
 from tests.services.duties.conftest import PMG_FILL
 from tests.services.duties.owing import named, owed
 from tests.support.services.world import FILL, SECRETARY, START, terms_data

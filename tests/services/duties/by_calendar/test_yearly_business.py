@@ -8,21 +8,20 @@ import pytest
 
 from bot.rules.calendar.frequency import expect_meetings
 from bot.rules.facts.record import Choice
-from bot.rules.schema.meeting_slots import RhythmForm
+from bot.rules.schema.calendar import RhythmForm
 from bot.rules.terms.reading import TermsError, read_terms
-from bot.services.agenda.coming import has_outdated_agendas
-from bot.services.bodies.terms_versions import NewVersion, add_version
+from bot.services.agenda.automatic_items import has_outdated_agendas
+from bot.services.bodies.terms import NewVersion, add_version
 from bot.services.duties.committee_page import CommitteeQuery, load_committee_page
-from bot.services.meetings.agenda_editing import RemoveItem, remove_item
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.bringing_forward import BringForward, bring_forward
+from bot.services.meetings.agenda_editing import BringForward, RemoveItem, bring_forward, remove_item
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
-from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.reminders.digests import DigestQuery, digest
 from bot.text import words
-from bot.views.duties import digest as digest_view
-from bot.views.duties.committees import render_page
-from bot.views.duties.naming import duty_name
+from bot.views.duties import digests as digest_view
+from bot.views.duties.committee_page import render_page
+from bot.views.duties.tasks import duty_name
 from bot.views.meetings.items import item_title
 from storage.facts import ItemKind, ItemState
 from tests.services.duties.helpers.settling_duties import say

@@ -1,9 +1,6 @@
 from __future__ import annotations
 
-from bot.services.duties.settled import (
-    SayDutyDone,
-    say_duty_done,
-)
+from bot.services.duties.marking_done import SayDutyDone, say_duty_done
 
 
 async def say(world, by, duty, note=""):

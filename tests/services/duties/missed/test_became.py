@@ -6,17 +6,17 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from bot.rules.days.ladder import RungKind
+from bot.rules.days.reminders import RungKind
 from bot.services.agenda.declarations import DeclareNothing, declare_nothing
 from bot.services.decisions.signature import Sign, sign
 from bot.services.duties.duty import line_of
-from bot.services.duties.settled import SayDutyDone, say_duty_done
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.duties.marking_done import SayDutyDone, say_duty_done
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.standing_down import StandDown, stand_down
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes, approve_minutes, send_minutes
-from bot.services.reminders.became import Became, what_became
-from bot.services.reminders.own_messages import THE_SAME_HOURS, just_asked
+from bot.services.reminders.digests import Became, what_became
+from bot.services.reminders.repeated_requests import THE_SAME_HOURS, just_asked
 from tests.services.duties.owing import owed
 from tests.services.duty_acts import PLAN
 from tests.support.services.alternates.naming import answer, name

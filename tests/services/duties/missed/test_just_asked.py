@@ -3,12 +3,12 @@
 from datetime import timedelta
 
 from bot.rules.facts.record import Choice
-from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
+from bot.services.conflicts.declaring_and_ruling import DeclareConflict, declare_conflict
+from bot.services.corrections.drafts import DraftWording, draft_wording
 from bot.services.corrections.reopening import ReopenMeeting, reopen_meeting
-from bot.services.corrections.wording import DraftWording, draft_wording
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.minutes import SendMinutes, send_minutes
-from bot.services.reminders.own_messages import just_asked
+from bot.services.reminders.repeated_requests import just_asked
 from tests.services.duties.owing import meet, named, owed
 from tests.support.services.corrections.correcting import LEAD, confirm, hold_meeting, save
 from tests.support.services.secrecy.months import accepted

@@ -6,10 +6,10 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import DutiesQuery, duties_of, duties_to_say
-from bot.services.duties.settled import DutySaidDone, SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
+from bot.services.duties.marking_done import DutySaidDone, SayDutyDone, TakeBackDuty, say_duty_done, take_back_duty
 from storage.facts import Body
 from tests.services.duties.owing import FUNDS, named, owed
 from tests.support.services.reminded import acted, entered, goes_to, told

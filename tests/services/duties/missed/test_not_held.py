@@ -6,9 +6,9 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.rescheduling import StandDown, stand_down
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.meetings.standing_down import StandDown, stand_down
 from tests.services.duties.owing import named, owed
 from tests.services.upgraded import mark_upgraded
 from tests.support.services.inbox import Inbox

@@ -7,9 +7,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.jobs import sweep
-from bot.services.decisions.signature import Sign, sign
-from bot.services.decisions.urgent_signature import asked_again_at, decider_told_at
+from bot.jobs.periodic import sweep
+from bot.services.decisions.signature import Sign, asked_again_at, decider_told_at, sign
 from tests.services.duties.owing import owed
 from tests.support.services.reminded import goes_to, lives_in
 from tests.support.services.votes.urgent import URGENT

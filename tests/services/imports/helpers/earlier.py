@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from bot.services.imports.taking_in import TakeEarlier, take_earlier
+from bot.services.imports.record_imports import TakeEarlier, take_earlier
 from tests.support.services.world import SECRETARY
 
 INTERESTS = [

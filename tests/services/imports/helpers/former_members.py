@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from bot.rules.terms.reading import read_terms
-from bot.services.imports.reading import read_roster
+from bot.services.imports.member_lists import read_roster
 from storage.facts import Person
 from tests.support.services.world import FILL, TEAM, terms_data
 

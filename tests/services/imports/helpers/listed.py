@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from bot.services.imports.rosters import Part
 from bot.services.setup.drafts import DraftSaved
-from bot.services.setup.listed import ListQuery, TakeList, TickVoters, listed, take_list, tick_voters
+from bot.services.setup.member_lists import ListQuery, TakeList, TickVoters, listed, take_list, tick_voters
 from bot.services.setup.people import SeatPeople, seat_people
 from tests.support.imports.ticks import map_parts
 from tests.support.services.bodies.founding import ready

@@ -3,15 +3,15 @@ from __future__ import annotations
 import pytest
 
 from bot.rules.terms.reading import read_terms
-from bot.services.bodies.known_people import RememberPerson, remember_person
-from bot.services.people.by_email import parse_invitee
+from bot.services.bodies.profiles import RememberPerson, remember_person
+from bot.services.participants.contacts import parse_invitee
 from bot.services.setup.drafts import DraftSaved
-from bot.services.setup.listed import ListQuery, TakeList, listed, take_list
+from bot.services.setup.member_lists import ListQuery, TakeList, listed, take_list
 from bot.services.setup.people import SeatPeople, seat_people
 from bot.services.setup.rule_changes import ChangeRule, change_rule
 from bot.text import words
-from bot.views.bodies.listed import describe_unused
-from bot.views.bodies.listed import listed as render_list
+from bot.views.bodies.member_lists import describe_unused
+from bot.views.bodies.member_lists import listed as render_list
 from storage.facts import Draft, Person
 from tests.services.imports.helpers.listed import tick
 from tests.support.services.bodies.founding import started

@@ -3,7 +3,7 @@ from __future__ import annotations
 from copy import deepcopy
 
 from bot.rules.terms.reading import read_terms
-from bot.services.imports.reading import read_roster
+from bot.services.imports.member_lists import read_roster
 from storage.facts import Person, PersonKind
 from tests.support.services.world import FILL, TEAM, terms_data
 

@@ -1,8 +1,8 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Ruling
-from bot.services.common.fields import FieldErrors
-from bot.services.decisions.matter_answers import AnswerMatterQuestion, answer_matter_question
+from bot.services.checks.fields import FieldErrors
+from bot.services.decisions.opening import AnswerMatterQuestion, answer_matter_question
 from bot.services.meetings.running import SettleItem, settle_item
 from storage.facts import ItemState
 from tests.support.services.conflicts import item_conflicts as on_items

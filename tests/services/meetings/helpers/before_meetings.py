@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
-from bot.services.conflicts.on_items import DeclareOnItem, declare_on_item
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, declare_on_item
 from tests.support.services.meeting_world import matters
 from tests.support.services.world import PEOPLE
 

@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Choice
-from bot.services.meetings.beginning import Preside, preside
+from bot.services.meetings.chairing import Preside, preside
 from tests.support.services.meeting_world import close, put
 from tests.support.services.planning import CHAIR, PCPG
 

@@ -3,7 +3,7 @@ from __future__ import annotations
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import GiveStandingProxy, give_standing_proxy
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from tests.support.services.meeting_world import HELD, LEAD, SEVEN
 from tests.support.services.world import PEOPLE
 

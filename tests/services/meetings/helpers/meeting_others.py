@@ -1,8 +1,8 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Choice
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.meetings.tabling import PutDecision, put_decision
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.motions import PutDecision, put_decision
 from tests.support.services.meeting_world import HELD, close, here
 from tests.support.services.world import MEETING, SECRETARY, terms_data
 

@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.text import words
-from bot.views.minutes.drafted import minutes_blocks
+from bot.views.minutes.minutes import minutes_blocks
 from tests.support.services.meeting_world import LEAD, look
 from tests.support.views.reading import read
 

@@ -3,14 +3,14 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.services.bodies.appointments import Appoint, appoint
+from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.services.console.commands import FinishItem, finish_item
-from bot.services.console.reading import read_console
+from bot.services.console.screen import read_console
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from tests.services.meetings.helpers.meeting_others import CHIEF, COUNCIL, partners
 from tests.services.registers.written import lines
 from tests.support.services.alternates import naming

@@ -7,8 +7,13 @@ from bot.evidence.verifier.counting import certain
 from bot.evidence.verifier.decisions import at_meeting
 from bot.evidence.verifier.terms import Terms
 from bot.rules.facts.record import Record
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.record.ratification_votes import on_record
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
+from bot.services.results.ratification_votes import on_record
 from tests.services.meetings.helpers.everybody_heard import sits
 from tests.support.services.alternates.naming import answer, lodge
 from tests.support.services.alternates.naming import meeting as next_meeting

@@ -1,9 +1,9 @@
 from bot.rules.facts.findings import Refusal
-from bot.services.common.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors
 from bot.services.decisions.objections import ObjectToVote, object_to_vote
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.show_of_hands import record_show_of_hands
-from bot.services.record.disputes import dispute_on
+from bot.services.meetings.motions import record_show_of_hands
+from bot.services.results.disputes import dispute_on
 from bot.services.votes.show_of_hands import RecordHands
 from tests.model.counting import PMG_VOTERS
 from tests.model.life import Life

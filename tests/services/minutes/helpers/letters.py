@@ -2,10 +2,10 @@ from __future__ import annotations
 
 import asyncio
 
-from bot.clock import Clock
 from bot.delivery.mail_server import MailServer
-from bot.delivery.mailing import Mail
+from bot.delivery.mailing import MailDelivery
 from bot.delivery.sending import Lease
+from bot.runtime.clock import Clock
 from bot.services.minutes.copies import LETTER, SEND
 from tests.support.services.minutes.copying import closed, copies, copying
 
@@ -13,7 +13,7 @@ from tests.support.services.minutes.copying import closed, copies, copying
 async def carried(world, url):
     """Every letter that is owed now is tried once; how many were."""
     clock = Clock(by=lambda: world.now)
-    mail = Mail(world.store, clock, MailServer(url, "minutes@council.example") if url else None)
+    mail = MailDelivery(world.store, clock, MailServer(url, "minutes@council.example") if url else None)
 
     async def renew():
         return True

@@ -1,9 +1,9 @@
 from __future__ import annotations
 
+from bot.services.briefs.documents import DocumentQuery, document
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.read_models.documents import DocumentQuery, document
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from tests.model.product import SECRETARY
 from tests.support.views.papers.reading import lines
 

@@ -3,20 +3,14 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.delivery.files import can_make, issue, make_file
-from bot.handlers.core.stored_minutes import (
-    use_own_and_store,
-)
+from bot.handlers.core.meeting_answers import use_own_and_store
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.uploads import CheckedFile
-from bot.services.common.files import ORIGINAL
-from bot.services.own_minutes import (
-    AddPublicCopy,
-    UseOwnMinutes,
-    add_public_copy,
-)
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models import left_out
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.agenda.papers import CheckedFile
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.documents import minutes
+from bot.services.documents.own_minutes import AddPublicCopy, UseOwnMinutes, add_public_copy
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.shared_writes.files import ORIGINAL
 from tests.services.minutes.stored_world import (
     NURSE,
 )
@@ -29,7 +23,7 @@ PUBLIC = CheckedFile(title="For the site", ending="pdf", data=make_pdf("Fit for 
 
 
 async def read_contents(world, held):
-    return await world.ask(left_out.read_contents, MeetingQuery, SECRETARY, meeting=held.meeting, reader=SECRETARY)
+    return await world.ask(minutes.read_contents, MeetingQuery, SECRETARY, meeting=held.meeting, reader=SECRETARY)
 
 
 async def tick(world, held, *, is_public=False):

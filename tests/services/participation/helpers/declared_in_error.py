@@ -4,7 +4,7 @@ import io
 
 from bot.evidence.bundle import Export, export
 from bot.evidence.verifier import main as auditor
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.briefs.explanation import VerifyQuery, verify
 from tests.support.evidence import tampering
 
 

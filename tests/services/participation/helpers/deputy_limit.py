@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from bot.services.read_models.register import BriefQuery, brief
+from bot.services.briefs.register import BriefQuery, brief
 
 
 async def read(world, decision, reader):

@@ -1,10 +1,10 @@
 from __future__ import annotations
 
-from bot.services.alternates.overview import ActingQuery, read_cover_list
+from bot.services.alternates.cover_list import ActingQuery, read_cover_list
 from bot.services.duties.home import HomeQuery, home_of
 from bot.text import words
 from bot.views.duties.home import home
-from bot.views.people.overview import acting
+from bot.views.people.cover_list import acting
 from tests.support.services.participation.deputies import MEMBER
 from tests.support.views.reading import buttons
 

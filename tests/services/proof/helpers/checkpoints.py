@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from bot.services.record.checkpoints import latest_checkpoint
+from bot.services.results.checkpoints import latest_checkpoint
 
 
 async def latest(world):

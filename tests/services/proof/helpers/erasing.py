@@ -3,7 +3,7 @@ from __future__ import annotations
 from sqlalchemy import Text, select, type_coerce
 
 from bot.services.bodies.erasure import Erase, erase
-from storage.tables import METADATA
+from storage.facts.base import METADATA
 from tests.support.services.world import SEATS, SECRETARY
 
 SAID = "Mrs Jones of 12 Hill Street"

@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.decisions.money import SayMoney, say_money
+from bot.services.decisions.spending_flags import SayMoney, say_money
 from tests.support.services.running.own_terms import at
 from tests.support.services.world import DEADLINE, PEOPLE, SEATS
 

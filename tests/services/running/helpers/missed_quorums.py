@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from copy import deepcopy
 
-from bot.services.deadlines.due_votes import close_due
+from bot.services.deadlines.decisions import close_due
 from bot.services.decisions.closing import CloseDecision
 from tests.support.services.deciding import adopt
 from tests.support.services.world import DEADLINE, FILL, PEOPLE, terms_data

@@ -3,10 +3,10 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.agenda.uploads import UploadPaper, upload_paper
-from bot.services.people.confidence import decision_told
-from bot.services.read_models.documents import Document, DocumentQuery, document
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.agenda.papers import UploadPaper, upload_paper
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.participants.confidentiality import decision_told
 from tests.support.services.alternates.naming import answer, name
 from tests.support.services.meeting_world import LEAD, look, matters
 from tests.support.services.secrecy.months import accepted

@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from bot.services.bodies.outside_addresses import add_outside_person
+from bot.services.bodies.profiles import add_outside_person
 from bot.services.web.deputy_addresses import (
     AnswerAddressCheck,
     answer_address_check,

@@ -6,7 +6,7 @@ from bot.services.decisions.proposals import (
     Propose,
     propose,
 )
-from bot.services.duties.owed import to_do
+from bot.services.duties.tasks import to_do
 from tests.support.services.world import PEOPLE
 
 GP, LEAD = PEOPLE["gp"], PEOPLE["lead"]

@@ -1,8 +1,7 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Choice
-from bot.services.votes.proxies import AnswerProxy, GiveProxy, answer_proxy, give_proxy
-from bot.services.votes.proxy_votes import CastForProxy, cast_for_proxy
+from bot.services.votes.proxies import AnswerProxy, CastForProxy, GiveProxy, answer_proxy, cast_for_proxy, give_proxy
 from tests.support.services.world import PEOPLE
 
 

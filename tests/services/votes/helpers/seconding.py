@@ -2,9 +2,9 @@ from __future__ import annotations
 
 from datetime import timedelta
 
+from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
-from bot.services.decisions.proposal import OpenDecision
-from bot.services.petitions.joining import Join, join
+from bot.services.petitions.supporting import Join, join
 from tests.support.services.residents import RESIDENTS
 
 CHAIR, NORTH, SOUTH, EAST, ADVISER = (RESIDENTS[seat] for seat in ("chair", "north", "south", "east", "adviser"))

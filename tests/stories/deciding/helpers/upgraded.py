@@ -7,7 +7,7 @@ from datetime import timedelta
 from functools import partial
 from unittest.mock import patch
 
-from bot.slack_simulator import SlackSimulator
+from bot.demo.simulator import SlackSimulator
 from storage.facts import PersonKind
 from tests.storage.released.kept import upgraded
 from tests.storage.released.story import Told
@@ -25,7 +25,7 @@ async def open_upgraded_workspace(release, folder, now):
     await world.carry()
     simulator = partial(make_simulator, await world.look(describe_workspace))
     await world.store.stop()
-    with patch("bot.cli.demo.SlackSimulator", simulator):
+    with patch("bot.demo.app.SlackSimulator", simulator):
         async with open_workspace(url, story=False, begins=now + timedelta(minutes=1)) as workspace:
             yield workspace
 

@@ -29,5 +29,5 @@ async def start_late(workspace, delay):
 
 async def record_without_closing(screen):
     """Record the hands and leave the vote open, as a write-up in 0.3.0 did."""
-    with patch("bot.services.meetings.show_of_hands._can_close", return_value=False):
+    with patch("bot.services.meetings.motions._can_close", return_value=False):
         return await screen.submit()

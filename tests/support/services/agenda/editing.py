@@ -5,9 +5,10 @@ from datetime import timedelta
 from bot.services.agenda.order import is_listed
 from bot.services.meetings.agenda_editing import (
     EditItem,
+    SendAgenda,
     edit_item,
+    send_agenda,
 )
-from bot.services.meetings.agenda_sending import SendAgenda, send_agenda
 from bot.text import plainly, words
 from bot.views.meetings.items import item_title
 from tests.support.services.meeting_world import (

@@ -7,10 +7,10 @@ from pypdf import PdfReader
 
 from bot.delivery.files import issue, make_file
 from bot.rules.facts.findings import Refusal
-from bot.services.agenda.uploads import UploadPaper, upload_paper
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.read_models.documents import Document, DocumentQuery, document
-from bot.services.read_models.uploads import meeting_uploads
+from bot.services.agenda.papers import UploadPaper, upload_paper
+from bot.services.briefs.documents import Document, DocumentQuery, document
+from bot.services.briefs.papers import meeting_uploads
+from bot.services.participants.meeting_facts import MeetingQuery
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import SECRETARY
 from tests.support.writers.uploaded import make_pdf

@@ -2,9 +2,9 @@ from __future__ import annotations
 
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
-from bot.services.corrections.sending_answers import answer_sending_and_release
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.corrections.late_entries import answer_sending_and_release
 from bot.services.meetings.alternate_confirmations import AnswerSending
-from bot.services.read_models.explanation import VerifyQuery, verify
 from tests.support.services.alternates.acting_here import acts
 from tests.support.services.meeting_world import SEVEN, close, gathered, put
 from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE

@@ -1,8 +1,7 @@
 from __future__ import annotations
 
-from bot.interview.cases import build_cases, list_checks
-from bot.services.setup.activation import AnswerDraft, answer_draft
-from bot.services.setup.approval import Approval, stamp_of
+from bot.services.setup.activation import AnswerDraft, Approval, answer_draft, stamp_of
+from bot.terms.interview.terms import build_cases, list_checks
 from storage.facts import Draft
 from tests.support.interview.secretary import EN
 from tests.support.services.bodies.interviewed import hall

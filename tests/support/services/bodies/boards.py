@@ -5,9 +5,8 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.services.bodies.appointments import Appoint, settle
-from bot.services.bodies.handovers import AnswerHandover, HandoverAsked, answer_handover
+from bot.services.bodies.handovers import AnswerHandover, HandoverAsked, answer_handover, record_change
 from bot.services.bodies.holders import SettlePlaces, places_due
-from bot.services.bodies.meeting_elections import record_change
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.terms.reading import read_terms_data
 from tests.support.form_mode import choose_chair

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.services.setup import offers
+from bot.services.setup import terms_updates
 from bot.terms.released_models import hash_model
 
 
 def mark_released(monkeypatch, data):
-    monkeypatch.setattr(offers, "RELEASED_MODELS", offers.RELEASED_MODELS | {hash_model(data)})
+    monkeypatch.setattr(terms_updates, "RELEASED_MODELS", terms_updates.RELEASED_MODELS | {hash_model(data)})
     return data

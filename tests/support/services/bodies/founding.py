@@ -2,8 +2,15 @@
 
 from __future__ import annotations
 
-from bot.services.setup.blanks import FillBlanks, fill_blanks
-from bot.services.setup.drafts import ChooseTerms, DraftSaved, StartDraft, choose_terms, start_draft
+from bot.services.setup.drafts import (
+    ChooseTerms,
+    DraftSaved,
+    FillBlanks,
+    StartDraft,
+    choose_terms,
+    fill_blanks,
+    start_draft,
+)
 from bot.services.setup.people import NameOfficers, SeatPeople, name_officers, seat_people
 from tests.support.services.world import FILL, PEOPLE, SECRETARY, terms_data
 

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from functools import cache
 
-from bot.interview.terms import build_terms
-from bot.services.setup.activation import DraftSubmitted, SubmitDraft, submit_draft
+from bot.services.setup.activation import DraftSubmitted, SubmitDraft, keep_role_ids, submit_draft
 from bot.services.setup.drafts import ChooseTerms, StartDraft, choose_terms, digest_of, start_draft
 from bot.services.setup.people import NameOfficers, SeatPeople, name_officers, seat_people
-from bot.services.setup.role_ids import keep_role_ids
+from bot.terms.interview.terms import build_terms
 from storage.facts import Draft
 from tests.support.interview.secretary import DOCUMENT, EN, PLAIN, begin, finish
 from tests.support.services.world import Query

@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.on_decisions import (
+from bot.services.conflicts.declaring_and_ruling import (
     DeclareConflict,
     RuleOnConflict,
     declare_conflict,

@@ -5,13 +5,12 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.rules.facts.record import Ruling
-from bot.services.common.write_ups import MAX_HOLD
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.conflicts.recording import RecordInterest, record_interest
-from bot.services.corrections.drafts import DraftVotes, draft_votes
-from bot.services.corrections.interest_changes import ChangeRecordedInterest, change_recorded_interest
+from bot.services.corrections.drafts import ChangeRecordedInterest, DraftVotes, change_recorded_interest, draft_votes
 from bot.services.matters.interests import list_interests, list_ruled_out
 from bot.services.meetings.running import SettleItem, settle_item
+from bot.services.results.write_ups import MAX_HOLD
 from storage.facts import ItemState
 from storage.facts.record_corrections import InterestChange
 from tests.support.services.corrections.correcting import LEAD, draft, save, voted

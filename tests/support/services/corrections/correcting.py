@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Choice
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
+from bot.services.corrections.confirming import AnswerCorrections, answer_corrections
 from bot.services.corrections.drafts import DraftChange, SaveCorrections, draft_change, save_corrections
-from bot.services.corrections.waiting import AnswerCorrections, answer_corrections
 from bot.services.decisions.signature import Sign, sign
-from bot.services.read_models.correcting import CorrectingQuery, read_correcting
 from storage.facts import PresenceState
 from storage.facts.record_corrections import AttendanceChange, HowDecided, ResultChange, SeatVote
 from tests.support.services.meeting_world import gathered

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.services.decisions.money import SayMoney, say_money
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.briefs.explanation import VerifyQuery, verify
+from bot.services.decisions.spending_flags import SayMoney, say_money
 from tests.support.services.world import PEOPLE
 
 HIDDEN = {"decision_class": "ordinary", "amount": "", "title": "The hub", "text": "That we take the hub on for a year."}

@@ -3,11 +3,11 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.rules.facts.record import Choice
-from bot.services.decisions.committed import RecordCommitted, record_committed
-from bot.services.decisions.money import SayMoney, say_money
-from bot.services.meetings.beginning import Begin, begin
-from bot.services.registers.asked import Asked
+from bot.services.decisions.spending_flags import SayMoney, say_money
+from bot.services.decisions.spending_notices import RecordCommitted, record_committed
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.registers.financial_log import budgets_told, financial_log
+from bot.services.registers.scope import Asked
 from tests.support.services.bodies.budgets import left
 from tests.support.services.meeting_world import LEAD, attended, close, put
 from tests.support.services.meetings.following import ratifies

@@ -1,8 +1,8 @@
 from __future__ import annotations
 
-from bot.services.agenda.uploads import CheckedFile
-from bot.services.conflicts.on_decisions import DeclareConflict, declare_conflict
-from bot.services.read_models.vote_papers import VotePapersQuery, read_vote_papers
+from bot.services.agenda.papers import CheckedFile
+from bot.services.briefs.papers import VotePapersQuery, read_vote_papers
+from bot.services.conflicts.declaring_and_ruling import DeclareConflict, declare_conflict
 from tests.support.services.agenda.uploads import download
 from tests.support.services.world import (
     ATTENDING,

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from bot.rules.schema.duty_slots import CALENDAR_DUTIES, OWN
+from bot.rules.schema.calendar import CALENDAR_DUTIES, OWN
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

@@ -2,7 +2,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from tests.support.services.alternates.alternates import nominate
 from tests.support.services.conflicts.conflicts import declare
 from tests.support.services.conflicts.item_conflicts import declare as declare_on_item

@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from bot.services.read_models.explanation import ExplainQuery, VerifyQuery, explain, verify
+from bot.services.briefs.explanation import ExplainQuery, VerifyQuery, explain, verify
 from tests.support.services.meeting_world import LEAD
 
 
@@ -13,7 +13,7 @@ async def replayed(world, decision):
 
 
 async def begun_again(world, meeting):
-    from bot.services.meetings.beginning import Begin, begin
+    from bot.services.meetings.chairing import Begin, begin
 
     await world.do(begin, Begin, LEAD, meeting=meeting)
     return meeting

@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from bot.handlers.core.stored_minutes import approve_and_store, send_and_store
+from bot.handlers.core.meeting_answers import approve_and_store, send_and_store
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from tests.support.services.meeting_world import look

@@ -5,19 +5,17 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.services.agenda.items import enter_item, set_title
-from bot.services.common.fields import FieldErrors
-from bot.services.corrections.late_proxies import lodge_and_recount
+from bot.services.checks.fields import FieldErrors
+from bot.services.corrections.late_entries import lodge_and_recount
 from bot.services.meetings.absences import ReportAbsence, report_absence
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, Preside, begin, preside
+from bot.services.meetings.chairing import Begin, Preside, begin, preside
+from bot.services.meetings.proxy_votes import RecordProxyVotes
 from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.meetings.recorded_proxy_votes import (
-    RecordProxyVotes,
-)
-from bot.services.people.at_meeting import load_meeting
-from bot.services.people.meeting_facts import MeetingQuery
-from bot.services.record.confirmers import list_confirmers
-from bot.services.record.rules_input import load_facts
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.results.rules_input import load_facts
+from bot.services.results.second_person import list_confirmers
 from storage.facts import ItemKind, ReceivedBy
 from tests.support.services.meeting_world import HELD, called, look, matters, put
 from tests.support.services.secrecy.months import accepted

@@ -1,10 +1,9 @@
 from __future__ import annotations
 
-from bot.services.corrections.sending_answers import answer_sending_and_release
+from bot.services.corrections.late_entries import answer_sending_and_release
 from bot.services.meetings.alternate_confirmations import AnswerSending
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, Preside, begin, preside
-from bot.services.meetings.recorded_nominations import RecordNomination, record_nomination
+from bot.services.meetings.chairing import Begin, Preside, RecordNomination, begin, preside, record_nomination
 from bot.text import words
 from bot.views.papers.stored_minutes import current_minutes
 from tests.support.services.meeting_world import HELD, LEAD, called, look

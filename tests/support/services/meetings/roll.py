@@ -1,9 +1,9 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Ruling
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.meetings.attendance import NoteActing, note_acting
-from bot.services.meetings.beginning import Preside, preside
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.services.meetings.chairing import Preside, preside
 from bot.text import words
 from tests.support.services.alternates.naming import answer, name
 from tests.support.services.conflicts.item_conflicts import declare, rule

@@ -3,9 +3,9 @@ from __future__ import annotations
 from datetime import timedelta
 
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.meetings.recorded_casting import RecordCastingVote, record_casting_vote
-from bot.services.record.spending import list_commitments
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.ledger.spending import list_commitments
+from bot.services.meetings.closing_votes import RecordCastingVote, record_casting_vote
 from bot.text import words
 from bot.views.decisions.result import result
 from tests.support.services.meeting_world import LEAD, called, matters

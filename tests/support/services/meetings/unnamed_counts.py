@@ -1,9 +1,8 @@
 from __future__ import annotations
 
 from bot.rules.facts.record import Choice
-from bot.services.meetings.show_of_hands import record_count
-from bot.services.votes.counts import MISSING_FIELD, RecordCount, find_count_form
-from bot.services.votes.show_of_hands import HandsQuery, find_show_of_hands
+from bot.services.meetings.motions import record_count
+from bot.services.votes.show_of_hands import MISSING_FIELD, HandsQuery, RecordCount, find_count_form, find_show_of_hands
 from bot.views.papers.minute_results import list_results
 from tests.support.services.meeting_world import look, matters, put
 from tests.support.services.meetings.to_be_confirmed import (

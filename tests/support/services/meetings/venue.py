@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from bot.services.meetings.moving import MoveMeeting, move_meeting
+from bot.services.meetings.rescheduling import MoveMeeting, move_meeting
 from tests.support.services.world import SECRETARY
 
 

@@ -1,9 +1,6 @@
 from __future__ import annotations
 
-from bot.handlers.core.stored_minutes import (
-    add_action_and_store,
-    change_action_and_store,
-)
+from bot.handlers.core.meeting_answers import add_action_and_store, change_action_and_store
 from bot.services.minutes.actions import (
     AddAction,
     ChangeAction,

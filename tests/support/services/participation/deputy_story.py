@@ -8,10 +8,9 @@ from bot.rules.facts.findings import Result
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.decisions.signature import Sign, sign
-from bot.services.meetings.absences import ReportAbsence, report_absence
-from bot.services.meetings.naming_deputies import NameDeputy, name_deputy
+from bot.services.meetings.absences import NameDeputy, ReportAbsence, name_deputy, report_absence
+from bot.services.meetings.officer_cover import RecordApologies, record_apologies
 from bot.services.meetings.ratification import Ratify, ratify
-from bot.services.meetings.recorded_apologies import RecordApologies, record_apologies
 from tests.support.services.meeting_world import LEAD, agree
 from tests.support.services.reminded import jumps_to
 from tests.support.services.secrecy.months import accepted

@@ -5,12 +5,20 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.coming import CheckAgendas, check_agendas
+from bot.services.agenda.automatic_items import CheckAgendas, check_agendas
 from bot.services.alternates.mandate_answers import AnswerMandate, answer_mandate
 from bot.services.alternates.mandates import NameAlternate, name_alternate
 from bot.services.bodies.holders import leave
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    DeclareOnItem,
+    RuleOnConflict,
+    RuleOnItem,
+    declare_conflict,
+    declare_on_item,
+    rule_on_conflict,
+    rule_on_item,
+)
 from bot.services.console.starting import StartMeeting, start_meeting
 from bot.services.meetings.attendance import Noted
 from storage.facts import ItemKind

@@ -5,21 +5,26 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.rules.facts.record import Ruling
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
+from bot.services.briefs.documents import Document, DocumentBrief, DocumentQuery, document
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    RuleOnConflict,
+    declare_conflict,
+    rule_on_conflict,
+)
 from bot.services.decisions.signature import Sign, sign
 from bot.services.interests.declarations import DeclareInterest, declare_interest
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, close_meeting
-from bot.services.read_models.documents import Document, DocumentBrief, DocumentQuery, document
 from bot.text import words
-from bot.views.papers.documents import drawn
+from bot.views.papers.downloads import drawn
 from tests.support.services.bodies.budgets import enters
 from tests.support.services.meeting_world import HELD, LEAD, SEVEN, attended, called, put
 from tests.support.services.world import PEOPLE, SEATS, SIGNATORY
 
 if TYPE_CHECKING:
-    from bot.papers import Book, Paper
+    from bot.documents.model import Book, Paper
 
 SECRET = "Posts at the hub"
 REASON = "It names staff"

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from copy import deepcopy
 
-from bot.jobs import sweep
-from bot.services.read_models.explanation import VerifyQuery, verify
+from bot.jobs.periodic import sweep
+from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.text import words
 from bot.views.messages import RENDER
 from tests.support.databases import new_database

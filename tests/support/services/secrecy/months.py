@@ -5,33 +5,41 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 
-from bot.handlers.core.stored_minutes import answer_and_store, approve_and_store, send_and_store
+from bot.handlers.core.meeting_answers import answer_and_store, approve_and_store, send_and_store
 from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Ruling
-from bot.services.agenda.agenda import AddItem, AgreeAgenda, add_item, agree_agenda
-from bot.services.agenda.confidences import KeepConfidential, keep_confidential
-from bot.services.agenda.invitations import Invite, invite
+from bot.services.agenda.adding_items import AddItem, AgreeAgenda, add_item, agree_agenda
+from bot.services.agenda.confidentiality import KeepConfidential, keep_confidential
+from bot.services.agenda.guests import Invite, invite
 from bot.services.agenda.papers import AddPaper, SendPapers, add_paper, send_papers
-from bot.services.bodies.matters import MarkMatter, mark_matter
-from bot.services.bodies.outside_addresses import give_address
-from bot.services.bodies.parent_naming import NameParent, name_parent
+from bot.services.bodies.parents import NameParent, name_parent
+from bot.services.bodies.profiles import give_address
 from bot.services.bodies.publishing import SetPublic, set_public
-from bot.services.common.fields import FieldErrors
-from bot.services.conflicts.on_decisions import DeclareConflict, RuleOnConflict, declare_conflict, rule_on_conflict
-from bot.services.conflicts.on_items import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
-from bot.services.decisions.committed import RecordCommitted, record_committed
+from bot.services.bodies.risks import MarkMatter, mark_matter
+from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.declaring_and_ruling import (
+    DeclareConflict,
+    DeclareOnItem,
+    RuleOnConflict,
+    RuleOnItem,
+    declare_conflict,
+    declare_on_item,
+    rule_on_conflict,
+    rule_on_item,
+)
 from bot.services.decisions.signature import Sign, sign
-from bot.services.duties.sending_up import SendingQuery, SendUp, send_up, sending
+from bot.services.decisions.spending_notices import RecordCommitted, record_committed
+from bot.services.duties.parent_reports import SendingQuery, SendUp, send_up, sending
 from bot.services.meetings.apologies import ShareView, share_view
 from bot.services.meetings.attendance import NoteOthers, note_others
-from bot.services.meetings.beginning import Begin, begin
+from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.ratification import Ratify, ratify
 from bot.services.meetings.running import CloseMeeting, SettleItem, close_meeting, settle_item
 from bot.services.minutes.actions import AddAction, add_action
 from bot.services.minutes.copies import SEND, CopyMinutes, ReleaseMinutes, copy_minutes, release_minutes
 from bot.services.minutes.corrections import AnswerCorrection, Correct, correct
 from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
-from bot.views.duties.sending import known
+from bot.views.duties.parent_reports import known
 from storage.facts import ItemState, PersonKind
 from storage.facts.addresses import Address
 from tests.support.services.bodies.budgets import enters

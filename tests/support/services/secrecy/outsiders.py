@@ -11,30 +11,29 @@ from unittest.mock import AsyncMock
 
 from pypdf import PdfReader
 
-from bot.clock import Clock
-from bot.delivery.guests import GUEST_KINDS
-from bot.delivery.member_mail import MemberMail
+from bot.delivery.mailing import MemberMail
+from bot.delivery.sending import GUEST_KINDS
+from bot.demo.mailbox import Mailbox
 from bot.handlers import ACTIONS, VERBS
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.decisions.looking_up import publish_home
 from bot.message_loading import load_message_data
 from bot.rules.facts.findings import Refusal
-from bot.services.common.files import FILE
-from bot.services.common.visibility import Readers
+from bot.runtime.clock import Clock
+from bot.services.briefs.documents import OF_A_MEETING, Document, DocumentQuery, LetterQuery, document, letter_owed
+from bot.services.checks.visibility import Readers
+from bot.services.documents.downloads import owed_file
 from bot.services.minutes.copies import LETTER
-from bot.services.read_models.asking import owed_file
-from bot.services.read_models.documents import OF_A_MEETING, Document, DocumentQuery, document
-from bot.services.read_models.letters import LetterQuery, letter_owed
-from bot.services.registers.published import SiteQuery, site
+from bot.services.registers.public_site import SiteQuery, site
 from bot.services.reminders.calendars import FeedQuery, feed_of
+from bot.services.shared_writes.files import FILE
 from bot.text import words
-from bot.views.duties.icalendar import calendar
+from bot.views.duties.calendars import render_feed
 from bot.views.messages import render
-from bot.views.minutes import letters
-from bot.views.papers import site as site_lists
-from bot.views.papers.documents import DOCUMENTS, drawn, file_name
-from bot.web.demo_mailbox import Mailbox
+from bot.views.minutes import minutes
+from bot.views.papers import public_site as site_lists
+from bot.views.papers.downloads import DOCUMENTS, drawn, file_name
 from storage.facts.feeds import Feed
 from tests.support.handlers.look_ups import find_look_ups
 from tests.support.handlers.private_answers import RECORDS
@@ -145,7 +144,7 @@ class Outsiders:
         store, data = self.world.store, message.data
         if message.kind == LETTER:
             brief = await self.world.ask(letter_owed, LetterQuery, meeting=data["meeting"], contact=data["contact"])
-            return letters.subject(brief), letters.letter(brief), _render_document(brief.enclosed)
+            return minutes.subject(brief), minutes.letter(brief), _render_document(brief.enclosed)
         if message.kind == FILE:
             return _render_document(
                 await store.read(document, owed_file(message.body, data, self.world.act(message.to, "")))
@@ -197,7 +196,8 @@ class Outsiders:
             feed = Feed(team=TEAM, id="", person=person, body=body, digest="", made_at=self.world.now)
             brief = await self.world.ask(feed_of, FeedQuery, person, feed=feed)
             self._keep(
-                f"{person} subscribes", brief and calendar(brief, ENGLISH).decode().replace("\r\n ", "").split("\r\n")
+                f"{person} subscribes",
+                brief and render_feed(brief, ENGLISH).decode().replace("\r\n ", "").split("\r\n"),
             )
 
     async def _read_site(self) -> None:

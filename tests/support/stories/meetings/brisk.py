@@ -11,11 +11,11 @@ from datetime import timedelta
 from pathlib import Path
 from unittest.mock import patch
 
-from bot.delivery import outbox, rate_limit
-from bot.slack_simulator import SlackSimulator
-from bot.slack_simulator.api import front_desk
-from bot.slack_simulator.errors import SlackError
-from storage.tables import Outbox
+from bot.delivery import outbox, rate_limits
+from bot.demo.simulator import SlackSimulator
+from bot.demo.simulator.api import dispatch
+from bot.demo.simulator.errors import SlackError
+from storage.facts.acts import Outbox
 from tests.support.faults.slack_requests import rows
 from tests.support.services.world import SEATS
 from tests.support.simulated import list_dms
@@ -37,7 +37,7 @@ ITEMS = ("Winter pressures", "Staffing", "Flu clinics", "Parking", "Training", "
 @contextmanager
 def enforce_limits(slack: SlackSimulator, now) -> Iterator[None]:
     """Refuse calls over the limit, or a second post to a conversation in a second."""
-    perform, calls = front_desk.perform, []
+    perform, calls = dispatch.perform, []
 
     def perform_within_limit(stage, method, sent, request):
         recent = [(at, earlier) for at, name, earlier in calls if name == method and at > now() - 60]
@@ -50,7 +50,7 @@ def enforce_limits(slack: SlackSimulator, now) -> Iterator[None]:
         return perform(stage, method, sent, request)
 
     slack.ledger.refusals.clear()
-    with patch.object(front_desk, "perform", perform_within_limit):
+    with patch.object(dispatch, "perform", perform_within_limit):
         yield
 
 
@@ -151,7 +151,7 @@ async def open_brisk_meeting(folder: Path, *, is_real_time: bool = False) -> Asy
     async with open_prepared_workspace(folder) as workspace:
         slack, clock = workspace.slack, workspace.demo.clock
         workspace.now = clock.now()
-        with patch.object(outbox, "CHANNEL_PACE_SECONDS", 0.0), patch.object(rate_limit, "MESSAGES_PER_SECOND", 1e6):
+        with patch.object(outbox, "CHANNEL_PACE_SECONDS", 0.0), patch.object(rate_limits, "MESSAGES_PER_SECOND", 1e6):
             await called(workspace, matters="\n".join(ITEMS))
             await slack.command(LEAD, CHANNEL, "/quorate agenda")
             await slack.press_view(LEAD, "agenda.agree")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.services.imports.taking_in import EarlierTaken, TakeEarlier, take_earlier
+from bot.services.imports.record_imports import EarlierTaken, TakeEarlier, take_earlier
 from storage.facts import Act
 from tests.support.stories.forms import read_store
 from tests.support.stories.meetings.running import GP, SECRETARY, THERE, console

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from bot.interview.cases import Check
-from bot.interview.screen import Quote
-from bot.interview.summary import Pair
-from bot.services.setup.approval import Difference
-from bot.views.bodies.approval import (
+from bot.services.setup.activation import Difference
+from bot.terms.interview.screen import Quote
+from bot.terms.interview.terms import Check, Pair
+from bot.views.bodies.activation import (
     Progress,
     compare_rules,
+    render_approver_examples,
     render_differences,
-    render_examples,
     render_leavers,
     render_reason,
     render_rules,
@@ -29,7 +28,7 @@ def views(own):
         Pair("vote", "Majority", (), "More than half of the votes cast"),
         Pair("members", "Members", tuple(Quote(f"1.{number}", own) for number in range(12)), own),
     ]
-    yield "examples", render_examples(progress, checks, pairs[:2], SAY)
+    yield "examples", render_approver_examples(progress, checks, pairs[:2], SAY)
     difference = Difference(question=QUESTION, given="yes", expected="no")
     yield "differences", render_differences(progress, [difference], pairs[:1], SAY)
     yield "sentence and rule", render_rules(progress, pairs, [own, own], SAY)

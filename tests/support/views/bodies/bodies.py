@@ -2,17 +2,15 @@ from __future__ import annotations
 
 import dataclasses
 
-from bot.services.bodies.double_roles import DoubleRole
-from bot.services.read_models.drafts import remarks_on
-from bot.services.registers.changed_balances import Cause
+from bot.services.bodies.members import DoubleRole
+from bot.services.briefs.setup import remarks_on
+from bot.services.registers.release_checks import Cause
 from bot.views.bodies import setup as founding
-from bot.views.bodies.listed import listed
-from bot.views.bodies.paging import read_page
-from bot.views.bodies.review import confirm_sent, review
-from bot.views.bodies.setup import first_days
-from bot.views.bodies.voters import render_voters
+from bot.views.bodies.activation import confirm_sent, review
+from bot.views.bodies.member_lists import listed, render_voters
+from bot.views.bodies.setup import first_days, read_page
 from bot.views.messages import RENDER
-from bot.views.people import contacts, members, offices
+from bot.views.people import members
 from tests.support.imports.ticks import read_ticked
 from tests.support.views import briefs as b
 from tests.support.views.bodies import listed as listed_helpers
@@ -49,9 +47,9 @@ def views(own):
     yield "short dates", first_days(brief(own), SAY, is_short=True)
     yield "appointing", members.appointing(membership(own), SAY)
     case = DoubleRole(seat="member-1", person="U0GP", office=own, title=own, former="U0LEAD", former_name=own)
-    yield "check members", offices.render_check_form("B0", [case], SAY)
-    yield "no members to check", offices.render_check_form("B0", [], SAY)
-    yield "people outside", contacts.keeping(membership(own), SAY)
+    yield "check members", members.render_check_form("B0", [case], SAY)
+    yield "no members to check", members.render_check_form("B0", [], SAY)
+    yield "people outside", members.keeping(membership(own), SAY)
     yield "which body", members.which_body([("B0", own), ("B1", own)], "members.appoint", SAY)
     yield "nothing to appoint", members.nothing_to_appoint(SAY)
 

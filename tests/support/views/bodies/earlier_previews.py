@@ -6,11 +6,11 @@ from datetime import date
 from types import SimpleNamespace
 
 from bot.imports.earlier import lines_in
-from bot.services.imports.earlier import EarlierReader
-from bot.services.imports.known import KnownPeople
-from bot.services.imports.preview import Change, Preview
+from bot.services.imports.name_matching import KnownPeople
+from bot.services.imports.record_imports import Change, Preview
+from bot.services.imports.record_workbooks import EarlierReader
 from bot.text import words
-from bot.views.bodies.earlier_preview import render_preview
+from bot.views.bodies.record_imports import render_preview
 
 
 def messages(_title):

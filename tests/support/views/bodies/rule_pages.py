@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from bot.interview.documents.read import read_text
 from bot.rules.editing.edit import TOPICS, Written, edit_rule, list_questions
 from bot.rules.terms.reading import read_terms
-from bot.services.read_models.decision import UncheckedBrief
-from bot.services.record.unchecked_rules import HeldResult
-from bot.views.bodies import rule_clauses, rule_forms, your_rules
-from bot.views.decisions import unchecked_rules
+from bot.services.briefs.decision import UncheckedBrief
+from bot.services.shared_writes.confirmations import HeldResult
+from bot.terms.interview.documents.read import read_text
+from bot.views.bodies import rule_changes
+from bot.views.decisions import confirming
 from tests.support.services.world import FILL
 from tests.support.views import briefs as b
 from tests.support.views.body_briefs import DATA, SAY, brief
@@ -29,15 +29,15 @@ def hold(own):
 
 def messages(own):
     held = hold(own)
-    yield "confirmation-request (a rule)", unchecked_rules.render_rule_request(held, SAY)
+    yield "confirmation-request (a rule)", confirming.render_rule_request(held, SAY)
 
 
 def views(own):
     written, held = write_rules(own), hold(own)
-    yield "your rules", your_rules.render_page(brief(own), held.terms, SAY)
+    yield "your rules", rule_changes.render_page(brief(own), held.terms, SAY)
     for topic in TOPICS:
-        yield topic, rule_forms.render_form("D1", topic, list_questions(written, topic), held.terms, SAY)
-    yield "add a document", rule_clauses.render_upload("D1", SAY, reads_files=True)
+        yield topic, rule_changes.render_form("D1", topic, list_questions(written, topic), held.terms, SAY)
+    yield "add a document", rule_changes.render_upload("D1", SAY, reads_files=True)
     document = read_text("1. Quorum\n1.1 The quorum is three.", own)
-    yield "clauses", rule_clauses.render_clauses([document], "quorum", SAY)
-    yield "rule not met", unchecked_rules.render_reason_form(held, held.terms.unchecked, SAY)
+    yield "clauses", rule_changes.render_clauses([document], "quorum", SAY)
+    yield "rule not met", confirming.render_reason_form(held, held.terms.unchecked, SAY)

@@ -6,11 +6,11 @@ import dataclasses
 from datetime import date, timedelta
 
 from bot.rules.calendar.notice import check_notice
+from bot.services.briefs.items import ItemBrief
+from bot.services.briefs.meeting_details import Around
 from bot.services.meetings.apologies import Absent
-from bot.services.meetings.moving import MovingBrief
+from bot.services.meetings.rescheduling import MovingBrief
 from bot.services.minutes.copies import Copying, Recipient
-from bot.services.read_models.around_meeting import Around
-from bot.services.read_models.items import ItemBrief
 from storage.facts import Invitation, ItemKind, OfferState
 from storage.facts.around_meetings import CopyWay, Moving, ViewShared
 from tests.support.views import acting_briefs

@@ -2,15 +2,14 @@ from __future__ import annotations
 
 import dataclasses
 
+from bot.services.briefs.meeting_lists import NamedMeeting
 from bot.services.console.steps import Stage
-from bot.services.read_models.meetings import NamedMeeting
 from bot.text import words
-from bot.views.meetings import invitations as inviting
-from bot.views.meetings import moving
+from bot.views.meetings import guests as inviting
 from bot.views.meetings import pages as meeting_pages
+from bot.views.meetings import rescheduling
 from bot.views.messages import AT_MEETINGS
-from bot.views.minutes import copy_forms as copying
-from bot.views.minutes import drafted as minutes
+from bot.views.minutes import minutes
 from storage.facts import MinutesState
 from storage.facts.around_meetings import Sending
 from tests.support.views.meetings import own_minutes_briefs
@@ -37,14 +36,17 @@ def views(own):
             yield f"{page.__name__} {state}", page(full, SAY)
         yield f"invite {state}", inviting.inviting(full, SAY, "Recorded.")
         about = NamedMeeting(brief=full, names={"U0DENTAL": own, "U0AHP": own})
-        yield f"copying {state}", copying.copying(about, SAY)
-        yield f"copying by mail {state}", copying.copying(about, SAY, mails=True)
+        yield f"copying {state}", minutes.copying(about, SAY)
+        yield f"copying by mail {state}", minutes.copying(about, SAY, mails=True)
     yield from own_minutes_briefs.views(own, SAY)
-    yield "move", moving.moving(move(own), SAY, {"reason": own, "place": own, "date": "2026-12-03", "time": "14:00"})
-    yield "move, earliest", moving.moving(move(own, notice=None), SAY)
-    yield "move, no notice", moving.moving(move(own, notice=None, earliest=None), SAY)
-    yield "move, venue only", moving.moving(move(own, is_venue_only=True), SAY)
-    yield "move, refused", moving.moving(move(own, refusal=NO), SAY)
+    yield (
+        "move",
+        rescheduling.moving(move(own), SAY, {"reason": own, "place": own, "date": "2026-12-03", "time": "14:00"}),
+    )
+    yield "move, earliest", rescheduling.moving(move(own, notice=None), SAY)
+    yield "move, no notice", rescheduling.moving(move(own, notice=None, earliest=None), SAY)
+    yield "move, venue only", rescheduling.moving(move(own, is_venue_only=True), SAY)
+    yield "move, refused", rescheduling.moving(move(own, refusal=NO), SAY)
 
 
 def messages(own, said=SAY):

@@ -6,25 +6,28 @@ from dataclasses import replace
 from datetime import timedelta
 from itertools import cycle
 
-from bot.services.console.entered_motions import EnteredMotion
-from bot.services.console.reading import Console, read_console
+from bot.services.console.changing_motions import EnteredMotion
+from bot.services.console.screen import Console, read_console
 from bot.services.console.starting import Expected
 from bot.services.console.steps import MeetingStep, Stage
-from bot.services.meetings.earlier_lists import Attender, EarlierList, Source
-from bot.services.meetings.tabling import PutDecision
-from bot.services.meetings.untouched import Unfinished
-from bot.services.people.meeting_facts import MeetingQuery
+from bot.services.meetings.motions import PutDecision
+from bot.services.meetings.running import Unfinished
+from bot.services.meetings.write_up_attendance import Attender, EarlierList, Source
+from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.votes.show_of_hands import Hand, HandsEntered, ShowOfHands, Voter
 from bot.views.console import forms
-from bot.views.console.change_decision import render_change_decision
-from bot.views.console.earlier_decisions import render_earlier_decisions
-from bot.views.console.interest_form import render_change, render_declarer, render_when
-from bot.views.console.missing_item_form import render_minutes_date, render_missing_item, render_sub_item
-from bot.views.console.parts import Entered
-from bot.views.console.position import Mode, Position
-from bot.views.console.screen import render_console
-from bot.views.console.write_up import render_write_up
-from bot.views.console.write_up_closing import render_closing
+from bot.views.console.forms import (
+    render_change,
+    render_change_decision,
+    render_declarer,
+    render_minutes_date,
+    render_missing_item,
+    render_sub_item,
+    render_when,
+)
+from bot.views.console.parts import Entered, Mode, Position
+from bot.views.console.screen import render_console, render_earlier_decisions
+from bot.views.console.write_up import render_closing, render_write_up
 from storage.facts import InError, ItemConflict, PresenceState
 from tests.support.views import briefs as b
 from tests.support.views.meetings.meeting_briefs import HELD, HOLDERS, SAY, brief, called

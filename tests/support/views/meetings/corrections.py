@@ -6,14 +6,12 @@ from dataclasses import replace
 
 from bot.rules.facts.findings import Outcome, Result
 from bot.rules.facts.record import Choice, Ruling
-from bot.services.corrections.objections import Objection
-from bot.services.corrections.options import Attender, Business
-from bot.services.corrections.settling import Doubt
-from bot.services.corrections.shown import Correcting, CorrectionSet, Options, ShownCorrection
+from bot.services.corrections.doubts import Doubt
+from bot.services.corrections.options import Attender, Business, Objection
+from bot.services.corrections.screen import Correcting, CorrectionSet, Options, ShownCorrection
 from bot.services.votes.show_of_hands import Hand, Voter
 from bot.views.corrections.forms import ChangeForm
-from bot.views.corrections.overview import render_overview
-from bot.views.corrections.settling import render_doubt
+from bot.views.corrections.screen import render_doubt, render_overview
 from storage.facts import ItemState, PresenceState
 from storage.facts import record_corrections as facts
 

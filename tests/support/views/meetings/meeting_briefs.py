@@ -8,12 +8,12 @@ from datetime import UTC, date, datetime
 from bot.rules.calendar.notice import check_notice
 from bot.rules.facts.findings import Outcome, Result
 from bot.rules.facts.record import Channel
+from bot.services.briefs.items import ItemBrief, PutBrief
+from bot.services.briefs.meeting import MeetingBrief
+from bot.services.briefs.readers import MeetingReader
 from bot.services.meetings.calling import CallingBrief
 from bot.services.meetings.quorum import quorum_at
-from bot.services.people.meeting_facts import MeetingFacts
-from bot.services.read_models.items import ItemBrief, PutBrief
-from bot.services.read_models.meeting import MeetingBrief
-from bot.services.read_models.readers import MeetingReader
+from bot.services.participants.meeting_facts import MeetingFacts
 from bot.text import words
 from storage.facts import (
     ActionPoint,

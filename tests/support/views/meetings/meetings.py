@@ -3,16 +3,14 @@ from __future__ import annotations
 import dataclasses
 
 from bot.rules.facts.findings import Finding
-from bot.services.read_models.meeting import OtherEntry, OwnEntry, OwnProxyVote
-from bot.services.read_models.meetings import NamedMeeting
+from bot.services.briefs.meeting import OtherEntry, OwnEntry, OwnProxyVote
+from bot.services.briefs.meeting_lists import NamedMeeting
 from bot.views.meetings import attendance, closing
 from bot.views.meetings import forms as meeting_forms
-from bot.views.meetings import invitations as inviting
+from bot.views.meetings import guests as inviting
 from bot.views.meetings import pages as meeting_pages
 from bot.views.messages import AT_MEETINGS
-from bot.views.minutes import action_forms
-from bot.views.minutes import actions as points
-from bot.views.minutes import drafted as minutes
+from bot.views.minutes import actions, minutes
 from storage.facts import MinutesState
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 from tests.support.views import briefs as b
@@ -37,7 +35,7 @@ def views(own):
             yield f"{form.__name__} {state}", form(call, SAY)
         for name in ("stand_down", "add_item", "correct"):
             yield f"{name} {state}", getattr(meeting_forms, name)(made, SAY)
-        yield f"action {state}", action_forms.render_add(made, SAY)
+        yield f"action {state}", actions.render_add(made, SAY)
         yield f"closing {state}", closing.closing(made, SAY)
         for page in (meeting_pages.not_in_progress, meeting_pages.agenda, minutes.minutes):
             yield f"{page.__name__} {state}", page(made, SAY)
@@ -85,6 +83,6 @@ def messages(own):
     waiting = brief(own, entries_to_confirm=(OtherEntry(entry=approval, minutes_of=held),))
     yield "write-up-request", AT_MEETINGS["write-up-request"](waiting, DATA, SAY)
     for ended in ("removed", "reassigned"):
-        yield f"action-given ({ended})", points.action_given(closed(own), {"action": "A1", "ended": ended}, SAY)
+        yield f"action-given ({ended})", actions.action_given(closed(own), {"action": "A1", "ended": ended}, SAY)
     yield "meetings", meeting_pages.meetings((called(own), brief(own), closed(own)), SAY)
     yield "no meetings", meeting_pages.meetings((), SAY)

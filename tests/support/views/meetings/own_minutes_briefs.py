@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.services.minutes.witnessing import CheckWords
-from bot.services.read_models.left_out import Contents
-from bot.services.read_models.minutes_file import FileBrief
-from bot.views.minutes import drafted, own_file
+from bot.services.briefs.stored_minutes import FileBrief
+from bot.services.documents.minutes import Contents
+from bot.services.minutes.minutes import CheckWords
+from bot.views.minutes import minutes, own_minutes
 from storage.facts import MinutesState
 from storage.facts.uploads import Upload
 from tests.support.views.meetings.meeting_briefs import closed
@@ -28,22 +28,25 @@ def with_file(own, state=MinutesState.DRAFT, **facts):
 
 def views(own, words):
     draft, approved = with_file(own, is_note_changed=True), with_file(own, MinutesState.APPROVED, has_public_copy=True)
-    yield "own minutes", own_file.render_upload_form(closed(own), OPEN, words)
-    yield "own minutes, replaced", own_file.render_upload_form(draft, PRIVATE, words)
-    yield "own minutes, corrected", own_file.render_upload_form(draft, OPEN, words, "C1")
-    yield "own minutes, no uploads", own_file.render_no_uploads(words)
-    yield "keep the file", own_file.render_keep_form(draft, PRIVATE, words)
-    yield "public copy", own_file.render_public_copy_form(approved, CROWDED, words, reads_files=True)
-    yield "public copy, no uploads", own_file.render_public_copy_form(approved, PRIVATE, words, reads_files=False)
+    yield "own minutes", own_minutes.render_upload_form(closed(own), OPEN, words)
+    yield "own minutes, replaced", own_minutes.render_upload_form(draft, PRIVATE, words)
+    yield "own minutes, corrected", own_minutes.render_upload_form(draft, OPEN, words, "C1")
+    yield "own minutes, no uploads", own_minutes.render_no_uploads(words)
+    yield "keep the file", own_minutes.render_keep_form(draft, PRIVATE, words)
+    yield "public copy", own_minutes.render_public_copy_form(approved, CROWDED, words, reads_files=True)
+    yield "public copy, no uploads", own_minutes.render_public_copy_form(approved, PRIVATE, words, reads_files=False)
     around = replace(draft.around, check=CheckWords(words="amber-kite-nine-road", noted=False))
-    yield "verification code", drafted.render_verification_code(replace(draft, around=around), words)
-    yield "minutes with a file", drafted.minutes(draft, words)
-    yield "approved minutes with a file", drafted.minutes(approved, words)
+    yield "verification code", minutes.render_verification_code(replace(draft, around=around), words)
+    yield "minutes with a file", minutes.minutes(draft, words)
+    yield "approved minutes with a file", minutes.minutes(approved, words)
 
 
 def messages(own, words):
     for doubt in ("is_note_changed", "is_suspended"):
-        yield f"minutes-file-question ({doubt})", own_file.render_question(with_file(own, **{doubt: True}), {}, words)
-    yield "minutes-file-question (replaced)", own_file.render_question(with_file(own), {"is_replaced": True}, words)
-    yield "minutes-draft (file)", drafted.draft(with_file(own), {}, words)
-    yield "minutes-ready (file)", drafted.ready(with_file(own), {}, words)
+        yield (
+            f"minutes-file-question ({doubt})",
+            own_minutes.render_question(with_file(own, **{doubt: True}), {}, words),
+        )
+    yield "minutes-file-question (replaced)", own_minutes.render_question(with_file(own), {"is_replaced": True}, words)
+    yield "minutes-draft (file)", minutes.draft(with_file(own), {}, words)
+    yield "minutes-ready (file)", minutes.ready(with_file(own), {}, words)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from itertools import takewhile
 
-from bot.papers import Bullets, Heading, Para
+from bot.documents.model import Bullets, Heading, Para
 
 _AFTER_A_LIST = re.compile(r"$|#|(In attendance|Apologies|Absent|Proxies|Vacant):|The meeting |There w")
 

@@ -3,7 +3,7 @@ from __future__ import annotations
 import dataclasses
 
 from bot.rules.facts.findings import Finding
-from bot.services.decisions.proposal import OpeningBrief
+from bot.services.decisions.form_data import OpeningBrief
 from bot.text import words
 from tests.support.views import briefs as b
 

@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from bot.rules.facts.findings import Outcome, Result
-from bot.services.record.disputes import Dispute
+from bot.services.results.disputes import Dispute
 
 OBJECTED = Dispute(seats=("gp",), stands=False)
 

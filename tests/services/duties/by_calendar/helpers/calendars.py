@@ -1,6 +1,6 @@
 from __future__ import annotations
 
-from bot.handlers.personal.feed_addresses import digest_of
+from bot.handlers.personal.calendars import digest_of
 from bot.services.reminders.calendars import (
     CalendarQuery,
     FeedMade,

@@ -1,0 +1,169 @@
+"""Handlers that erase or publish a committee's record, and set its letterhead."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Mapping
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from bot.documents.writers.letterhead import MAX_BYTES, unfit
+from bot.handlers.bodies.members import ask_in_a_body, not_recorded
+from bot.handlers.core.answers import render_refusal_page, respond_to_form
+from bot.handlers.core.context import Answer, HandlerContext
+from bot.handlers.core.interactions import Interaction
+from bot.handlers.core.uploaded_files import (
+    WAIT_SECONDS,
+    NotHandedOverError,
+    answer_in_time,
+    get_uploaded_file,
+    read_file,
+)
+from bot.rules.facts.findings import Refusal
+from bot.services.bodies.erasure import Erase, ErasurePreview, WordsErased, erase, preview_erasure
+from bot.services.bodies.publishing import PublicQuery, SetPublic, set_public, to_publish
+from bot.services.briefs.documents import document
+from bot.services.checks.fields import FieldErrors, LocalTimeQuery, read_local_time
+from bot.services.documents.letterheads import KeepLetterhead, LetterheadQuery, keep_letterhead, letterhead_of
+from bot.services.interests.publication import BodyRequest
+from bot.services.registers.public_site import preview_site
+from bot.text import plainly
+from bot.views.bodies import erasure, letterheads, publishing
+from bot.views.components import form, pages
+from bot.views.components.blocks import note
+from bot.views.papers import public_site
+
+ERASE = "record.erase"
+_NO_PREVIEW = "none"
+
+
+async def open_erasure_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open the erasure form (`/quorate erase`) for this channel's committee, or one that the user is in charge of."""
+    await ask_in_a_body(desk, tap, ERASE, erasure.erasing)
+    return None
+
+
+async def submit_erasure(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Show a preview of the erasure. Erase only if the form already showed a preview that is still correct."""
+    words, token = await desk.words(tap), erasure.read_token(tap.view)
+    entered = {name: tap.entered(name) for name in ("words", "person", "reason")}
+    zone = (await desk.read(read_local_time, LocalTimeQuery(act=tap.act, body=tap.value))).zone
+    instead = erasure.instead(await desk.store.now(), entered["reason"], words, zone)
+    command = Erase(
+        act=tap.act,
+        body=tap.value,
+        words=entered["words"],
+        person=entered["person"],
+        reason=entered["reason"],
+        instead=instead,
+        token=token,
+    )
+    if token:
+        result = await desk.run(erase, command)
+        if isinstance(result, WordsErased):
+            lines = [words.say("erase-done"), *erasure.describe_remains(result.remains, result.zone, words)]
+            lines += [words.say("erase-file-not-cleared")] if desk.store.keeps_erased_text else []
+            return await desk.confirm(tap, note(lines))
+        if not isinstance(result, FieldErrors):
+            return await respond_to_form(desk, tap, result, "erase-done")
+    preview = await desk.read(preview_erasure, command)
+    if isinstance(preview, Refusal):
+        await desk.run(erase, replace(command, token=_NO_PREVIEW))  # A read cannot log the refusal.
+    if not isinstance(preview, ErasurePreview):
+        return await respond_to_form(desk, tap, preview, "erase-done")
+    return {"response_action": "update", "view": erasure.render_preview(preview, entered, words, again=bool(token))}
+
+
+async def open_publishing(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open the page that shows what would be public, and whether publishing is on."""
+    bodies = await desk.read(to_publish, PublicQuery(act=tap.act, channel=tap.channel))
+    await desk.open_modal(tap, publishing.page(bodies, await desk.words(tap)))
+    return None
+
+
+async def choose_publishing(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Turn publishing on or off for a committee, and refresh the page."""
+    public = tap.name == "publish.start"
+    result = await desk.run(set_public, SetPublic(act=tap.act, body=tap.value, public=public))
+    if isinstance(result, Refusal):
+        await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
+        return None
+    words = await desk.words(tap)
+    bodies = await desk.read(to_publish, PublicQuery(act=tap.act, channel=tap.channel))
+    await desk.update_modal(tap, publishing.page(bodies, words, first=words.say("publish-done")))
+    return None
+
+
+async def preview(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Show one page of the site. The value is the body's ID, then a space and the page's name."""
+    body, _, name = tap.value.partition(" ")
+    result = await desk.read(preview_site, BodyRequest(act=tap.act, body=body))
+    if isinstance(result, Refusal):
+        await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
+        return None
+    words = await desk.words(tap)
+    paper = public_site.render_lists(result.site, words).get(name)
+    if (query := public_site.list_documents(result.site, tap.act).get(name)) is not None:
+        brief = await desk.read(document, query)
+        paper = None if isinstance(brief, Refusal) else public_site.render_document(result.site, name, brief, words)
+    await desk.update_modal(tap, publishing.render_preview(result, paper, words))
+    return None
+
+
+async def open_letterhead_form(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Open the form for uploading or removing a letterhead (`/quorate letterhead`)."""
+    await ask_in_a_body(desk, tap, "letterhead.ask", partial(letterheads.asking, reads_files=desk.reads_files))
+    return None
+
+
+async def submit_letterhead(desk: HandlerContext, tap: Interaction) -> Answer:
+    """Validate and store the uploaded letterhead, or remove the current one."""
+    words = await desk.words(tap)
+    if get_uploaded_file(tap) is None:
+        return await _keep(desk, tap)
+
+    def render(errors: list[str]) -> Mapping[str, Any]:
+        if errors:
+            return form.amend(tap.view, {"file": " ".join(errors)})
+        return pages.page(words, "letterhead", [words.say("letterhead-saved")])
+
+    waiting = pages.page(words, "letterhead", [words.say("upload-working")])
+    return await answer_in_time(desk, tap, _keep(desk, tap), seconds=WAIT_SECONDS, waiting=waiting, render=render)
+
+
+async def _keep(desk: HandlerContext, tap: Interaction) -> Answer:
+    words = await desk.words(tap)
+    name, data = "", b""
+    if tap.entered("what") != letterheads.ENDED:
+        file = get_uploaded_file(tap)
+        if file is None:
+            return _reject_file(words.say("letterhead-missing"))
+        name = str(file.get("name", ""))
+        try:
+            data = await read_file(desk, file, MAX_BYTES)
+        except NotHandedOverError:
+            return _reject_file(words.say("file-not-read"))
+        if problems := await asyncio.to_thread(unfit, data):
+            return _reject_file(" ".join(letterheads.refused(problems, name, words)))
+    result = await desk.run(keep_letterhead, KeepLetterhead(act=tap.act, body=tap.value, name=name, data=data))
+    if isinstance(result, Refusal):
+        return await not_recorded(desk, tap, result)
+    brief = await desk.read(letterhead_of, LetterheadQuery(act=tap.act, body=result.body))
+    text = letterheads.kept(brief.body.name if brief else "", name, words, shown=bool(result.shown))
+    return await desk.confirm(tap, note([text]))
+
+
+def _reject_file(message: str) -> Answer:
+    return {"response_action": "errors", "errors": {"file": plainly(message)}}
+
+
+ACTIONS = {
+    "record.erase": open_erasure_form,
+    "publish.start": choose_publishing,
+    "publish.stop": choose_publishing,
+    "publish.preview": preview,
+    "letterhead.ask": open_letterhead_form,
+}
+VIEWS = {"record.erase": submit_erasure, "letterhead.give": submit_letterhead}
+VERBS = {"erase": open_erasure_form, "publish": open_publishing, "letterhead": open_letterhead_form}

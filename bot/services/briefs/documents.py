@@ -1,0 +1,417 @@
+"""Load the data for a requested document or its covering email, and check that the reader may have it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from datetime import date, datetime
+from enum import StrEnum
+from typing import TypeAlias
+from zoneinfo import ZoneInfo
+
+from bot.rules.facts.findings import Finding, Refusal
+from bot.services.agenda.papers import GONE
+from bot.services.briefs.editions import NoticeBrief, last_closed, notice, told_outside
+from bot.services.briefs.meeting import MeetingBrief, meeting_brief, told_to, with_stored_minutes
+from bot.services.briefs.papers import (
+    Enclosure,
+    ItemPaper,
+    ReportBrief,
+    VotePapersQuery,
+    add_open_actions,
+    list_enclosures,
+    list_uploads,
+    may_read,
+    meeting_uploads,
+    read_vote_papers,
+    report,
+)
+from bot.services.briefs.stored_minutes import FileBrief, FileQuery, read_file_data
+from bot.services.checks.permissions import Role, check_role, not_met
+from bot.services.checks.visibility import Readers, Shown
+from bot.services.minutes.copies import copying_of
+from bot.services.participants.body_roles import bodies_for, body_asked, roles_in
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.services.participants.meeting_roles import load_meeting
+from bot.services.participants.parents import above
+from bot.services.participants.viewers import drop_one_off_alternate_role, find_visible_decision, get_viewer_roles
+from bot.services.registers.evidence import EvidenceBrief, evidence
+from bot.services.registers.financial_log import FinancialLog, financial_log
+from bot.services.registers.registers import Register, Registers, registers
+from bot.services.registers.scope import Asked
+from bot.services.results.checkpoints import latest_checkpoint
+from bot.services.shared_writes.refusals import refuse_unknown
+from storage.facts import Act, Body, Checkpoint, DecisionState, MinutesState, Sitting, SittingState
+from storage.transaction import Transaction
+
+
+class Document(StrEnum):
+    """The types of document that can be exported as files."""
+
+    AGENDA = "agenda"
+    PACK = "pack"
+    MINUTES = "minutes"
+    NOTE = "note"
+    NOTICE = "notice"
+    """The notice of one decision."""
+    REPORT = "report"
+    """A report to the parent committee: a sent report, or a draft of the next."""
+    LOG = "log"
+    """The financial log for the year that contains the first requested day, or else the current year."""
+    REGISTERS = "registers"
+    DECISIONS = "decisions"
+    INTERESTS = "interests"
+    ATTENDANCE = "attendance"
+    ACTING = "acting"
+    """The register of deputies and proxies."""
+    TO_RATIFY = "to-ratify"
+    TERMS = "terms"
+    EVIDENCE = "evidence"
+    """The export of the whole record for an auditor."""
+    EARLIER = "earlier"
+    """The empty workbook for importing a body's records from before it used Quorate."""
+    PAPER = "paper"
+    """An uploaded paper. Its `about` is the IDs of the meeting, the item and the paper, separated by spaces.
+
+    For a vote or a proposal, it is that ID and the paper's.
+    """
+
+
+OF_A_MEETING = frozenset({Document.AGENDA, Document.PACK, Document.MINUTES, Document.NOTE})
+OF_REGISTERS = (Document.REGISTERS, *(Document(register.value) for register in Register))
+"""The workbook of all registers, and each register on its own."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DocumentQuery:
+    """A request for a document.
+
+    `body` is a key or ID, and defaults to the body in `channel`. `about` is a meeting ID or a decision reference as
+    typed, and `on` finds a meeting by date instead. `since` and `until` limit a register's entries. `owed` skips the
+    check of the user's roles, for queued messages and the command line.
+    """
+
+    act: Act
+    document: Document
+    body: str = ""
+    channel: str = ""
+    about: str = ""
+    on: date | None = None
+    since: date | None = None
+    until: date | None = None
+    readers: Readers = Readers.MEMBERS
+    owed: bool = False
+    part_two: bool = False
+    """For a meeting's document, whether to include the confidential items that the reader may read."""
+
+
+About: TypeAlias = MeetingBrief | NoticeBrief | ReportBrief | FinancialLog | Registers | EvidenceBrief | Asked
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DocumentBrief:
+    """The data for a document. `day` is the date or reference that appears in the file's name."""
+
+    document: Document
+    body: Body
+    day: str
+    about: About
+    readers: Readers
+    checked: Checkpoint | None = None
+    """The latest checkpoint of the body's audit log. Its verification code ties the document to the log."""
+    part_two: bool = False
+    """Whether the document includes confidential items. It doesn't if the reader may read none of them."""
+    enclosures: tuple[Enclosure, ...] = ()
+    """The documents that a pack contains."""
+    uploads: tuple[ItemPaper, ...] = ()
+    """The uploaded papers that an agenda or pack lists, or the one that was requested."""
+
+    @property
+    def currency(self) -> str:
+        about = self.about
+        return (about if isinstance(about, MeetingBrief | Asked) else about.asked).terms.currency
+
+    @property
+    def is_confidential(self) -> bool:
+        """Whether the document has confidential words, which no message or title in Slack may repeat."""
+        if isinstance(self.about, FinancialLog | Registers | NoticeBrief | EvidenceBrief):
+            return self.about.is_confidential
+        return self.part_two
+
+    @property
+    def minutes_file(self) -> FileBrief | None:
+        """The secretary's own file, if the document is its note and the reader may have the file too."""
+        file = self.about.file if self.document is Document.MINUTES and isinstance(self.about, MeetingBrief) else None
+        return file if file is not None and file.upload is not None else None
+
+
+def document(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusal:
+    """Return the data from which a document is rendered, or a refusal if the reader cannot have it."""
+    brief = _load_document(tx, query)
+    return brief if isinstance(brief, Refusal) else replace(brief, checked=latest_checkpoint(tx, brief.body.id))
+
+
+def _load_document(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusal:
+    if query.document is Document.NOTICE:
+        return _load_notice(tx, query)
+    if query.document is Document.PAPER:
+        return _load_vote_upload(tx, query) if len(query.about.split()) == 2 else _load_upload(tx, query)  # noqa: PLR2004
+    return _load_for_meeting(tx, query) if query.document in OF_A_MEETING else _load_for_body(tx, query)
+
+
+def _load_upload(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusal:
+    meeting, *wanted = query.about.split() or [""]
+    found = meeting_uploads(tx, MeetingQuery(act=query.act, meeting=meeting, reader=query.act.person))
+    if found is None or not query.act.person:
+        return GONE
+    brief, papers = found[0], tuple(paper for paper in found[1] if [paper.item, paper.upload.id] == wanted)
+    day = brief.meeting.held_at.astimezone(ZoneInfo(brief.terms.time_zone)).date().isoformat()
+    result = DocumentBrief(document=query.document, body=brief.body, day=day, about=brief, readers=query.readers)
+    return replace(result, uploads=papers) if papers else GONE
+
+
+def _load_vote_upload(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusal:
+    subject, wanted = query.about.split()
+    vote = read_vote_papers(tx, VotePapersQuery(act=query.act, subject=subject))
+    papers = tuple(paper for paper in vote.papers if paper.upload.id == wanted) if vote else ()
+    if vote is None or not papers:
+        return GONE
+    asked = _build_context(tx, query, vote.body)
+    day = vote.ref.removeprefix(f"{vote.body.key}-") or asked.today.isoformat()
+    return DocumentBrief(
+        document=query.document, body=vote.body, day=day, about=asked, readers=query.readers, uploads=papers
+    )
+
+
+def _load_for_body(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusal:
+    """Load a document about a whole body: a report, financial log, register, export or import workbook."""
+    body = _find_body(tx, query) or next(iter(bodies_for(tx, query.act.person)), None)
+    if body is None:
+        return refuse_unknown("no-such-body")
+    asked = _build_context(tx, query, body)
+    about: FinancialLog | ReportBrief | Registers | EvidenceBrief | Asked | None
+    if query.document is Document.REPORT:
+        allowed = query.owed or may_read(tx, body, query.about, query.act.person)
+        if allowed and above(tx, body) is None:
+            return Refusal(finding=not_met(asked.terms, "no-parent", "membership"))
+        about = report(tx, asked, query.about) if allowed else None
+        day = about.asked.last.isoformat() if about is not None else ""
+    elif query.document is Document.LOG:
+        about = financial_log(tx, asked) if query.owed or asked.sees(Shown.BUDGETS) else None
+        first, last = asked.year
+        day = str(first.year) if first.year == last.year else f"{first.year}-{last:%y}"
+    elif query.document is Document.EVIDENCE:
+        export, day = evidence(tx, asked), asked.today.isoformat()
+        if isinstance(export, Finding):
+            return Refusal(finding=export)
+        about = export
+    elif query.document is Document.EARLIER:
+        about, day = asked if query.owed or check_role("earlier", asked.roles, asked.terms) is None else None, ""
+    else:
+        whole = query.document is Document.REGISTERS
+        which = frozenset(Register) if whole else frozenset({Register(query.document)})
+        about, day = registers(tx, asked, which) if query.owed or asked.roles else None, asked.last.isoformat()
+    if about is None or (isinstance(about, Registers) and about.nothing):
+        return Refusal(finding=_make_finding(code="file-not-for-you"))
+    return DocumentBrief(document=query.document, body=body, day=day, about=about, readers=query.readers)
+
+
+def _load_notice(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusal:
+    """Load the notice of the named decision, or else of the last decision that was closed."""
+    home = _find_body(tx, query) or next(iter(() if query.body else bodies_for(tx, query.act.person)), None)
+    about = query.about or (last_closed(tx, home.id) if home is not None else "")
+    decision = (
+        find_visible_decision(tx, about, "" if query.owed else query.act.person, query.channel) if about else None
+    )
+    body = tx.body(decision.body) if decision is not None else None
+    elsewhere = bool(query.body) and home is not None and body is not None and body.id != home.id
+    if decision is None or body is None or elsewhere:
+        return refuse_unknown(
+            "no-such-reference" if query.about else "no-such-decision", typed=query.about, near="none"
+        )
+    if decision.state is DecisionState.OPEN:
+        closes = decision.closes_at.isoformat() if decision.closes_at is not None else ""
+        facts = {"ref": decision.ref, "closes_at": closes}
+        return Refusal(finding=Finding(code="decision-still-open", met=False, facts=facts, reading="state"))
+    brief = notice(tx, _build_context(tx, query, body), decision)
+    day = decision.ref.removeprefix(f"{body.key}-")
+    return DocumentBrief(document=query.document, body=body, day=day, about=brief, readers=query.readers)
+
+
+def _build_context(tx: Transaction, query: DocumentQuery, body: Body) -> Asked:
+    """Build the context for reading a body's records. Only a member's own copy includes confidential business."""
+    person, roles = query.act.person, frozenset[Role]()
+    if person and not query.owed:
+        roles = drop_one_off_alternate_role(tx, body.id, person, roles_in(tx, body, person)) | get_viewer_roles(
+            tx, body.id, person, query.channel
+        )
+    return Asked(
+        body=body,
+        terms=tx.terms(body.terms),
+        now=tx.now(),
+        reader=person if query.readers is Readers.MEMBERS and not query.owed else "",
+        roles=roles,
+        readers=query.readers,
+        since=query.since,
+        until=query.until,
+    )
+
+
+def _load_for_meeting(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Refusal:
+    meeting = query.about or _choose_meeting(tx, query)
+    person = None if query.owed else query.act.person
+    request = MeetingQuery(act=query.act, meeting=meeting, reader=person, channel=query.channel, owed=query.owed)
+    brief = meeting_brief(tx, request) if meeting else None
+    if brief is None:
+        return refuse_unknown("no-such-meeting-here")
+    if finding := unready(query.document, brief):
+        return Refusal(finding=finding)
+    if query.readers is not Readers.MEMBERS:
+        if query.readers is Readers.PUBLIC and brief.sitting.minutes is not MinutesState.APPROVED:
+            return Refusal(finding=_make_finding(code="file-not-for-you"))
+        brief = told_outside(tx, _build_context(tx, query, brief.body), brief)
+    elif not query.part_two:
+        brief = told_to(tx, brief, "")
+    day = brief.meeting.held_at.astimezone(ZoneInfo(brief.terms.time_zone)).date().isoformat()
+    part_two = query.part_two and brief.has_part_two
+    if query.document is Document.MINUTES:
+        reader = person if person and query.part_two and query.readers is Readers.MEMBERS else ""
+        brief = with_stored_minutes(tx, brief, reader, query.readers)
+        if brief.stored is not None and brief.stored.problem:
+            return Refusal(finding=_make_finding(code=brief.stored.problem))
+        part_two = part_two if brief.stored is None else brief.stored.part_two
+    elif query.document in (Document.AGENDA, Document.PACK) and query.readers is Readers.MEMBERS:
+        brief = add_open_actions(tx, brief, (person or "") if query.part_two else "")
+    enclosures = _find_enclosures(tx, query, brief)
+    return DocumentBrief(
+        document=query.document,
+        body=brief.body,
+        day=day,
+        about=brief,
+        readers=query.readers,
+        part_two=part_two,
+        enclosures=enclosures,
+        uploads=(*_find_enclosed_files(tx, query, enclosures), *_find_uploads(tx, query, brief)),
+    )
+
+
+def _find_uploads(tx: Transaction, query: DocumentQuery, brief: MeetingBrief) -> tuple[ItemPaper, ...]:
+    """Return the papers for a member's agenda or pack. A confidential one appears only in Part II."""
+    if query.document not in (Document.AGENDA, Document.PACK) or query.readers is not Readers.MEMBERS:
+        return ()
+    person = query.act.person if query.part_two and not query.owed else ""
+    part_two = {entry.item.id for _, entry in brief.part_two if person}
+    listed = {entry.item.id for _, entry in brief.agenda}
+    papers = list_uploads(tx, brief, person)
+    return tuple(paper for paper in papers if paper.item in (listed if paper.is_open else part_two))
+
+
+def _find_enclosed_files(tx: Transaction, query: DocumentQuery, enclosures: tuple[Enclosure, ...]) -> list[ItemPaper]:
+    """Return the secretary's own PDFs of the enclosed minutes. A Word file can't join a pack."""
+    papers: dict[str, ItemPaper] = {}
+    for enclosure in enclosures:
+        file = enclosure.document.file if isinstance(enclosure.document, MeetingBrief) else None
+        if file and file.upload and file.upload.pages and read_file_data(tx, FileQuery(act=query.act, file=file)):
+            papers.setdefault(file.upload.id, ItemPaper(item=enclosure.item, upload=file.upload, is_open=True))
+    return list(papers.values())
+
+
+def _find_enclosures(tx: Transaction, query: DocumentQuery, brief: MeetingBrief) -> tuple[Enclosure, ...]:
+    """Return a pack's reports, and Part I of the earlier minutes as this reader would download it."""
+
+    def read_minutes(meeting: str) -> MeetingBrief | None:
+        minutes = _load_for_meeting(tx, replace(query, document=Document.MINUTES, about=meeting, part_two=False))
+        return minutes.about if isinstance(minutes, DocumentBrief) and isinstance(minutes.about, MeetingBrief) else None
+
+    has_enclosures = query.document is Document.PACK and query.readers is Readers.MEMBERS
+    return list_enclosures(tx, brief, read_minutes) if has_enclosures else ()
+
+
+def unready(document: Document, brief: MeetingBrief) -> Finding | None:
+    """Return why a meeting's document is not available to this reader, or None if it is."""
+    if document in (Document.AGENDA, Document.PACK):
+        return None if Shown.AGENDA in brief.shown else _make_finding(code="file-not-for-you")
+    if brief.sitting.state is not SittingState.CLOSED:
+        return _make_finding(code="file-not-closed")
+    first = document is Document.MINUTES and brief.sitting.minutes is MinutesState.NONE
+    return None if (Shown.NOTES if first else Shown.MINUTES) in brief.shown else _make_finding(code="file-not-for-you")
+
+
+def _make_finding(code: str) -> Finding:
+    return Finding(code=code, met=False, reading="state")
+
+
+def _find_body(tx: Transaction, query: DocumentQuery) -> Body | None:
+    return tx.body_by_key(query.body) or body_asked(tx, query.body, query.channel)
+
+
+def _choose_meeting(tx: Transaction, query: DocumentQuery) -> str:
+    """Choose a meeting when none is named: by date, or the next for an agenda and the last closed for minutes."""
+    body = _find_body(tx, query)
+    meetings = tx.meetings(body.id) if body is not None else ()
+    if query.on is not None and body is not None:
+        zone = ZoneInfo(tx.terms(body.terms).time_zone)
+        meetings = tuple(meeting for meeting in meetings if meeting.held_at.astimezone(zone).date() == query.on)
+        return meetings[0].id if meetings else ""
+    if query.document in (Document.AGENDA, Document.PACK):
+        ahead = (meeting for meeting in meetings if meeting.held_at >= tx.now())
+        return next((meeting.id for meeting in ahead), meetings[-1].id if meetings else "")
+    for meeting in reversed(meetings):
+        sitting = tx.sitting(meeting.id)
+        if sitting is not None and sitting.state is SittingState.CLOSED:
+            return meeting.id
+    return ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LetterQuery:
+    act: Act
+    meeting: str
+    contact: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LetterBrief:
+    """A covering email. The recipient gets it because they hold `office`, as `clause` requires.
+
+    It encloses the minutes if they are `approved`, and otherwise the note of decisions.
+    """
+
+    name: str
+    email: str
+    office: str
+    clause: str
+    held_at: datetime
+    zone: str
+    approved: bool
+    enclosed: DocumentBrief
+
+    @property
+    def has_own_minutes(self) -> bool:
+        """Whether the approved minutes are the secretary's own file, so that `enclosed` is its note."""
+        return self.approved and isinstance(self.enclosed.about, MeetingBrief) and self.enclosed.about.file is not None
+
+
+def build_copy_query(act: Act, sitting: Sitting) -> DocumentQuery:
+    """Ask for what outsiders get of a meeting, by email or by hand: the note of decisions, or the approved minutes.
+
+    What was said in discussion leaves the committee only once the minutes are approved.
+    """
+    kind = Document.MINUTES if sitting.minutes is MinutesState.APPROVED else Document.NOTE
+    return DocumentQuery(act=act, document=kind, about=sitting.meeting, readers=Readers.OUTSIDE, owed=True)
+
+
+def letter_owed(tx: Transaction, query: LetterQuery) -> LetterBrief | None:
+    """Return the email to send to a contact now, or None if they have a copy or no longer need one."""
+    facts = load_meeting(tx, query.meeting, lock=False)
+    copying = copying_of(tx, facts) if facts is not None else None
+    contact = next((contact for contact in copying.missing if contact.key == query.contact), None) if copying else None
+    if facts is None or copying is None or contact is None:
+        return None
+    approved = facts.sitting.minutes is MinutesState.APPROVED
+    enclosed = document(tx, build_copy_query(query.act, facts.sitting))
+    if isinstance(enclosed, Refusal):
+        return None
+    return LetterBrief(
+        name=contact.name, email=contact.email, office=copying.office, clause=copying.clause,
+        held_at=facts.meeting.held_at, zone=facts.meeting.zone, approved=approved, enclosed=enclosed,
+    )  # fmt: skip
