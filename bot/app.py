@@ -116,21 +116,21 @@ class Quorate:
         self._connect()
         self._on_stop(CLOSE_SECONDS, self._session.close)
         words().say("help")  # Load the message catalogue now, so that the first request does not wait for it.
-        desk = HandlerContext(self.store, self.client, self.metrics.answered)
-        await self._slack.load_workspaces(desk)
+        context = HandlerContext(self.store, self.client, self.metrics.answered)
+        await self._slack.load_workspaces(context)
         oauth = self._slack.door
-        self.bolt = create_bolt_app(desk, None if oauth is None else oauth.flow)
-        self._on_stop(FINISH_SECONDS, desk.vote_screens.stop)
-        self._on_stop(FINISH_SECONDS, desk.wait_for_background_tasks)
+        self.bolt = create_bolt_app(context, None if oauth is None else oauth.flow)
+        self._on_stop(FINISH_SECONDS, context.vote_screens.stop)
+        self._on_stop(FINISH_SECONDS, context.wait_for_background_tasks)
         delivering = asyncio.create_task(self.delivery.run())
         self._on_stop(FINISH_SECONDS, self.delivery.stop, delivering, PART_SECONDS)
         self._on_stop(FINISH_SECONDS, self._wait_for_requests)
-        await self._listen(desk)
-        desk.site = self.delivery.uploads.site = self.settings.quorate_url or (self.url if self.demo_routes else "")
+        await self._listen(context)
+        context.site = self.delivery.uploads.site = self.settings.quorate_url or (self.url if self.demo_routes else "")
         self.delivery.mail.server = self.mailbox or MailServer.from_settings(self.settings, self.clock)
-        desk.mails = self.delivery.mail.server is not None
+        context.mails = self.delivery.mail.server is not None
         await self._open_socket()
-        syncing = asyncio.create_task(self._slack.sync_people(desk))
+        syncing = asyncio.create_task(self._slack.sync_people(context))
         self._on_stop(FINISH_SECONDS, _cancel, syncing)
         interval = timedelta(seconds=self.settings.quorate_sweep_seconds)
         self._scheduler = Scheduler(list_jobs(self.store, interval, self.sweep, self._job_context))
@@ -178,7 +178,7 @@ class Quorate:
             self.store, self.client, self.clock, history=self.settings.slack_history, reasons=is_demo, gate=gate
         )
 
-    async def _listen(self, desk: HandlerContext) -> None:
+    async def _listen(self, context: HandlerContext) -> None:
         site = web.Application(client_max_size=MAX_BYTES * 2, middlewares=[log_incidents])
         if self.settings.slack_signing_secret is not None:
             secret = self.settings.slack_signing_secret.get_secret_value()
@@ -187,7 +187,7 @@ class Quorate:
             site.add_routes(self._slack.door.routes())
         site.add_routes(FeedRoutes(self.store).routes())
         site.add_routes(FileRoutes(self.store, self.settings.quorate_url or "").routes())
-        site.add_routes(PortalRoutes(desk, self.delivery.mail).routes())
+        site.add_routes(PortalRoutes(context, self.delivery.mail).routes())
         health = Health(self.store, lambda: self._ready, self._list_heartbeats, can_hear_slack=self._can_hear_slack)
         site.add_routes(health.routes())
         if self.demo_routes is not None:

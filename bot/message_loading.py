@@ -73,16 +73,16 @@ class SharedRead:
     _briefs: dict[str, MeetingBrief | None] | None = None
     _turn: asyncio.Lock = field(default_factory=asyncio.Lock)
 
-    async def take(self, parcel: OutboxMessage) -> MeetingBrief | None:
+    async def take(self, message: OutboxMessage) -> MeetingBrief | None:
         """Return a message's brief. If the shared read fails, each is read alone, so that only a faulty one fails."""
         async with self._turn:
             if self._briefs is None:
                 self._briefs = {}
                 with suppress(Exception):
                     self._briefs = await self._read_all()
-        if parcel.id in self._briefs:
-            return self._briefs.pop(parcel.id)
-        return await self.store.read(*_ask_about_meeting(parcel))
+        if message.id in self._briefs:
+            return self._briefs.pop(message.id)
+        return await self.store.read(*_ask_about_meeting(message))
 
     async def _read_all(self) -> dict[str, MeetingBrief | None]:
         queries = [(partial(_read_batched, read), query) for read, query in map(_ask_about_meeting, self.messages)]
@@ -106,34 +106,36 @@ def _read_batched(read: _MeetingReader, tx: Transaction, query: MeetingQuery) ->
 
 
 async def load_message_data(
-    store: Store, parcel: OutboxMessage, *, owed: bool = True, language: str = "", shared: SharedRead | None = None
+    store: Store, message: OutboxMessage, *, owed: bool = True, language: str = "", shared: SharedRead | None = None
 ) -> tuple[About | DigestBrief | None, str]:
     """Return the current state of the message's subject, and the language to render it in.
 
     A message is `owed` to its recipient even if they can no longer see its subject, but not on the web page or after
     a change that is not about them. `language` is the recipient's, if the caller has already read it.
     """
-    act, is_on_page = _act_as_recipient(parcel), not owed
-    person, owed = act.person, owed and _is_owed(parcel)
-    if get_kind(parcel.kind).source is Source.TASKS:
+    act, is_on_page = _act_as_recipient(message), not owed
+    person, owed = act.person, owed and _is_owed(message)
+    if get_kind(message.kind).source is Source.TASKS:
         act = (await pass_gate(store, GateQuery(act=act))).act
-        digest_brief = await store.read(digest, digest_query(act, parcel.data))
+        digest_brief = await store.read(digest, digest_query(act, message.data))
         return digest_brief, language or await store.read(language_of, LanguageQuery(act=act))
     about: About | None = None
-    if has_trait(parcel.kind, Load.RULING_REQUEST) or is_members_receipt(parcel):
-        owed = owed or is_members_receipt(parcel)  # A receipt takes only the ruling on its reader's own interest.
-        request = RequestQuery(act=act, conflict=str(parcel.data.get("conflict", "")), owed=owed)
+    if has_trait(message.kind, Load.RULING_REQUEST) or is_members_receipt(message):
+        owed = owed or is_members_receipt(message)  # A receipt takes only the ruling on its reader's own interest.
+        request = RequestQuery(act=act, conflict=str(message.data.get("conflict", "")), owed=owed)
         about = await store.read(read_ruling_request, request)
-    elif parcel.decision and has_trait(parcel.kind, Load.RATIFICATIONS):
-        prompt = PromptQuery(act=act, decision=parcel.decision, meeting=str(parcel.data.get("meeting", "")), owed=owed)
+    elif message.decision and has_trait(message.kind, Load.RATIFICATIONS):
+        prompt = PromptQuery(
+            act=act, decision=message.decision, meeting=str(message.data.get("meeting", "")), owed=owed
+        )
         about = await store.read(read_prompt, prompt)
-    elif parcel.decision:
-        with_forecast = not has_trait(parcel.kind, Load.NO_FORECAST)
+    elif message.decision:
+        with_forecast = not has_trait(message.kind, Load.NO_FORECAST)
         # A deputy's receipt names the member. Other receipts name no one, and are sent in bursts.
-        by_name = has_trait(parcel.kind, Load.NAMES) or parcel.data.get("capacity") == "alternate"
+        by_name = has_trait(message.kind, Load.NAMES) or message.data.get("capacity") == "alternate"
         query = BriefQuery(
             act=act,
-            decision=parcel.decision,
+            decision=message.decision,
             reader=person or None,
             outlook=with_forecast,
             names=by_name,
@@ -142,80 +144,84 @@ async def load_message_data(
         )
         about = await store.read(brief, query)
         if about is not None and not is_on_page:
-            about = await _note_live_requests(store, act, parcel, about)
-    elif _shows_meeting(parcel):
+            about = await _note_live_requests(store, act, message, about)
+    elif _shows_meeting(message):
         about = await (
-            shared.take(parcel) if shared and not is_on_page else store.read(*_ask_about_meeting(parcel, owed=owed))
+            shared.take(message) if shared and not is_on_page else store.read(*_ask_about_meeting(message, owed=owed))
         )
     else:
-        about = await _load_without_subject(store, act, parcel)
+        about = await _load_without_subject(store, act, message)
     if person:
         return about, language or await store.read(language_of, LanguageQuery(act=act))
     if isinstance(about, DecisionBrief | MeetingBrief):
         return about, about.body.language
-    return None, await store.read(channel_language, ChannelLanguageQuery(act=act, channel=parcel.to, body=parcel.body))
+    return None, await store.read(
+        channel_language, ChannelLanguageQuery(act=act, channel=message.to, body=message.body)
+    )
 
 
-def has_subject(parcel: OutboxMessage) -> bool:
+def has_subject(message: OutboxMessage) -> bool:
     """Return whether a message is rendered from a decision or a meeting, and not only from its own data."""
-    return bool(parcel.decision) or _shows_meeting(parcel) or has_trait(parcel.kind, Load.RULING_REQUEST)
+    return bool(message.decision) or _shows_meeting(message) or has_trait(message.kind, Load.RULING_REQUEST)
 
 
-async def _load_without_subject(store: Store, act: Act, parcel: OutboxMessage) -> CurrentData | Seated | None:
-    if act.person and has_stored_words(parcel):
-        return await store.read(read_current_data, StoredWordsQuery(act=act, message=parcel))
-    if has_trait(parcel.kind, Load.NAMES):
-        return await store.read(seated, SeatedQuery(act=act, body=parcel.body))
+async def _load_without_subject(store: Store, act: Act, message: OutboxMessage) -> CurrentData | Seated | None:
+    if act.person and has_stored_words(message):
+        return await store.read(read_current_data, StoredWordsQuery(act=act, message=message))
+    if has_trait(message.kind, Load.NAMES):
+        return await store.read(seated, SeatedQuery(act=act, body=message.body))
     return None
 
 
-async def _note_live_requests(store: Store, act: Act, parcel: OutboxMessage, about: DecisionBrief) -> DecisionBrief:
-    if about.reader is None or not may_repeat_request(parcel, about):
+async def _note_live_requests(store: Store, act: Act, message: OutboxMessage, about: DecisionBrief) -> DecisionBrief:
+    if about.reader is None or not may_repeat_request(message, about):
         return about
-    asked = await store.read(list_asked_elsewhere, LiveRequestQuery(act=act, message=parcel, brief=about))
+    asked = await store.read(list_asked_elsewhere, LiveRequestQuery(act=act, message=message, brief=about))
     return replace(about, reader=replace(about.reader, asked_elsewhere=asked))
 
 
-def _act_as_recipient(parcel: OutboxMessage) -> Act:
-    return Act(team=parcel.team, person="" if parcel.to[0] in "CG" else parcel.to, request="", via="delivery")
+def _act_as_recipient(message: OutboxMessage) -> Act:
+    return Act(team=message.team, person="" if message.to[0] in "CG" else message.to, request="", via="delivery")
 
 
-def _is_owed(parcel: OutboxMessage) -> bool:
-    return parcel.redraw != Redraw.OTHERS
+def _is_owed(message: OutboxMessage) -> bool:
+    return message.redraw != Redraw.OTHERS
 
 
-def _shows_meeting(parcel: OutboxMessage) -> bool:
-    return get_kind(parcel.kind).source is Source.MEETING
+def _shows_meeting(message: OutboxMessage) -> bool:
+    return get_kind(message.kind).source is Source.MEETING
 
 
-def _ask_about_meeting(parcel: OutboxMessage, *, owed: bool = True) -> tuple[_MeetingReader, MeetingQuery]:
-    act, owed = _act_as_recipient(parcel), owed and _is_owed(parcel)
-    if parcel.kind == RECEIPT:
-        return read_receipt, _ask_about_receipt(act, parcel, owed=owed)
-    if parcel.kind == proxy_messages.RECEIPT:
-        return read_lodged_votes, _ask_about_proxy(act, parcel, owed=owed)
-    if has_trait(parcel.kind, Load.CORRECTIONS):
-        return read_correcting, _ask_about_corrections(act, parcel, act.person, owed=owed)
-    query = MeetingQuery(act=act, meeting=str(parcel.data["meeting"]), reader=act.person or None, owed=owed)
-    query = replace(query, with_hands=not has_trait(parcel.kind, Load.NO_HANDS))
-    if parcel.kind == "meeting-tomorrow" and not parcel.data.get("is_warning"):
+def _ask_about_meeting(message: OutboxMessage, *, owed: bool = True) -> tuple[_MeetingReader, MeetingQuery]:
+    act, owed = _act_as_recipient(message), owed and _is_owed(message)
+    if message.kind == RECEIPT:
+        return read_receipt, _ask_about_receipt(act, message, owed=owed)
+    if message.kind == proxy_messages.RECEIPT:
+        return read_lodged_votes, _ask_about_proxy(act, message, owed=owed)
+    if has_trait(message.kind, Load.CORRECTIONS):
+        return read_correcting, _ask_about_corrections(act, message, act.person, owed=owed)
+    query = MeetingQuery(act=act, meeting=str(message.data["meeting"]), reader=act.person or None, owed=owed)
+    query = replace(query, with_hands=not has_trait(message.kind, Load.NO_HANDS))
+    if message.kind == "meeting-tomorrow" and not message.data.get("is_warning"):
         return read_meeting_reminder, query
-    return read_write_up_request if parcel.kind == WRITE_UP_REQUEST else meeting_brief, query
+    return read_write_up_request if message.kind == WRITE_UP_REQUEST else meeting_brief, query
 
 
-def _ask_about_receipt(act: Act, parcel: OutboxMessage, *, owed: bool) -> ReceiptQuery:
-    meeting, batch = str(parcel.data["meeting"]), str(parcel.data["batch"])
-    entries = tuple(str(parcel.data.get("entries", "")).split())
+def _ask_about_receipt(act: Act, message: OutboxMessage, *, owed: bool) -> ReceiptQuery:
+    meeting, batch = str(message.data["meeting"]), str(message.data["batch"])
+    entries = tuple(str(message.data.get("entries", "")).split())
     return ReceiptQuery(
         act=act, meeting=meeting, batch=batch, entries=entries, reader=act.person, owed=owed, with_hands=False
     )
 
 
-def _ask_about_proxy(act: Act, parcel: OutboxMessage, *, owed: bool) -> LodgedVotesQuery:
-    mandate = str(parcel.data.get("mandate", ""))
-    return LodgedVotesQuery(act=act, meeting=str(parcel.data["meeting"]), mandate=mandate, reader=act.person, owed=owed)
+def _ask_about_proxy(act: Act, message: OutboxMessage, *, owed: bool) -> LodgedVotesQuery:
+    mandate = str(message.data.get("mandate", ""))
+    return LodgedVotesQuery(
+        act=act, meeting=str(message.data["meeting"]), mandate=mandate, reader=act.person, owed=owed
+    )
 
 
-def _ask_about_corrections(act: Act, parcel: OutboxMessage, person: str, *, owed: bool) -> CorrectingQuery:
-    meeting, named = str(parcel.data["meeting"]), tuple(str(parcel.data.get("corrections", "")).split())
+def _ask_about_corrections(act: Act, message: OutboxMessage, person: str, *, owed: bool) -> CorrectingQuery:
+    meeting, named = str(message.data["meeting"]), tuple(str(message.data.get("corrections", "")).split())
     return CorrectingQuery(act=act, meeting=meeting, reader=person, owed=owed, is_message=True, corrections=named)

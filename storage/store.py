@@ -293,9 +293,9 @@ class Store:
         work = partial(limits.change_edits, team=team, clock=self._delivery_clock, change=change)
         return await self._write(work, repeatable=True)  # At worst, one edit is counted twice.
 
-    async def renew(self, parcel: OutboxMessage, now: datetime, lease_seconds: int) -> bool:
+    async def renew(self, message: OutboxMessage, now: datetime, lease_seconds: int) -> bool:
         """Extend the lease to `lease_seconds` from `now`."""
-        work = partial(outbox.renew, parcel=parcel, until=now + timedelta(seconds=lease_seconds))
+        work = partial(outbox.renew, message=message, until=now + timedelta(seconds=lease_seconds))
         return await self._write(work, repeatable=True)
 
     async def claim_emails(self, limit: int, lease_seconds: int) -> list[OutboxMessage]:
@@ -303,19 +303,19 @@ class Store:
         work = partial(claim, limit=limit, lease=timedelta(seconds=lease_seconds), only_emails=True)
         return await self._write(lambda link: work(link, now=self._delivery_clock(link)), repeatable=False)
 
-    async def take_place(self, parcel: OutboxMessage, earlier: str) -> tuple[str, str] | None:
+    async def take_place(self, message: OutboxMessage, earlier: str) -> tuple[str, str] | None:
         """Make a claimed message replace the one sent under the key `earlier`, and return where that is."""
         locked: set[str] = set()
 
         def work(link: DbConnection) -> tuple[str, str] | None:
-            lock_head(link, parcel.team, parcel.body)
-            place = outbox.take_place(link, parcel, earlier)
+            lock_head(link, message.team, message.body)
+            place = outbox.take_place(link, message, earlier)
             if place is not None:
-                locked.update(retire_earlier_requests(link, parcel, place[0]))
+                locked.update(retire_earlier_requests(link, message, place[0]))
             return place
 
         taken = await self._write(work, repeatable=False)
-        await self._retire_locked(parcel, locked)
+        await self._retire_locked(message, locked)
         return taken
 
     async def _retire_locked(self, posted: OutboxMessage, keys: set[str]) -> None:
@@ -323,34 +323,34 @@ class Store:
             await self._write(partial(retire_request, posted=posted, key=key, can_wait=True), repeatable=True)
 
     async def mark_sent(
-        self, parcel: OutboxMessage, sent_channel: str, sent_ts: str, rest_until: datetime | None = None
+        self, message: OutboxMessage, sent_channel: str, sent_ts: str, rest_until: datetime | None = None
     ) -> bool:
         """Mark a message as sent, and hold back the recipient's other messages until `rest_until`."""
         locked: set[str] = set()
 
         def work(link: DbConnection) -> bool:
-            if is_timed_delivery(parcel, sent_ts):
-                record_delivery(link, parcel.team, parcel.key, self._clock(link))
-            is_marked = outbox.mark_sent(link, parcel, sent_channel, sent_ts, rest_until)
-            if is_marked and parcel.kind == "card" and parcel.decision and sent_ts not in ("", parcel.sent_ts):
-                mark_linked(link, parcel.team, parcel.decision)
-            if is_marked and parcel.kind == SUMMARY and sent_ts and not parcel.sent_ts:
-                mark_announced(link, parcel.team, parcel.data)
-            if is_marked and sent_ts and not parcel.sent_ts:
-                locked.update(retire_earlier_requests(link, parcel, sent_channel))
+            if is_timed_delivery(message, sent_ts):
+                record_delivery(link, message.team, message.key, self._clock(link))
+            is_marked = outbox.mark_sent(link, message, sent_channel, sent_ts, rest_until)
+            if is_marked and message.kind == "card" and message.decision and sent_ts not in ("", message.sent_ts):
+                mark_linked(link, message.team, message.decision)
+            if is_marked and message.kind == SUMMARY and sent_ts and not message.sent_ts:
+                mark_announced(link, message.team, message.data)
+            if is_marked and sent_ts and not message.sent_ts:
+                locked.update(retire_earlier_requests(link, message, sent_channel))
             return is_marked
 
         is_sent = await self._write(work, repeatable=True)
-        await self._retire_locked(parcel, locked)
+        await self._retire_locked(message, locked)
         return is_sent
 
-    async def redraw_place(self, parcel: OutboxMessage, channel: str, ts: str) -> None:
+    async def redraw_place(self, message: OutboxMessage, channel: str, ts: str) -> None:
         """Have the Slack message that a sender wrote without its lease rendered again."""
-        await self._write(lambda link: outbox.redraw_place(link, parcel, channel, ts), repeatable=True)
+        await self._write(lambda link: outbox.redraw_place(link, message, channel, ts), repeatable=True)
 
     async def postpone(
         self,
-        parcel: OutboxMessage,
+        message: OutboxMessage,
         until: datetime,
         why: str,
         rest_until: datetime | None = None,
@@ -362,17 +362,17 @@ class Store:
         Pass `unsent` if this attempt definitely sent nothing. The retry then searches Slack for a duplicate only if an
         earlier attempt may have got through.
         """
-        work = partial(outbox.postpone, parcel=parcel, until=until, why=why, rest_until=rest_until, unsent=unsent)
+        work = partial(outbox.postpone, message=message, until=until, why=why, rest_until=rest_until, unsent=unsent)
         return await self._write(work, repeatable=True)
 
-    async def delay_edit(self, parcel: OutboxMessage, until: datetime, if_changed: datetime | None) -> bool:
+    async def delay_edit(self, message: OutboxMessage, until: datetime, if_changed: datetime | None) -> bool:
         """Put off an edit that is over the limit. See `outbox.delay_edit`."""
-        work = partial(outbox.delay_edit, parcel=parcel, until=until, if_changed=if_changed)
+        work = partial(outbox.delay_edit, message=message, until=until, if_changed=if_changed)
         return await self._write(work, repeatable=True)
 
-    async def dead_letter(self, parcel: OutboxMessage, why: str, *, is_unreachable: bool = False) -> bool:
+    async def dead_letter(self, message: OutboxMessage, why: str, *, is_unreachable: bool = False) -> bool:
         """Mark a message as permanently undeliverable."""
-        work = partial(outbox.dead_letter, parcel=parcel, why=why, is_unreachable=is_unreachable)
+        work = partial(outbox.dead_letter, message=message, why=why, is_unreachable=is_unreachable)
         return await self._write(work, repeatable=True)
 
     async def backlog(self, now: datetime) -> tuple[int, datetime | None]:

@@ -288,7 +288,7 @@ class Transaction(
 
     def amend_message(self, key: str, data: Mapping[str, object]) -> None:
         """Add to the data of an earlier message, if there is one, and redraw it."""
-        if (message := self.parcel(key)) is not None and message.data:
+        if (message := self.message(key)) is not None and message.data:
             outbox.replace_data(self._link, self.team, key, {**message.data, **data})
             self.redraw(key=key)
 

@@ -101,40 +101,40 @@ class MailDelivery:
     clock: Clock
     server: MailServer | None = None
 
-    async def deliver(self, parcel: OutboxMessage, lease: Lease) -> None:
+    async def deliver(self, message: OutboxMessage, lease: Lease) -> None:
         """Send one email, then mark it as sent, schedule a retry, or dead-letter it and report the failure."""
-        act = Act(team=parcel.team, person="", request="", via="mail")
-        about = {"meeting": str(parcel.data["meeting"]), "contact": str(parcel.data["contact"])}
-        by = str(parcel.data["by"])
+        act = Act(team=message.team, person="", request="", via="mail")
+        about = {"meeting": str(message.data["meeting"]), "contact": str(message.data["contact"])}
+        by = str(message.data["by"])
         brief = await self.store.read(letter_owed, LetterQuery(act=act, **about))
         if brief is None:  # the contact already has a copy, or should no longer get one
-            await self.store.mark_sent(parcel, "", "")
+            await self.store.mark_sent(message, "", "")
             return
         if not to_sendable(brief.email):  # earlier releases accepted such addresses
-            await self._report(parcel, Failure("bad-address"), is_waiting=False)
-            await self.store.dead_letter(parcel, "bad-address")
+            await self._report(message, Failure("bad-address"), is_waiting=False)
+            await self.store.dead_letter(message, "bad-address")
             return
         if (server := self.server) is None:
-            await self._handle_failure(parcel, Failure(LATE))
+            await self._handle_failure(message, Failure(LATE))
             return
         try:
-            files = await self._send(parcel, brief, act, lease, server)
+            files = await self._send(message, brief, act, lease, server)
         except Exception as error:
             if isinstance(error, TooLateError) or (
                 not isinstance(error, OSError) and in_plain_words(error) is not None
             ):
                 raise  # The lease or the database was lost, so the message is left to be claimed again.
             if (failure := read_failure(error, server.sender)).why == FAULTY:
-                log.exception("letter not drawn", parcel=parcel.id)
-            await self._handle_failure(parcel, failure)
+                log.exception("letter not drawn", parcel=message.id)
+            await self._handle_failure(message, failure)
         else:
             for file in files:
                 await issue(self.store, act, brief.enclosed, file, about["contact"])
             await self.store.run(letter_taken, LetterTaken(act=act, by=by, **about))
-            await self.store.mark_sent(parcel, "", "")
+            await self.store.mark_sent(message, "", "")
 
     async def _send(
-        self, parcel: OutboxMessage, brief: LetterBrief, act: Act, lease: Lease, server: MailServer
+        self, message: OutboxMessage, brief: LetterBrief, act: Act, lease: Lease, server: MailServer
     ) -> tuple[MadeFile, ...]:
         """Render and send the email, and return its attachments."""
         server.check_pause(to_sendable(brief.email))
@@ -142,30 +142,30 @@ class MailDelivery:
         variants = [(languages[0], ORIGINAL)] if brief.enclosed.minutes_file else []
         variants += [(language, "pdf") for language in languages]
         files = tuple([await make_file(self.store, act, brief.enclosed, *variant) for variant in variants])
-        letter = _build_email(parcel, brief, files, server.sender, self.clock.now())
+        letter = _build_email(message, brief, files, server.sender, self.clock.now())
         await lease.ensure_held()
         await server.send(letter)
         return files
 
-    async def _handle_failure(self, parcel: OutboxMessage, failure: Failure) -> None:
+    async def _handle_failure(self, message: OutboxMessage, failure: Failure) -> None:
         """Report first. A crash before the outcome is stored then repeats the report, which adds no message."""
-        retry = plan_retry(parcel, failure, self.clock.now())
+        retry = plan_retry(message, failure, self.clock.now())
         if retry.should_report:
-            await self._report(parcel, failure, is_waiting=retry.at is not None)
+            await self._report(message, failure, is_waiting=retry.at is not None)
         if retry.at is None:
-            await self.store.dead_letter(parcel, failure.why)
+            await self.store.dead_letter(message, failure.why)
         else:
-            await self.store.postpone(parcel, retry.at, failure.why)
+            await self.store.postpone(message, retry.at, failure.why)
 
-    async def _report(self, parcel: OutboxMessage, failure: Failure, *, is_waiting: bool) -> None:
-        data = {name: str(parcel.data[name]) for name in ("meeting", "contact", "by", "together")}
-        act = Act(team=parcel.team, person="", request="", via="mail")
+    async def _report(self, message: OutboxMessage, failure: Failure, *, is_waiting: bool) -> None:
+        data = {name: str(message.data[name]) for name in ("meeting", "contact", "by", "together")}
+        act = Act(team=message.team, person="", request="", via="mail")
         command = LetterRefused(act=act, why=failure.why, said=failure.said, is_waiting=is_waiting, **data)
         await self.store.run(letter_refused, command)
 
 
 def _build_email(
-    parcel: OutboxMessage, brief: LetterBrief, files: tuple[MadeFile, ...], sender: str, at: datetime
+    message: OutboxMessage, brief: LetterBrief, files: tuple[MadeFile, ...], sender: str, at: datetime
 ) -> EmailMessage:
     """Build the email for one recipient. It reveals no other recipient."""
     return write(
@@ -175,7 +175,7 @@ def _build_email(
         subject=minutes.subject(brief),
         body=minutes.letter(brief),
         at=at,
-        message_id=f"{parcel.id}.{parcel.team}@{sender.rpartition('@')[2]}",
+        message_id=f"{message.id}.{message.team}@{sender.rpartition('@')[2]}",
         files=tuple(File(name=file.name, media=MEDIA["pdf"], data=file.data) for file in files),
     )
 

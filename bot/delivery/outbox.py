@@ -196,18 +196,18 @@ class Delivery:
 
     def _start(self, claimed: list[OutboxMessage], until: float) -> None:
         reads = share_reads(self.store, claimed)
-        for parcel in claimed:
+        for message in claimed:
             self.carried += 1
-            attempt = self._deliver(parcel, until, self._last.get(parcel.id), reads.get(parcel.id))
-            task = self._last[parcel.id] = asyncio.create_task(attempt)
+            attempt = self._deliver(message, until, self._last.get(message.id), reads.get(message.id))
+            task = self._last[message.id] = asyncio.create_task(attempt)
             self._tasks.add(task)
             task.add_done_callback(self._tasks.discard)
-            if parcel.redraw:
+            if message.redraw:
                 self._redraws.add(task)
                 task.add_done_callback(self._redraws.discard)
-            elif parcel.id in reads:
+            elif message.id in reads:
                 self._sharing.add(task)
-            if parcel.kind == FILE:
+            if message.kind == FILE:
                 self._files.add(task)
                 task.add_done_callback(self._finish_file)
 
@@ -243,68 +243,68 @@ class Delivery:
 
     async def _deliver(
         self,
-        parcel: OutboxMessage,
+        message: OutboxMessage,
         until: float,
         earlier: asyncio.Task[None] | None = None,
         shared: SharedRead | None = None,
     ) -> None:
         """Make one attempt at delivering a message, and record the outcome."""
-        TEAM.set(parcel.team)
+        TEAM.set(message.team)
         if earlier is not None:  # a clock jump can expire the lease of an attempt that is still in flight
             await asyncio.wait({earlier})
         try:
-            audience = await self._audiences.read(self.store, parcel)
-            if await self._skip_redraw(parcel, audience) or await self._wait_for_hold(parcel, audience):
+            audience = await self._audiences.read(self.store, message)
+            if await self._skip_redraw(message, audience) or await self._wait_for_hold(message, audience):
                 return
             # The Slack client uses the cached links. News of a move must already name the person in the new way.
-            await self.store.linked_accounts.load(parcel.team, fresh=parcel.kind == "address-changed")
+            await self.store.linked_accounts.load(message.team, fresh=message.kind == "address-changed")
             # Someone who now takes part by email still has the files that they were sent in Slack.
-            if parcel.kind in (LETTER, TO_OLD_ADDRESS) or (audience.is_outside and parcel.kind != RECALL):
-                await self._queue_email(parcel, audience.language, self._make_lease(parcel, until))
-            elif parcel.sent_channel.startswith(EMAILED):  # Its reader has since moved to Slack.
-                if is_first_send(parcel):
-                    await self._render_and_send(replace(parcel, sent_channel="", sent_ts=""), until, audience, shared)
+            if message.kind in (LETTER, TO_OLD_ADDRESS) or (audience.is_outside and message.kind != RECALL):
+                await self._queue_email(message, audience.language, self._make_lease(message, until))
+            elif message.sent_channel.startswith(EMAILED):  # Its reader has since moved to Slack.
+                if is_first_send(message):
+                    await self._render_and_send(replace(message, sent_channel="", sent_ts=""), until, audience, shared)
                 else:
-                    await self.store.mark_sent(parcel, parcel.sent_channel, parcel.sent_ts)
-            elif (pause := await self.gate.check_pause(parcel.team)) is not None:
+                    await self.store.mark_sent(message, message.sent_channel, message.sent_ts)
+            elif (pause := await self.gate.check_pause(message.team)) is not None:
                 later = self.clock.now() + timedelta(seconds=pause[0])
-                await self.store.postpone(parcel, later, pause[1], unsent=True)
-            elif await self._confirm_in_request(parcel, audience):
-                await self.store.mark_sent(parcel, "", "")
-            elif not (await self._withhold(parcel, is_retry=parcel.attempts > 1) or await self._suppress(parcel)):
-                await self._render_and_send(await self._place_receipt(parcel), until, audience, shared)
+                await self.store.postpone(message, later, pause[1], unsent=True)
+            elif await self._confirm_in_request(message, audience):
+                await self.store.mark_sent(message, "", "")
+            elif not (await self._withhold(message, is_retry=message.attempts > 1) or await self._suppress(message)):
+                await self._render_and_send(await self._place_receipt(message), until, audience, shared)
         except Exception as error:  # noqa: BLE001  e.g. the database is down; it is retried when the lease expires
-            log.warning("parcel left", kind=parcel.kind, parcel=parcel.id, trouble=type(error).__name__)
+            log.warning("parcel left", kind=message.kind, parcel=message.id, trouble=type(error).__name__)
 
-    async def _skip_redraw(self, parcel: OutboxMessage, audience: Audience) -> bool:
+    async def _skip_redraw(self, message: OutboxMessage, audience: Audience) -> bool:
         """Mark a redraw as sent if its reader takes part by email and needs no new one. Return whether it was."""
-        if is_skipped := bool(audience.is_outside and parcel.redraw and parcel.kind not in EMAILED_AFTER_CHANGE):
-            await self.store.mark_sent(parcel, parcel.sent_channel, parcel.sent_ts)
+        if is_skipped := bool(audience.is_outside and message.redraw and message.kind not in EMAILED_AFTER_CHANGE):
+            await self.store.mark_sent(message, message.sent_channel, message.sent_ts)
         return is_skipped
 
-    async def _wait_for_hold(self, parcel: OutboxMessage, audience: Audience) -> bool:
+    async def _wait_for_hold(self, message: OutboxMessage, audience: Audience) -> bool:
         """Put off a new message about a committee that is on hold after a restore, and return whether it was.
 
         An edit in Slack is sent, because that is how a message is corrected, hidden or erased.
         """
         if (
-            not parcel.body
-            or has_trait(parcel.kind, Restore.NEVER_PAUSED)
-            or (parcel.sent_ts and not audience.is_outside)
+            not message.body
+            or has_trait(message.kind, Restore.NEVER_PAUSED)
+            or (message.sent_ts and not audience.is_outside)
         ):
             return False
-        query = GateQuery(act=Act(team=parcel.team, person=parcel.to, via="delivery"), ids=[parcel.body])
+        query = GateQuery(act=Act(team=message.team, person=message.to, via="delivery"), ids=[message.body])
         if (await pass_gate(self.store, query)).pause is None:
             return False
-        await self.store.postpone(parcel, self.clock.now() + HOLD_RECHECK, "on hold after a restore", unsent=True)
+        await self.store.postpone(message, self.clock.now() + HOLD_RECHECK, "on hold after a restore", unsent=True)
         return True
 
-    async def _confirm_in_request(self, parcel: OutboxMessage, audience: Audience) -> bool:
+    async def _confirm_in_request(self, message: OutboxMessage, audience: Audience) -> bool:
         """Show a proxy vote in its request, and return whether that worked. Only an edit reveals a deleted request."""
-        if parcel.kind != "proxy-receipt" or parcel.sent_ts or parcel.data.get("stands") is False:
+        if message.kind != "proxy-receipt" or message.sent_ts or message.data.get("stands") is False:
             return False
-        act = Act(team=parcel.team, person="", request="", via="delivery")
-        request = await self.store.read(find_proxy_request, RepeatQuery(act=act, message=parcel))
+        act = Act(team=message.team, person="", request="", via="delivery")
+        request = await self.store.read(find_proxy_request, RepeatQuery(act=act, message=message))
         if request is None:
             return False
         try:
@@ -316,216 +316,218 @@ class Delivery:
             log.warning("request not updated", parcel=request.id, trouble=type(error).__name__)
             return False
 
-    async def _place_receipt(self, parcel: OutboxMessage) -> OutboxMessage:
+    async def _place_receipt(self, message: OutboxMessage) -> OutboxMessage:
         """Let a receipt replace its request or the last receipt. Here it adds no work to casting the ballot."""
-        if not is_new_receipt(parcel):
-            return parcel
-        act = Act(team=parcel.team, person="", request="", via="delivery")
-        earlier = await self.store.read(find_message_to_replace, RepeatQuery(act=act, message=parcel))
-        place = await self.store.take_place(parcel, earlier) if earlier else None
-        return parcel if place is None else replace(parcel, sent_channel=place[0], sent_ts=place[1])
+        if not is_new_receipt(message):
+            return message
+        act = Act(team=message.team, person="", request="", via="delivery")
+        earlier = await self.store.read(find_message_to_replace, RepeatQuery(act=act, message=message))
+        place = await self.store.take_place(message, earlier) if earlier else None
+        return message if place is None else replace(message, sent_channel=place[0], sent_ts=place[1])
 
-    async def _queue_email(self, parcel: OutboxMessage, language: str, lease: Lease) -> None:
+    async def _queue_email(self, message: OutboxMessage, language: str, lease: Lease) -> None:
         """Keep an email's lease while it waits for its turn, and until it is sent."""
         task = asyncio.current_task()
         assert task is not None  # noqa: S101  for the type checker
         self._emails.add(task)
         try:
-            await lease.hold_during(self._send_email(parcel, language, lease))
+            await lease.hold_during(self._send_email(message, language, lease))
         finally:
             self._emails.discard(task)
             self.store.wake()
 
-    async def _send_email(self, parcel: OutboxMessage, language: str, lease: Lease) -> None:
+    async def _send_email(self, message: OutboxMessage, language: str, lease: Lease) -> None:
         """Render and send one email at a time, so that none is out of date by the time it leaves."""
         async with self._email_turn:
             if self._ending:
-                await self.store.postpone(parcel, self.clock.now(), "stopping", unsent=True)
-            elif parcel.kind == LETTER:
-                await self.mail.deliver(parcel, lease)
-            elif (pause := await self.gate.check_installed(parcel.team)) is not None:
+                await self.store.postpone(message, self.clock.now(), "stopping", unsent=True)
+            elif message.kind == LETTER:
+                await self.mail.deliver(message, lease)
+            elif (pause := await self.gate.check_installed(message.team)) is not None:
                 later = self.clock.now() + timedelta(seconds=pause[0])
-                await self.store.postpone(parcel, later, pause[1], unsent=True)
-            elif not await self._suppress_email(parcel):
-                await self._member_mail.deliver(parcel, language, lease, self.mail.server, self.uploads.site)
+                await self.store.postpone(message, later, pause[1], unsent=True)
+            elif not await self._suppress_email(message):
+                await self._member_mail.deliver(message, language, lease, self.mail.server, self.uploads.site)
 
-    async def _suppress_email(self, parcel: OutboxMessage) -> bool:
+    async def _suppress_email(self, message: OutboxMessage) -> bool:
         """Apply the reader's settings to what is an edit in Slack too, because every email notifies."""
-        if await self._withhold(parcel, is_retry=parcel.tried_at is not None):  # Waiting for a welcome is no failure.
+        if await self._withhold(message, is_retry=message.tried_at is not None):  # Waiting for a welcome is no failure.
             return True
-        is_unread = is_first_send(parcel) or get_weight(parcel.kind) is Weight.NEWS
-        return is_unread and await self._suppress(replace(parcel, sent_ts=""))
+        is_unread = is_first_send(message) or get_weight(message.kind) is Weight.NEWS
+        return is_unread and await self._suppress(replace(message, sent_ts=""))
 
-    async def _reserve_edit(self, parcel: OutboxMessage, priority: Priority) -> float:
+    async def _reserve_edit(self, message: OutboxMessage, priority: Priority) -> float:
         if not CHANNEL_PACE_SECONDS:
             return 0.0
-        return await self._edits.reserve(parcel.team, parcel.id, priority)
+        return await self._edits.reserve(message.team, message.id, priority)
 
-    async def _throttle_update(self, parcel: OutboxMessage, rendered: _Rendered) -> bool:
+    async def _throttle_update(self, message: OutboxMessage, rendered: _Rendered) -> bool:
         """Postpone an edit that is over the limit, and return whether it was."""
-        if not parcel.sent_ts:
+        if not message.sent_ts:
             return False
-        has_just_acted = self.store.lately.within(parcel.to, PRIORITY_SECONDS)
-        priority = choose_priority(parcel, rendered.hash, has_just_acted=has_just_acted)
-        if wait := await self._reserve_edit(parcel, priority):
+        has_just_acted = self.store.lately.within(message.to, PRIORITY_SECONDS)
+        priority = choose_priority(message, rendered.hash, has_just_acted=has_just_acted)
+        if wait := await self._reserve_edit(message, priority):
             # A card changes with every ballot, and comes back soon anyway.
-            await self._delay_edit(parcel, wait, until_changed=priority is Priority.OTHER)
+            await self._delay_edit(message, wait, until_changed=priority is Priority.OTHER)
         return wait > 0
 
-    async def _delay_edit(self, parcel: OutboxMessage, seconds: float, *, until_changed: bool = False) -> None:
-        if not parcel.redraw:
+    async def _delay_edit(self, message: OutboxMessage, seconds: float, *, until_changed: bool = False) -> None:
+        if not message.redraw:
             self._limiter.spend_tokens(-1)  # Leave its token for a new message.
         now = self.clock.now()
-        await self.store.delay_edit(parcel, now + timedelta(seconds=seconds), now if until_changed else None)
+        await self.store.delay_edit(message, now + timedelta(seconds=seconds), now if until_changed else None)
 
     async def _render_and_send(
-        self, parcel: OutboxMessage, until: float, audience: Audience, shared: SharedRead | None
+        self, message: OutboxMessage, until: float, audience: Audience, shared: SharedRead | None
     ) -> None:
-        pace = CARD_SECONDS if CHANNEL_PACE_SECONDS and parcel.sent_ts else CHANNEL_PACE_SECONDS
-        if parcel.kind == RECALL:
-            await self._recall(parcel, audience.language)
+        pace = CARD_SECONDS if CHANNEL_PACE_SECONDS and message.sent_ts else CHANNEL_PACE_SECONDS
+        if message.kind == RECALL:
+            await self._recall(message, audience.language)
             return
-        if parcel.kind in GUEST_KINDS or parcel.kind == FILE:
-            await self._deliver_file_or_guest(parcel, pace, self._make_lease(parcel, until))
+        if message.kind in GUEST_KINDS or message.kind == FILE:
+            await self._deliver_file_or_guest(message, pace, self._make_lease(message, until))
             return
         try:
-            rendered = await self._render(parcel, audience, shared)
+            rendered = await self._render(message, audience, shared)
         except Exception as error:
             from bot.delivery.slack_client import in_plain_words  # noqa: PLC0415  only needed after an error
 
             if in_plain_words(error) is not None:
                 raise
-            await self._retries.handle_render_error(parcel, error)
+            await self._retries.handle_render_error(message, error)
             return
         # An earlier attempt whose outcome is unknown may have changed what Slack shows.
-        if rendered is None or (parcel.sent_ts and has_same_content(parcel, rendered.hash) and parcel.tried_at is None):
-            self._edits.cancel(parcel.team, parcel.id)
+        if rendered is None or (
+            message.sent_ts and has_same_content(message, rendered.hash) and message.tried_at is None
+        ):
+            self._edits.cancel(message.team, message.id)
             # Every ballot queues the card again, even a changed vote that leaves it as it was.
-            pause = pace if parcel.kind == "card" and parcel.sent_ts and not parcel.redraw else 0.0
-            await self.store.mark_sent(parcel, parcel.sent_channel, parcel.sent_ts, self._hold_channel(pause))
-        elif not await self._throttle_update(parcel, rendered):
-            await self._send(parcel, rendered, pace, self._make_lease(parcel, until))
+            pause = pace if message.kind == "card" and message.sent_ts and not message.redraw else 0.0
+            await self.store.mark_sent(message, message.sent_channel, message.sent_ts, self._hold_channel(pause))
+        elif not await self._throttle_update(message, rendered):
+            await self._send(message, rendered, pace, self._make_lease(message, until))
 
     async def _render(
-        self, parcel: OutboxMessage, audience: Audience, shared: SharedRead | None = None
+        self, queued: OutboxMessage, audience: Audience, shared: SharedRead | None = None
     ) -> _Rendered | None:
         """Render a message from current data. Return None if there is nothing to send, or it must stay as it is."""
-        if parcel.redraw and parcel.sent_hash == WITHHELD:
+        if queued.redraw and queued.sent_hash == WITHHELD:
             return None
         # These can wait, so they come before the facts are read.
-        link, thread = await self.card_links.find_link(parcel), await self.card_links.find_thread(parcel)
-        about, language = await load_message_data(self.store, parcel, language=audience.language, shared=shared)
-        if about is None and parcel.redraw == Redraw.OTHERS and has_subject(parcel):
-            return await self._render_unseen(parcel, language)
-        if isinstance(about, DigestBrief) and about.overtaken and not parcel.sent_ts:
-            about = await self._carry_over_digest(parcel, about)
+        link, thread = await self.card_links.find_link(queued), await self.card_links.find_thread(queued)
+        about, language = await load_message_data(self.store, queued, language=audience.language, shared=shared)
+        if about is None and queued.redraw == Redraw.OTHERS and has_subject(queued):
+            return await self._render_unseen(queued, language)
+        if isinstance(about, DigestBrief) and about.overtaken and not queued.sent_ts:
+            about = await self._carry_over_digest(queued, about)
         languages = tuple(words.at(self.clock.now()).for_zones(audience.zones) for words in tongues(language))
-        is_in_channel = parcel.sent_ts and parcel.to[0] in "CG"
-        if is_in_channel and (withheld := render_withheld(parcel.kind, about, languages)):
+        is_in_channel = queued.sent_ts and queued.to[0] in "CG"
+        if is_in_channel and (withheld := render_withheld(queued.kind, about, languages)):
             return _Rendered(withheld, WITHHELD, {})
-        data = {name: value for name, value in parcel.data.items() if name != AFTER_ERASURE}
-        if parcel.to[0] in "CG":
-            message = render(parcel.kind, about, data, languages, again=bool(parcel.sent_ts))
+        data = {name: value for name, value in queued.data.items() if name != AFTER_ERASURE}
+        if queued.to[0] in "CG":
+            message = render(queued.kind, about, data, languages, again=bool(queued.sent_ts))
         else:
-            message = render_to_keep(replace(parcel, data=data), about, languages)
+            message = render_to_keep(replace(queued, data=data), about, languages)
         if message is not None:
-            message = finish_message(parcel.kind, about, message, link, languages)
-        elif parcel.sent_ts and AFTER_ERASURE in parcel.data:
+            message = finish_message(queued.kind, about, message, link, languages)
+        elif queued.sent_ts and AFTER_ERASURE in queued.data:
             message = render_cleared(languages)
-        elif may_show_confidential(parcel, about):
+        elif may_show_confidential(queued, about):
             message = render_finished(languages)
         if message is None:
             return None
         tasks = list_offered_tasks(about) if isinstance(about, DigestBrief) else ()
-        new_hash = add_hidden_parts(hash_message(message), parcel, about)
-        return _Rendered(message, new_hash, occasion(parcel, about) if self.reasons else {}, thread, tasks)
+        new_hash = add_hidden_parts(hash_message(message), queued, about)
+        return _Rendered(message, new_hash, occasion(queued, about) if self.reasons else {}, thread, tasks)
 
-    async def _render_unseen(self, parcel: OutboxMessage, language: str) -> _Rendered | None:
+    async def _render_unseen(self, queued: OutboxMessage, language: str) -> _Rendered | None:
         """Leave a message whose reader can no longer see its subject, unless that has become confidential."""
-        about, _ = await load_message_data(self.store, replace(parcel, redraw=Redraw.OWN), language=language)
-        if not may_show_confidential(parcel, about):
+        about, _ = await load_message_data(self.store, replace(queued, redraw=Redraw.OWN), language=language)
+        if not may_show_confidential(queued, about):
             return None
         message = render_finished(tongues(language))
-        return _Rendered(message, add_hidden_parts(hash_message(message), parcel, about), {})
+        return _Rendered(message, add_hidden_parts(hash_message(message), queued, about), {})
 
-    async def _send(self, parcel: OutboxMessage, rendered: _Rendered, pace: float, lease: Lease) -> None:
-        if parcel.redraw:
+    async def _send(self, message: OutboxMessage, rendered: _Rendered, pace: float, lease: Lease) -> None:
+        if message.redraw:
             self._limiter.spend_tokens(1)
         try:
-            channel, ts = await self._sender.send(parcel, rendered.message, rendered.why, lease, rendered.thread)
+            channel, ts = await self._sender.send(message, rendered.message, rendered.why, lease, rendered.thread)
         except TooLateError:
-            log.warning("held up; another program has it", kind=parcel.kind, parcel=parcel.id)
+            log.warning("held up; another program has it", kind=message.kind, parcel=message.id)
         except SlackApiError as error:
             if is_edit_rate_limited(error):
-                await self._edits.pause(parcel.team, seconds_to_wait(error))
-                await self._delay_edit(parcel, seconds_to_wait(error))
+                await self._edits.pause(message.team, seconds_to_wait(error))
+                await self._delay_edit(message, seconds_to_wait(error))
             else:
-                await self._retries.handle_error_response(parcel, error, pace)
+                await self._retries.handle_error_response(message, error, pace)
         except Exception as error:  # noqa: BLE001  the SDK raises assorted errors for a truncated response
-            await self._retries.handle_no_response(parcel, error, pace)
+            await self._retries.handle_no_response(message, error, pace)
         else:
             self._retries.record_success()
             if rendered.tasks:
-                parcel = replace(parcel, data={**parcel.data, TASKS: rendered.tasks})
-            sent = replace(parcel, sent_hash=rendered.hash)
+                message = replace(message, data={**message.data, TASKS: rendered.tasks})
+            sent = replace(message, sent_hash=rendered.hash)
             if not await self.store.mark_sent(sent, channel, ts, self._hold_channel(pace)):
                 # The lease was lost during the call, so this may have overwritten another sender's newer words.
-                await self.store.redraw_place(parcel, channel, ts)
+                await self.store.redraw_place(message, channel, ts)
 
-    async def _recall(self, parcel: OutboxMessage, language: str) -> None:
+    async def _recall(self, message: OutboxMessage, language: str) -> None:
         """Delete a sent file. It counts as an edit, so that recalling many leaves room for the cards of votes."""
-        if wait := await self._reserve_edit(parcel, Priority.OTHER):
-            await self._delay_edit(parcel, wait)
+        if wait := await self._reserve_edit(message, Priority.OTHER):
+            await self._delay_edit(message, wait)
             return
         try:
-            await recall_files(self._sender, parcel, language)
+            await recall_files(self._sender, message, language)
         except SlackApiError as error:
             # A limit or a bar on deleting files must not pause the workspace's messages.
             if is_rate_limited(error):
-                await self._delay_edit(parcel, seconds_to_wait(error))
+                await self._delay_edit(message, seconds_to_wait(error))
             elif is_retryable(error):
-                await self._retries.handle_error_response(parcel, error, 0.0)
+                await self._retries.handle_error_response(message, error, 0.0)
             else:
-                await self._retries.give_up(parcel, error)
+                await self._retries.give_up(message, error)
         except Exception as error:  # noqa: BLE001  the SDK raises assorted errors for a truncated response
-            await self._retries.handle_no_response(parcel, error, 0.0)
+            await self._retries.handle_no_response(message, error, 0.0)
         else:
-            await self.store.mark_sent(parcel, "", "")
+            await self.store.mark_sent(message, "", "")
 
-    def _make_lease(self, parcel: OutboxMessage, until: float) -> Lease:
+    def _make_lease(self, message: OutboxMessage, until: float) -> Lease:
         async def renew() -> bool:
-            return await self.store.renew(parcel, self.clock.now(), LEASE_SECONDS)
+            return await self.store.renew(message, self.clock.now(), LEASE_SECONDS)
 
         return Lease(until, LEASE_SECONDS / 2, renew)
 
-    async def _carry_over_digest(self, parcel: OutboxMessage, about: DigestBrief) -> DigestBrief:
+    async def _carry_over_digest(self, message: OutboxMessage, about: DigestBrief) -> DigestBrief:
         """Move a digest's lines to the next digest, because it is now too late in the recipient's day."""
         if about.lines:
-            query = digest_query(Act(team=parcel.team, person=parcel.to, request="", via="delivery"), parcel.data)
+            query = digest_query(Act(team=message.team, person=message.to, request="", via="delivery"), message.data)
             await self.store.run(carry_over, CarryOver(act=query.act, day=query.day, first=query.first))
         return replace(about, lines=())
 
-    async def _deliver_file_or_guest(self, parcel: OutboxMessage, pace: float, lease: Lease) -> None:
+    async def _deliver_file_or_guest(self, message: OutboxMessage, pace: float, lease: Lease) -> None:
         """Deliver a message that has no view: a file upload, or a guest's invitation or removal."""
         location = ("", "")
         try:
-            if parcel.kind == FILE:
-                location = await self.uploads.deliver(parcel, lease)
+            if message.kind == FILE:
+                location = await self.uploads.deliver(message, lease)
             else:
-                await invite_or_remove_guest(self.store, self.client, parcel)
+                await invite_or_remove_guest(self.store, self.client, message)
         except TooLateError:
-            log.warning("held up; another program has it", kind=parcel.kind, parcel=parcel.id)
+            log.warning("held up; another program has it", kind=message.kind, parcel=message.id)
         except SeenLaterError:
             later = self.clock.now() + timedelta(seconds=SEEN_SECONDS)
-            await self.store.postpone(parcel, later, "to be seen", self._hold_channel(pace))
+            await self.store.postpone(message, later, "to be seen", self._hold_channel(pace))
         except NotDrawnError as error:
-            await self._retries.handle_render_error(parcel, error)
+            await self._retries.handle_render_error(message, error)
         except SlackApiError as error:
-            await self._retries.handle_error_response(parcel, error, pace)
+            await self._retries.handle_error_response(message, error, pace)
         except Exception as error:  # noqa: BLE001  the SDK raises assorted errors for a truncated response
-            await self._retries.handle_no_response(parcel, error, pace)
+            await self._retries.handle_no_response(message, error, pace)
         else:
-            await self.store.mark_sent(parcel, *location, self._hold_channel(pace))
+            await self.store.mark_sent(message, *location, self._hold_channel(pace))
 
     def _hold_channel(self, pace: float) -> datetime | None:
         """Return the time until which no process may send to the same conversation, and plan to wake then."""
@@ -534,43 +536,43 @@ class Delivery:
         self._limiter.wake_after(pace)
         return self.clock.now() + timedelta(seconds=pace)
 
-    async def _withhold(self, parcel: OutboxMessage, *, is_retry: bool) -> bool:
+    async def _withhold(self, message: OutboxMessage, *, is_retry: bool) -> bool:
         """Drop a reminder that is out of date, or keep its retry for the morning. Return whether either was done."""
-        if not needs_plan(parcel, is_retry=is_retry):
+        if not needs_plan(message, is_retry=is_retry):
             return False
-        act = Act(team=parcel.team, person="", request="", via="delivery")
-        plan = await self.store.read(plan_reminder, ReminderQuery(act=act, message=parcel, is_retry=is_retry))
+        act = Act(team=message.team, person="", request="", via="delivery")
+        plan = await self.store.read(plan_reminder, ReminderQuery(act=act, message=message, is_retry=is_retry))
         if plan.is_stale:  # If it were marked as sent, a redraw in the meantime would make it a first attempt again.
-            await self.store.dead_letter(parcel, "out of date")
+            await self.store.dead_letter(message, "out of date")
         elif plan.wait_until is not None:
-            await self.store.postpone(parcel, plan.wait_until, "quiet hours", unsent=True)
+            await self.store.postpone(message, plan.wait_until, "quiet hours", unsent=True)
         return plan.is_stale or plan.wait_until is not None
 
-    async def _suppress(self, parcel: OutboxMessage) -> bool:
+    async def _suppress(self, message: OutboxMessage) -> bool:
         """Mark a message as sent if it repeats a request or its recipient does not want it. Return whether it was."""
-        act = Act(team=parcel.team, person="", request="", via="delivery")
-        if is_scheduled_reminder(parcel) and await self.store.read(
-            repeats_request, RepeatQuery(act=act, message=parcel)
+        act = Act(team=message.team, person="", request="", via="delivery")
+        if is_scheduled_reminder(message) and await self.store.read(
+            repeats_request, RepeatQuery(act=act, message=message)
         ):
-            await self.store.mark_sent(parcel, "", "")
+            await self.store.mark_sent(message, "", "")
             return True
-        return await self._suppress_by_preference(parcel)
+        return await self._suppress_by_preference(message)
 
-    async def _suppress_by_preference(self, parcel: OutboxMessage) -> bool:
+    async def _suppress_by_preference(self, message: OutboxMessage) -> bool:
         """Return whether the recipient's notification preferences suppress this message.
 
         If so, it is marked as sent, and may be added to their next morning's digest.
         """
-        if parcel.sent_ts or parcel.to[0] in "CG" or get_weight(parcel.kind) is Weight.ALWAYS:
+        if message.sent_ts or message.to[0] in "CG" or get_weight(message.kind) is Weight.ALWAYS:
             return False
-        act = Act(team=parcel.team, person=parcel.to, request="", via="delivery")
-        meeting = str(parcel.data.get("meeting", ""))
-        about = {"body": parcel.body or "", "decision": parcel.decision or "", "meeting": meeting}
-        query = WayQuery(act=act, kind=parcel.kind, key=parcel.key, **about)
+        act = Act(team=message.team, person=message.to, request="", via="delivery")
+        meeting = str(message.data.get("meeting", ""))
+        about = {"body": message.body or "", "decision": message.decision or "", "meeting": meeting}
+        query = WayQuery(act=act, kind=message.kind, key=message.key, **about)
         way = await self.store.read(way_of, query)
         if way is Way.SENT or (way is Way.IN_THE_MORNING and not await self.store.run(put_off, query)):
             return False
-        if way is Way.LEFT_TO_CHANNEL and not await self.card_links.is_in_channel(parcel):
+        if way is Way.LEFT_TO_CHANNEL and not await self.card_links.is_in_channel(message):
             return False
-        await self.store.mark_sent(parcel, "", "")
+        await self.store.mark_sent(message, "", "")
         return True

@@ -48,92 +48,92 @@ class RetryPolicy:
         """Record a successful send, which shows that Slack is up and accepts this app's messages."""
         self._last_success_at = _now()
 
-    async def handle_error_response(self, parcel: OutboxMessage, error: SlackApiError, pace: float) -> None:
+    async def handle_error_response(self, message: OutboxMessage, error: SlackApiError, pace: float) -> None:
         """Handle an error response from Slack. `pace` is the seconds until the next message to the same recipient."""
         code = code_of(error)
         match meaning_of(error):
             case Meaning.PATIENCE if isinstance(error, SearchRateLimitedError):
-                await self._postpone(parcel, seconds_to_wait(error), "history ratelimited", unsent=True)
+                await self._postpone(message, seconds_to_wait(error), "history ratelimited", unsent=True)
             case Meaning.PATIENCE:
                 seconds = seconds_to_wait(error)
-                self.gate.hold(parcel.team).record_rate_limit(parcel.to, seconds)
-                await self._postpone(parcel, seconds, "ratelimited", rest=max(seconds, pace), unsent=True)
+                self.gate.hold(message.team).record_rate_limit(message.to, seconds)
+                await self._postpone(message, seconds, "ratelimited", rest=max(seconds, pace), unsent=True)
             case Meaning.SHUT_OUT:
                 log.error("Slack takes nothing from this app", error=code)
-                self.gate.hold(parcel.team).pause(SHUT_SECONDS)
+                self.gate.hold(message.team).pause(SHUT_SECONDS)
                 if code in {"account_inactive", "token_revoked"}:  # outlasts the pause, until this message is retried
-                    self.gate.hold(parcel.team).record_uninstalled(2 * SHUT_SECONDS)
-                await self._postpone(parcel, SHUT_SECONDS, code, unsent=True)
+                    self.gate.hold(message.team).record_uninstalled(2 * SHUT_SECONDS)
+                await self._postpone(message, SHUT_SECONDS, code, unsent=True)
             case Meaning.PASSING:
-                await self._back_off(parcel, code, pace, unsent=True)
+                await self._back_off(message, code, pace, unsent=True)
             case Meaning.OPEN:
-                await self._handle_uncertain(parcel, code or str(status_of(error)), pace)
+                await self._handle_uncertain(message, code or str(status_of(error)), pace)
             case Meaning.UNKNOWN:
-                log.error("Slack said what nobody here knows yet", error=code, kind=parcel.kind, parcel=parcel.id)
-                await self._handle_uncertain(parcel, code, pace)
+                log.error("Slack said what nobody here knows yet", error=code, kind=message.kind, parcel=message.id)
+                await self._handle_uncertain(message, code, pace)
             case _:
-                await self.give_up(parcel, error)
+                await self.give_up(message, error)
 
-    async def give_up(self, parcel: OutboxMessage, error: SlackApiError) -> None:
-        await self._dead_letter(parcel, code_of(error), secrets.token_hex(4))
+    async def give_up(self, message: OutboxMessage, error: SlackApiError) -> None:
+        await self._dead_letter(message, code_of(error), secrets.token_hex(4))
 
-    async def handle_no_response(self, parcel: OutboxMessage, error: Exception, pace: float) -> None:
+    async def handle_no_response(self, message: OutboxMessage, error: Exception, pace: float) -> None:
         """Handle a connection failure, a timeout or an unreadable response."""
         if failed_before_sending(error):
-            await self._back_off(parcel, type(error).__name__, pace, unsent=True)
+            await self._back_off(message, type(error).__name__, pace, unsent=True)
         else:
-            await self._handle_uncertain(parcel, type(error).__name__, pace)
+            await self._handle_uncertain(message, type(error).__name__, pace)
 
-    async def _handle_uncertain(self, parcel: OutboxMessage, why: str, pace: float) -> None:
+    async def _handle_uncertain(self, message: OutboxMessage, why: str, pace: float) -> None:
         """Retry, with a duplicate check, a send that may have succeeded or after a timeout may still succeed."""
         linger = LINGER_SECONDS if why == "TimeoutError" else 0.0
-        await self._back_off(parcel, f"uncertain: {why}", pace, min_seconds=linger)
+        await self._back_off(message, f"uncertain: {why}", pace, min_seconds=linger)
 
     async def _back_off(
-        self, parcel: OutboxMessage, why: str, pace: float, *, min_seconds: float = 0.0, unsent: bool = False
+        self, message: OutboxMessage, why: str, pace: float, *, min_seconds: float = 0.0, unsent: bool = False
     ) -> None:
         """Retry with exponential backoff. Notify officers of a long delay if other messages are getting through."""
         is_slack_up = self._last_success_at is not None and _now() - self._last_success_at < RECENT_SUCCESS_SECONDS
-        is_stuck = is_slack_up and parcel.attempts >= LATE_AFTER
+        is_stuck = is_slack_up and message.attempts >= LATE_AFTER
         if is_stuck:
-            await self._notify_officers(parcel, LATE, secrets.token_hex(4))
-        pause = min(2.0 ** min(parcel.attempts, 10), MAX_LATE_PAUSE_SECONDS if is_stuck else MAX_PAUSE_SECONDS)
-        await self._postpone(parcel, max(pause, min_seconds), why, rest=pace, unsent=unsent)
+            await self._notify_officers(message, LATE, secrets.token_hex(4))
+        pause = min(2.0 ** min(message.attempts, 10), MAX_LATE_PAUSE_SECONDS if is_stuck else MAX_PAUSE_SECONDS)
+        await self._postpone(message, max(pause, min_seconds), why, rest=pace, unsent=unsent)
 
-    async def handle_render_error(self, parcel: OutboxMessage, error: Exception) -> None:
+    async def handle_render_error(self, message: OutboxMessage, error: Exception) -> None:
         """Handle a rendering bug: retry a few times, then dead-letter the message with an incident number."""
-        if parcel.attempts < MAX_RENDER_ATTEMPTS:
-            log.warning("parcel not drawn", kind=parcel.kind, parcel=parcel.id, trouble=type(error).__name__)
-            await self._postpone(parcel, 2.0**parcel.attempts, f"not drawn: {type(error).__name__}")
+        if message.attempts < MAX_RENDER_ATTEMPTS:
+            log.warning("parcel not drawn", kind=message.kind, parcel=message.id, trouble=type(error).__name__)
+            await self._postpone(message, 2.0**message.attempts, f"not drawn: {type(error).__name__}")
         else:
-            await self._dead_letter(parcel, NOT_DRAWN, secrets.token_hex(4), error)
+            await self._dead_letter(message, NOT_DRAWN, secrets.token_hex(4), error)
 
     async def _dead_letter(
-        self, parcel: OutboxMessage, code: str, incident: str, error: Exception | None = None
+        self, message: OutboxMessage, code: str, incident: str, error: Exception | None = None
     ) -> None:
         """Notify, then dead-letter. After a crash between the two, the repeated notification is deduplicated."""
-        log.error("undeliverable", incident=incident, kind=parcel.kind, parcel=parcel.id, error=code, exc_info=error)
-        await self._notify_officers(parcel, code, incident)
-        await self.store.dead_letter(parcel, f"{code}: incident {incident}")
+        log.error("undeliverable", incident=incident, kind=message.kind, parcel=message.id, error=code, exc_info=error)
+        await self._notify_officers(message, code, incident)
+        await self.store.dead_letter(message, f"{code}: incident {incident}")
 
-    async def _notify_officers(self, parcel: OutboxMessage, code: str, incident: str) -> None:
+    async def _notify_officers(self, message: OutboxMessage, code: str, incident: str) -> None:
         """Notify the officers, and members directly if needed. An error here must not keep the message retrying."""
-        about = {"kind": parcel.kind, "to": parcel.to, "body": parcel.body, "decision": parcel.decision}
-        act = Act(team=parcel.team, person="", request="", via="delivery")
+        about = {"kind": message.kind, "to": message.to, "body": message.body, "decision": message.decision}
+        act = Act(team=message.team, person="", request="", via="delivery")
         command = Undelivered(act=act, why=code, number=incident, **about)  # type: ignore[arg-type]  # unpacked by keyword
         try:
             await self.store.run(undelivered, command)
         except Exception:  # if the database is down, the caller's next write fails too and the lease expires
-            log.exception("nobody could be told", incident=incident, kind=parcel.kind, parcel=parcel.id)
+            log.exception("nobody could be told", incident=incident, kind=message.kind, parcel=message.id)
 
     async def _postpone(
-        self, parcel: OutboxMessage, seconds: float, why: str, rest: float = 0.0, *, unsent: bool = False
+        self, message: OutboxMessage, seconds: float, why: str, rest: float = 0.0, *, unsent: bool = False
     ) -> None:
         """Retry after `seconds` plus jitter, holding back the recipient for `rest` seconds. See `Store.postpone`."""
         now = self.clock.now()
         jitter = 1 + random.random() / 4  # noqa: S311  jitter, not cryptography
         until = now + timedelta(seconds=seconds * jitter)
-        await self.store.postpone(parcel, until, why, now + timedelta(seconds=rest) if rest else None, unsent=unsent)
+        await self.store.postpone(message, until, why, now + timedelta(seconds=rest) if rest else None, unsent=unsent)
 
 
 def _now() -> float:

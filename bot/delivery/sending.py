@@ -265,7 +265,7 @@ class Sender:
     """Searches that a rate limit interrupted, by workspace and message."""
 
     async def send(
-        self, parcel: OutboxMessage, message: Message, why: Mapping[str, object], lease: Lease, thread: str = ""
+        self, queued: OutboxMessage, message: Message, why: Mapping[str, object], lease: Lease, thread: str = ""
     ) -> tuple[str, str]:
         """Post or update a message, and return its `(channel, ts)`. `why` is added to the metadata of a new message.
 
@@ -273,12 +273,12 @@ class Sender:
 
         Raises TooLateError, SlackApiError, a network error, or whatever the SDK raises for a truncated response.
         """
-        if parcel.sent_ts:
+        if queued.sent_ts:
             await lease.ensure_held()
-            updated = await self.update(parcel.sent_channel, parcel.sent_ts, message)
-            if updated or not _may_post_again(parcel):
-                return parcel.sent_channel, parcel.sent_ts
-        if parcel.tried_at is not None and (earlier := await self._find_earlier_send(parcel, lease, thread)):
+            updated = await self.update(queued.sent_channel, queued.sent_ts, message)
+            if updated or not _may_post_again(queued):
+                return queued.sent_channel, queued.sent_ts
+        if queued.tried_at is not None and (earlier := await self._find_earlier_send(queued, lease, thread)):
             await lease.ensure_held()
             await self.update(*earlier, message)  # the earlier attempt's content may be out of date
             return earlier
@@ -287,8 +287,8 @@ class Sender:
             _call_shortening_if_needed,
             self.client.chat_postMessage,
             message,
-            channel=parcel.sent_channel or parcel.to,  # a user ID works, which saves conversations.open
-            metadata={"event_type": METADATA, "event_payload": {"parcel": parcel.id, **why}},
+            channel=queued.sent_channel or queued.to,  # a user ID works, which saves conversations.open
+            metadata={"event_type": METADATA, "event_payload": {"parcel": queued.id, **why}},
             unfurl_links=False,
             unfurl_media=False,
         )
@@ -310,23 +310,25 @@ class Sender:
             return False
         return True
 
-    async def _find_earlier_send(self, parcel: OutboxMessage, lease: Lease, thread: str = "") -> tuple[str, str] | None:
+    async def _find_earlier_send(
+        self, message: OutboxMessage, lease: Lease, thread: str = ""
+    ) -> tuple[str, str] | None:
         """Return the `(channel, ts)` of the message if an earlier attempt posted it after all."""
         if not self.history:
             return None
         try:
-            channel = parcel.sent_channel or await self.conversation(parcel.to)
-            ts = await self._search_thread(parcel, channel, thread, lease) if thread else ""
-            ts = ts or await self.search_history(parcel, channel, lease, partial(is_from_parcel, parcel))
+            channel = message.sent_channel or await self.conversation(message.to)
+            ts = await self._search_thread(message, channel, thread, lease) if thread else ""
+            ts = ts or await self.search_history(message, channel, lease, partial(is_from_message, message))
         except SlackApiError as error:
             if is_retryable(error):
                 raise
             # A possible duplicate is better than a message that never arrives.
-            log.warning("history cannot be read", kind=parcel.kind, parcel=parcel.id, error=code_of(error))
+            log.warning("history cannot be read", kind=message.kind, parcel=message.id, error=code_of(error))
             return None
         return (channel, ts) if ts else None
 
-    async def _search_thread(self, parcel: OutboxMessage, channel: str, thread: str, lease: Lease) -> str:
+    async def _search_thread(self, message: OutboxMessage, channel: str, thread: str, lease: Lease) -> str:
         """Return the ts of an earlier attempt's reply, or "". A channel's history leaves out replies."""
         cursor = ""
         for _ in range(MAX_PAGES):
@@ -341,26 +343,26 @@ class Sender:
                 if is_rate_limited(error):
                     raise SearchRateLimitedError("replies are rate limited", error.response) from None  # type: ignore[no-untyped-call]
                 raise
-            if match := next(filter(partial(is_from_parcel, parcel), page.get("messages") or ()), None):
+            if match := next(filter(partial(is_from_message, message), page.get("messages") or ()), None):
                 return str(match["ts"])
             if not (cursor := str((page.get("response_metadata") or {}).get("next_cursor") or "")):
                 break
         return ""
 
     async def search_history(
-        self, parcel: OutboxMessage, channel: str, lease: Lease, ours: Callable[[Mapping[str, Any]], bool]
+        self, message: OutboxMessage, channel: str, lease: Lease, ours: Callable[[Mapping[str, Any]], bool]
     ) -> str:
         """Search the history since the first attempt for a message that satisfies `ours`. Returns its ts, or "".
 
         After SearchRateLimitedError, the next attempt continues the search.
         """
-        key = f"{parcel.team}:{parcel.id}"
+        key = f"{message.team}:{message.id}"
         search = self._searches.pop(key, _Search())
-        if parcel.attempts != search.attempt + 1:
+        if message.attempts != search.attempt + 1:
             search.latest = None  # another process may have posted it since, above the part already searched
-        search.attempt = parcel.attempts
+        search.attempt = message.attempts
         try:
-            return await self._read_pages(parcel, channel, lease, ours, search)
+            return await self._read_pages(message, channel, lease, ours, search)
         except SlackApiError as error:
             if not is_rate_limited(error):
                 raise
@@ -369,7 +371,7 @@ class Sender:
 
     async def _read_pages(
         self,
-        parcel: OutboxMessage,
+        message: OutboxMessage,
         channel: str,
         lease: Lease,
         ours: Callable[[Mapping[str, Any]], bool],
@@ -393,11 +395,11 @@ class Sender:
                 return str(match["ts"])
             search.latest = str(messages[-1]["ts"]) if messages else search.latest
             cursor = str((page.get("response_metadata") or {}).get("next_cursor") or "")
-            is_far_enough = _reaches_before(messages, parcel.tried_at)
+            is_far_enough = _reaches_before(messages, message.tried_at)
             is_limited = len(messages) < PAGE
             if not cursor or (is_far_enough and (search.calls >= PAGES or is_limited)):
                 return ""
-        log.warning("looked for in vain", kind=parcel.kind, parcel=parcel.id, pages=MAX_PAGES)
+        log.warning("looked for in vain", kind=message.kind, parcel=message.id, pages=MAX_PAGES)
         return ""
 
     async def conversation(self, to: str) -> str:
@@ -416,21 +418,21 @@ def hash_message(message: Message) -> str:
     return sha256(json.dumps([message.text, message.blocks], sort_keys=True).encode()).hexdigest()[:32]
 
 
-def _may_post_again(parcel: OutboxMessage) -> bool:
+def _may_post_again(message: OutboxMessage) -> bool:
     """Return whether to post a message whose place in Slack has gone.
 
     Only a service can bring back a channel's message, such as the card of a vote. A private message is posted only if
     it was to take another's place, and so has never been seen.
     """
-    if parcel.redraw or parcel.reminder or AFTER_ERASURE in parcel.data:
+    if message.redraw or message.reminder or AFTER_ERASURE in message.data:
         return False
-    return parcel.to[0] in "CG" or not parcel.sent_hash
+    return message.to[0] in "CG" or not message.sent_hash
 
 
-def is_from_parcel(parcel: OutboxMessage, message: Mapping[str, Any]) -> bool:
+def is_from_message(queued: OutboxMessage, message: Mapping[str, Any]) -> bool:
     """Match a Slack message to an outbox message by its metadata, ignoring an old copy that could not be updated."""
     payload: Mapping[str, Any] = (message.get("metadata") or {}).get("event_payload") or {}
-    return payload.get("parcel") == parcel.id and message["ts"] != parcel.sent_ts
+    return payload.get("parcel") == queued.id and message["ts"] != queued.sent_ts
 
 
 async def _call_shortening_if_needed(call: Callable[..., Awaitable[Any]], message: Message, **arguments: Any) -> Any:
@@ -450,15 +452,15 @@ def _reaches_before(messages: Sequence[Mapping[str, Any]], tried: datetime | Non
     return tried is None or not messages or float(messages[-1]["ts"]) < tried.timestamp() - SKEW_SECONDS
 
 
-async def recall_files(sender: Sender, parcel: OutboxMessage, language: str) -> None:
+async def recall_files(sender: Sender, message: OutboxMessage, language: str) -> None:
     """Carry out a recall, which is safe to repeat. Raises SlackApiError if a file is still there."""
-    for file in cast("list[str]", parcel.data["files"]):
+    for file in cast("list[str]", message.data["files"]):
         try:
             await sender.client.files_delete(file=file)
         except SlackApiError as error:
             if code_of(error) not in ALREADY_GONE:
                 raise
-    channel, ts = str(parcel.data["channel"]), str(parcel.data["ts"])
+    channel, ts = str(message.data["channel"]), str(message.data["ts"])
     if not ts or channel.startswith(EMAILED):
         return
     try:
@@ -468,22 +470,22 @@ async def recall_files(sender: Sender, parcel: OutboxMessage, language: str) -> 
             raise
 
 
-async def invite_or_remove_guest(store: Store, client: AsyncWebClient, parcel: OutboxMessage) -> None:
+async def invite_or_remove_guest(store: Store, client: AsyncWebClient, message: OutboxMessage) -> None:
     """Invite or remove the guest, idempotently. Raises SlackApiError if the call should be retried."""
-    act = Act(team=parcel.team, person="", request="", via="delivery")
-    guest_pass = await store.read(pass_now, PassQuery(act=act, ident=str(parcel.data["pass"])))
-    if guest_pass is None or guest_pass.turn != parcel.data["turn"]:
+    act = Act(team=message.team, person="", request="", via="delivery")
+    guest_pass = await store.read(pass_now, PassQuery(act=act, ident=str(message.data["pass"])))
+    if guest_pass is None or guest_pass.turn != message.data["turn"]:
         return
 
     async def note(state: PassState, why: str = "") -> None:
         await store.run(note_pass, NotePass(act=act, ident=guest_pass.id, state=state, why=why))
 
     try:
-        state = await (_invite(client, guest_pass, note) if parcel.kind == GUEST_IN else _remove(client, guest_pass))
+        state = await (_invite(client, guest_pass, note) if message.kind == GUEST_IN else _remove(client, guest_pass))
     except SlackApiError as error:
         if is_retryable(error):
             raise
-        await note(PassState.BARRED if parcel.kind == GUEST_IN else PassState.STUCK, code_of(error))
+        await note(PassState.BARRED if message.kind == GUEST_IN else PassState.STUCK, code_of(error))
         return
     if state is not guest_pass.state:
         await note(state)

@@ -13,7 +13,7 @@ import structlog
 from slack_sdk.errors import SlackApiError
 
 from bot.delivery.files import can_make, command_for, issue, make_file
-from bot.delivery.sending import TooLateError, is_from_parcel
+from bot.delivery.sending import TooLateError, is_from_message
 from bot.delivery.slack_client import code_of, is_retryable
 from bot.documents.model.kept import packed
 from bot.handlers.personal.calendars import digest_of, new_secret
@@ -82,7 +82,7 @@ class UploadAttempt:
     `before` is the progress saved by earlier attempts; `language` is the recipient's.
     """
 
-    parcel: OutboxMessage
+    message: OutboxMessage
     lease: Lease
     act: Act
     channel: str
@@ -106,36 +106,36 @@ class Uploads:
     _barred_until: dict[str, float] = field(default_factory=dict)
     """By workspace, because each has its own scopes and settings."""
 
-    async def deliver(self, parcel: OutboxMessage, lease: Lease) -> tuple[str, str]:
+    async def deliver(self, message: OutboxMessage, lease: Lease) -> tuple[str, str]:
         """Deliver the files and return their message's `(channel, ts)`. The ts is "" if history cannot be read.
 
         Raises SeenLaterError, NotDrawnError, TooLateError, SlackApiError or a network error.
         """
-        act, location = Act(team=parcel.team, person=parcel.to, via="delivery"), ("", "")
-        is_pack = owed_file(parcel.body, parcel.data, act).document is Document.PACK
+        act, location = Act(team=message.team, person=message.to, via="delivery"), ("", "")
+        is_pack = owed_file(message.body, message.data, act).document is Document.PACK
 
         async def deliver_in_turn() -> None:
             nonlocal location
             async with self._pack_turns if is_pack else self._other_turns:
-                location = await self._deliver(parcel, lease, act)
+                location = await self._deliver(message, lease, act)
 
         await lease.hold_during(deliver_in_turn())
         return location
 
-    async def _deliver(self, parcel: OutboxMessage, lease: Lease, act: Act) -> tuple[str, str]:
-        progress = parcel.data.get(PROGRESS)
+    async def _deliver(self, message: OutboxMessage, lease: Lease, act: Act) -> tuple[str, str]:
+        progress = message.data.get(PROGRESS)
         attempt = UploadAttempt(
-            parcel=parcel, lease=lease, act=act, channel=await self.sender.conversation(parcel.to),
+            message=message, lease=lease, act=act, channel=await self.sender.conversation(message.to),
             language=await self.store.read(language_of, LanguageQuery(act=act)),
             before=progress if isinstance(progress, dict) else {},
         )  # fmt: skip
         if attempt.before and (ts := await self._find_earlier_upload(attempt)) is not None:
             return attempt.channel, ts
-        brief = await self.store.read(document, owed_file(parcel.body, parcel.data, act))
+        brief = await self.store.read(document, owed_file(message.body, message.data, act))
         if isinstance(brief, Refusal):
             return await self._send_message(attempt, {"reason": words(attempt.language).finding(brief.finding, None)})
         files = await self._make_files(attempt, brief)
-        is_barred = asyncio.get_running_loop().time() < self._barred_until.get(parcel.team, 0.0)
+        is_barred = asyncio.get_running_loop().time() < self._barred_until.get(message.team, 0.0)
         if attempt.before.get("unseen", 0) < MAX_UNSEEN and not is_barred:
             try:
                 return await self._upload_and_share(attempt, brief, files)
@@ -149,7 +149,7 @@ class Uploads:
 
     async def _make_files(self, attempt: UploadAttempt, brief: DocumentBrief) -> tuple[MadeFile, ...]:
         """Render one file at a time across all messages, so that incoming votes are not slowed down."""
-        variants = list_variants(attempt.parcel.data, attempt.language)
+        variants = list_variants(attempt.message.data, attempt.language)
         try:
             async with self._render_lock:
                 return tuple(
@@ -172,17 +172,19 @@ class Uploads:
 
         def is_ours(message: Mapping[str, Any]) -> bool:
             has_our_files = any(file.get("id") in file_ids for file in message.get("files") or ())
-            return has_our_files or is_from_parcel(attempt.parcel, message)  # the latter is the fallback
+            return has_our_files or is_from_message(attempt.message, message)  # the latter is the fallback
 
         if self.sender.history:
             if ts := await self._find_share(attempt):
                 return ts
             try:
-                return await self.sender.search_history(attempt.parcel, attempt.channel, attempt.lease, is_ours) or None
+                return (
+                    await self.sender.search_history(attempt.message, attempt.channel, attempt.lease, is_ours) or None
+                )
             except SlackApiError as error:
                 if is_retryable(error):
                     raise
-                log.warning("history cannot be read", parcel=attempt.parcel.id, error=code_of(error))
+                log.warning("history cannot be read", parcel=attempt.message.id, error=code_of(error))
         try:  # complete the same upload again, as Slack does not share a file twice
             await self._complete(attempt.channel, attempt.before)
         except SlackApiError as error:
@@ -216,10 +218,10 @@ class Uploads:
                 del entry["title"]
         await attempt.lease.ensure_held()
         for file in rendered:
-            act = replace(attempt.act, request=f"{attempt.parcel.id}:{file.sha256}")
-            await issue(self.store, act, brief, file, attempt.parcel.to)
+            act = replace(attempt.act, request=f"{attempt.message.id}:{file.sha256}")
+            await issue(self.store, act, brief, file, attempt.message.to)
         unseen = attempt.before.get("unseen", 0)
-        changed = views.changed_since(brief, attempt.parcel.data, words(attempt.language))
+        changed = views.changed_since(brief, attempt.message.data, words(attempt.language))
         if any(file.has_missing_letters for file in rendered):
             changed = f"{changed}\n{words(attempt.language).say('pdf-missing-letters')}".strip()
         if left_out := rendered[0].pdfs_left_out:
@@ -247,7 +249,7 @@ class Uploads:
         try:
             await send_file_data(client, str(ticket["upload_url"]), file.data)
         except (aiohttp.ClientError, TimeoutError) as error:
-            if attempt.parcel.attempts < MAX_UPLOAD_ATTEMPTS:
+            if attempt.message.attempts < MAX_UPLOAD_ATTEMPTS:
                 raise
             raise _UploadHostError from error
         return str(ticket["file_id"])
@@ -259,17 +261,17 @@ class Uploads:
         )
 
     async def _save_progress(self, attempt: UploadAttempt, changes: Mapping[str, Any]) -> None:
-        data = {**attempt.parcel.data, **changes}
-        if not await self.store.run(keep_with, KeepWith(act=attempt.act, parcel=attempt.parcel, data=data)):
+        data = {**attempt.message.data, **changes}
+        if not await self.store.run(keep_with, KeepWith(act=attempt.act, message=attempt.message, data=data)):
             raise TooLateError
 
     async def _pause_uploads(self, attempt: UploadAttempt, why: str) -> None:
         """Pause uploads and tell the secretariat once, unless the error concerns only this file."""
         if why in SINGLE_FILE_ERRORS:
             return
-        self._barred_until[attempt.parcel.team] = asyncio.get_running_loop().time() + BARRED_SECONDS
+        self._barred_until[attempt.message.team] = asyncio.get_running_loop().time() + BARRED_SECONDS
         log.warning("Slack takes no files", error=why)
-        await self.store.run(files_barred, FilesBarred(act=attempt.act, body=attempt.parcel.body, why=why))
+        await self.store.run(files_barred, FilesBarred(act=attempt.act, body=attempt.message.body, why=why))
 
     async def _send_fallback(
         self, attempt: UploadAttempt, brief: DocumentBrief, files: tuple[MadeFile, ...]
@@ -279,12 +281,12 @@ class Uploads:
         Otherwise send the text, and the commands that write the files.
         """
         data: dict[str, Any] = {"what": files[0].document.title, "body_name": brief.body.name}
-        data["changed"] = views.changed_since(brief, attempt.parcel.data, words(attempt.language))
+        data["changed"] = views.changed_since(brief, attempt.message.data, words(attempt.language))
         if self.site:
             secret = new_secret()
             opens = {"digest": digest_of(secret), "since": (await self.store.now()).isoformat()}
             await self._save_progress(attempt, {"opens": opens})
-            data["links"] = [[file.name, self.site + address(attempt.parcel, secret, file)] for file in files]
+            data["links"] = [[file.name, self.site + address(attempt.message, secret, file)] for file in files]
         elif any(file.form == ORIGINAL for file in files):
             data = {"reason": words(attempt.language).say("upload-not-sendable")}
         else:
@@ -298,8 +300,8 @@ class Uploads:
     async def _send_message(self, attempt: UploadAttempt, data: Mapping[str, Any]) -> tuple[str, str]:
         message = views.elsewhere(None, data, words(attempt.language))
         # After an earlier upload, this attempt has already searched history, and may not get a second turn.
-        parcel = replace(attempt.parcel, tried_at=None) if attempt.before else attempt.parcel
-        return await self.sender.send(parcel, message, {}, attempt.lease)
+        queued = replace(attempt.message, tried_at=None) if attempt.before else attempt.message
+        return await self.sender.send(queued, message, {}, attempt.lease)
 
 
 async def send_file_data(client: AsyncWebClient, upload_url: str, data: bytes) -> None:
@@ -325,9 +327,9 @@ async def send_file_data(client: AsyncWebClient, upload_url: str, data: bytes) -
         response.raise_for_status()
 
 
-def address(parcel: OutboxMessage, secret: str, file: MadeFile) -> str:
+def address(message: OutboxMessage, secret: str, file: MadeFile) -> str:
     """Return the path of a file's private download link."""
-    about = get_subject(parcel.key)
+    about = get_subject(message.key)
     return FILE_PATH.format(
-        team=parcel.team, person=parcel.to, about=about, secret=secret, which=f"{file.language}-{file.form}"
+        team=message.team, person=message.to, about=about, secret=secret, which=f"{file.language}-{file.form}"
     )

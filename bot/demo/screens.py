@@ -17,7 +17,7 @@ from bot.delivery import outbox
 from bot.demo.app import Demo
 from bot.demo.history import SECRETARY, Cast
 from bot.demo.simulator.blocks.elements import elements_of, options_of
-from bot.demo.simulator.errors import DeskError, Json
+from bot.demo.simulator.errors import Json, SimulatedUserError
 from bot.views.components.help import GROUPS
 
 CHANNEL, NEW_CHANNEL = "C0CLUSTER", "C0BOARD"
@@ -131,7 +131,7 @@ class ScreenCollector:
                         yield block["block_id"] if rule else None, action
 
     async def _act(self, user: str, action: Awaitable[object]) -> None:
-        with suppress(DeskError):  # An earlier button may have removed this one.
+        with suppress(SimulatedUserError):  # An earlier button may have removed this one.
             await action
         if (view := self.slack.stage.modals.top(user)) is not None:
             self._keep(f"“{view.given['title']['text']}” ({view.given.get('callback_id')})", "view", view.given)

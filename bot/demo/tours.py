@@ -11,7 +11,7 @@ from typing import Any
 import structlog
 
 from bot.demo.history import Cast, RefusedError
-from bot.demo.simulator.errors import DeskError
+from bot.demo.simulator.errors import SimulatedUserError
 from bot.rules.facts.record import Channel
 from bot.services.console.steps import find_step
 from bot.services.decisions.reminders import reminder_times
@@ -75,16 +75,16 @@ class TourCast:
         except RefusedError as error:
             log.info("tour refused", reason=str(error))
             message = "The committee’s rules or members no longer allow this. Choose another tour, or restart the demo."
-            raise DeskError("tour_refused", message) from error
+            raise SimulatedUserError("tour_refused", message) from error
         except NotStoredError as error:
-            raise DeskError("no_database", NO_DATABASE) from error
+            raise SimulatedUserError("no_database", NO_DATABASE) from error
 
     async def read_facts(self) -> Mapping[str, str]:
         try:
             await self.cast.choose_expected_meeting()
             facts = await self.cast.read(self._collect_facts)
         except NotStoredError as error:
-            raise DeskError("no_database", NO_DATABASE) from error
+            raise SimulatedUserError("no_database", NO_DATABASE) from error
         return {name: "" if facts.get(name) is None else str(facts[name]) for name in FACTS}
 
     def _collect_facts(self, tx: Transaction) -> dict[str, object]:

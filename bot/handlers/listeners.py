@@ -55,7 +55,7 @@ _BOLT_LOG = logging.getLogger("slack_bolt.quorate")
 _BOLT_LOG.setLevel(logging.ERROR)  # Bolt's warnings quote payloads, which can show how someone voted.
 
 
-def create_bolt_app(desk: HandlerContext, oauth_flow: AsyncOAuthFlow | None = None) -> AsyncApp:
+def create_bolt_app(context: HandlerContext, oauth_flow: AsyncOAuthFlow | None = None) -> AsyncApp:
     """Create the app that serves both HTTP and Socket Mode.
 
     There is one listener for each kind of request, which looks the handler up by name. Bolt tries its listeners in
@@ -64,9 +64,9 @@ def create_bolt_app(desk: HandlerContext, oauth_flow: AsyncOAuthFlow | None = No
     app = AsyncApp(
         name="quorate",
         logger=_BOLT_LOG,
-        client=desk.client,
-        before_authorize=ParseInteraction(desk),
-        authorize=AuthorizeLocally(desk),
+        client=context.client,
+        before_authorize=ParseInteraction(context),
+        authorize=AuthorizeLocally(context),
         oauth_flow=oauth_flow,
         # Acknowledge a request only after its listener has finished, and so after its transaction has committed.
         process_before_response=True,
@@ -79,34 +79,34 @@ def create_bolt_app(desk: HandlerContext, oauth_flow: AsyncOAuthFlow | None = No
         attaching_function_token_enabled=False,
         attaching_conversation_kwargs_enabled=False,
     )
-    _add_listeners(app, desk)
+    _add_listeners(app, context)
     app.error(log_unhandled_error)
     return app
 
 
-def _add_listeners(app: AsyncApp, desk: HandlerContext) -> None:
+def _add_listeners(app: AsyncApp, context: HandlerContext) -> None:
     unknown_verb = make_fallback_handler(VERBS)
 
     @app.action({"type": "block_actions", "action_id": _ANY})
     async def on_action(ack: AsyncAck, interaction: Interaction) -> None:
-        await run_handler(ack, desk, interaction, find_action_handler(interaction))
+        await run_handler(ack, context, interaction, find_action_handler(interaction))
 
     @app.view(_ANY)
     async def on_view(ack: AsyncAck, interaction: Interaction) -> None:
         handler = _show_picker_errors if interaction.picker_errors else find_view_handler(interaction)
-        await run_handler(ack, desk, interaction, _ask_again if interaction.unanswered else handler)
+        await run_handler(ack, context, interaction, _ask_again if interaction.unanswered else handler)
 
     @app.view_closed(_ANY)
     async def on_view_closed(ack: AsyncAck, interaction: Interaction) -> None:
-        await run_handler(ack, desk, interaction, find_close_handler(interaction))
+        await run_handler(ack, context, interaction, find_close_handler(interaction))
 
     @app.command(COMMAND)
     async def on_command(ack: AsyncAck, interaction: Interaction) -> None:
-        await run_handler(ack, desk, interaction, VERBS.get(interaction.name, unknown_verb))
+        await run_handler(ack, context, interaction, VERBS.get(interaction.name, unknown_verb))
 
     @app.event(_ANY)
     async def on_event(ack: AsyncAck, interaction: Interaction) -> None:
-        await run_handler(ack, desk, interaction, EVENTS.get(interaction.name))
+        await run_handler(ack, context, interaction, EVENTS.get(interaction.name))
 
 
 def find_action_handler(interaction: Interaction) -> Handler | None:
@@ -132,8 +132,8 @@ class ParseInteraction(AsyncMiddleware):
     payload before the function can reject it.
     """
 
-    def __init__(self, desk: HandlerContext) -> None:
-        self._desk = desk
+    def __init__(self, context: HandlerContext) -> None:
+        self._desk = context
 
     async def async_process(
         self,
@@ -168,8 +168,8 @@ class AuthorizeLocally(AsyncAuthorize):
     acknowledged but not stored.
     """
 
-    def __init__(self, desk: HandlerContext) -> None:
-        self._desk = desk
+    def __init__(self, context: HandlerContext) -> None:
+        self._desk = context
 
     async def __call__(self, *, context: AsyncBoltContext, **_ids: Any) -> AuthorizeResult:
         return AuthorizeResult(
@@ -177,38 +177,38 @@ class AuthorizeLocally(AsyncAuthorize):
         )
 
 
-async def select_workspace(desk: HandlerContext, team: str, enterprise: str | None) -> None:
+async def select_workspace(context: HandlerContext, team: str, enterprise: str | None) -> None:
     """Make later Slack calls in this task use the token of this workspace, or of its organisation."""
     TEAM.set(team)
-    if desk.accounts is not None:
-        await desk.accounts.belongs(team, enterprise or "")
+    if context.accounts is not None:
+        await context.accounts.belongs(team, enterprise or "")
 
 
 async def run_handler(
-    ack: AsyncAck, desk: HandlerContext, interaction: Interaction, handler: Handler | None
+    ack: AsyncAck, context: HandlerContext, interaction: Interaction, handler: Handler | None
 ) -> BoltResponse:
     """Run a handler, then acknowledge the request with its answer. A request with no handler is only acknowledged."""
-    desk.begin()
-    desk.vote_screens.learn_hash(interaction.view)
+    context.begin()
+    context.vote_screens.learn_hash(interaction.view)
     try:
         if handler and not interaction.act.browser:
-            interaction = replace_accounts(interaction, await desk.store.linked_accounts.load(interaction.act.team))
+            interaction = replace_accounts(interaction, await context.store.linked_accounts.load(interaction.act.team))
         if handler:
-            interaction, handler = await check_request(desk, interaction, handler)
+            interaction, handler = await check_request(context, interaction, handler)
         ACTING.set(None if interaction.act.browser else interaction.act)
-        answer = await _run_if_installed(desk, interaction, handler) if handler else None
-        if desk.home_is_stale(interaction):
-            desk.run_in_background(_refresh(looking_up.redraw_home, desk, interaction))
-        elif desk.recorded() and not interaction.event and desk.open_homes.is_open(interaction.act):
-            publish = partial(_refresh, looking_up.redraw_home, desk, interaction)
-            desk.run_in_background(desk.open_homes.refresh(interaction.act, publish))
-        _refresh_modal(desk, interaction)
+        answer = await _run_if_installed(context, interaction, handler) if handler else None
+        if context.home_is_stale(interaction):
+            context.run_in_background(_refresh(looking_up.redraw_home, context, interaction))
+        elif context.recorded() and not interaction.event and context.open_homes.is_open(interaction.act):
+            publish = partial(_refresh, looking_up.redraw_home, context, interaction)
+            context.run_in_background(context.open_homes.refresh(interaction.act, publish))
+        _refresh_modal(context, interaction)
         if answer and not interaction.act.browser:
-            answer = await _prepare_answer(desk, interaction, answer)
+            answer = await _prepare_answer(context, interaction, answer)
     except AbsentError:
-        answer = await answer_not_installed(desk, interaction)
+        answer = await answer_not_installed(context, interaction)
     except Exception as error:  # noqa: BLE001  any fault is logged, and the person is given its incident number
-        answer = await report_incident(desk, interaction, error)
+        answer = await report_incident(context, interaction, error)
     match answer:
         case None:
             return await ack()
@@ -216,51 +216,57 @@ async def run_handler(
             return await ack(text=answer)
         case _:
             answer = restore_slack_ids(interaction, answer)
-            desk.note_answer(interaction, answer)
+            context.note_answer(interaction, answer)
             return await ack(**answer)
 
 
-def _refresh_modal(desk: HandlerContext, interaction: Interaction) -> None:
-    if tasks.shows_tasks(interaction) and desk.modal_is_stale(interaction):
-        desk.run_in_background(_refresh(tasks.refresh_tasks, desk, interaction))
-    elif interaction.view.get("callback_id") == WINDOW and desk.modal_is_stale(interaction):
-        desk.run_in_background(_refresh(confidential_messages.refresh_window, desk, interaction))
-    elif list_used_selects(interaction) and not desk.has_updated_modal(interaction):
-        desk.run_in_background(_refresh(clear_used_selects, desk, interaction))
+def _refresh_modal(context: HandlerContext, interaction: Interaction) -> None:
+    if tasks.shows_tasks(interaction) and context.modal_is_stale(interaction):
+        context.run_in_background(_refresh(tasks.refresh_tasks, context, interaction))
+    elif interaction.view.get("callback_id") == WINDOW and context.modal_is_stale(interaction):
+        context.run_in_background(_refresh(confidential_messages.refresh_window, context, interaction))
+    elif list_used_selects(interaction) and not context.has_updated_modal(interaction):
+        context.run_in_background(_refresh(clear_used_selects, context, interaction))
 
 
-async def _ask_again(desk: HandlerContext, tap: Interaction) -> Answer:
+async def _ask_again(context: HandlerContext, interaction: Interaction) -> Answer:
     """Leave the form as it is, with an error on the first field whose value did not arrive."""
-    return {"response_action": "errors", "errors": {tap.unanswered[0]: (await desk.words(tap)).say("field-not-sent")}}
+    return {
+        "response_action": "errors",
+        "errors": {interaction.unanswered[0]: (await context.words(interaction)).say("field-not-sent")},
+    }
 
 
-async def _show_picker_errors(desk: HandlerContext, tap: Interaction) -> Answer:
-    words = await desk.words(tap)
-    return {"response_action": "errors", "errors": {name: words.say(key) for name, key in tap.picker_errors.items()}}
+async def _show_picker_errors(context: HandlerContext, interaction: Interaction) -> Answer:
+    words = await context.words(interaction)
+    return {
+        "response_action": "errors",
+        "errors": {name: words.say(key) for name, key in interaction.picker_errors.items()},
+    }
 
 
-async def _prepare_answer(desk: HandlerContext, interaction: Interaction, answer: Mapping[str, Any] | str) -> Answer:
+async def _prepare_answer(context: HandlerContext, interaction: Interaction, answer: Mapping[str, Any] | str) -> Answer:
     payload = {"text": answer} if isinstance(answer, str) else answer
-    prepared = await prepare_for_slack(desk.store, interaction.act.team, payload)
+    prepared = await prepare_for_slack(context.store, interaction.act.team, payload)
     return str(prepared["text"]) if isinstance(answer, str) else prepared
 
 
-async def _run_if_installed(desk: HandlerContext, interaction: Interaction, handler: Handler) -> Answer:
+async def _run_if_installed(context: HandlerContext, interaction: Interaction, handler: Handler) -> Answer:
     """Run the handler, and raise AbsentError if the workspace has no token with which to answer.
 
     A command is then not run. Anything else is, because it may be a vote on a message from an earlier installation.
     """
-    if await is_installed(desk, interaction.act.team):
-        return await handler(desk, interaction)
+    if await is_installed(context, interaction.act.team):
+        return await handler(context, interaction)
     if interaction.act.via != "command":
-        await handler(desk, interaction)
+        await handler(context, interaction)
     raise AbsentError(interaction.act.team)
 
 
-async def _refresh(redraw: Handler, desk: HandlerContext, interaction: Interaction) -> None:
+async def _refresh(redraw: Handler, context: HandlerContext, interaction: Interaction) -> None:
     try:
-        await redraw(desk, interaction)
+        await redraw(context, interaction)
     except AbsentError:
         return  # The app was removed after the request came.
     except Exception as error:  # noqa: BLE001  the request is already acknowledged, but the fault is still reported
-        await report_incident(desk, interaction, error)
+        await report_incident(context, interaction, error)

@@ -34,21 +34,21 @@ from storage.message_kinds import has_trait
 from storage.message_traits import Privacy, Sending
 
 
-def render_to_keep(parcel: OutboxMessage, about: Subject | None, languages: tuple[Words, ...]) -> Message | None:
+def render_to_keep(message: OutboxMessage, about: Subject | None, languages: tuple[Words, ...]) -> Message | None:
     """Render a private message as Slack may keep it. Return None if there is nothing to say."""
-    kind, again = parcel.kind, bool(parcel.sent_ts)
-    whole = render(kind, about, parcel.data, languages, again=again)
+    kind, again = message.kind, bool(message.sent_ts)
+    whole = render(kind, about, message.data, languages, again=again)
     if whole is None or has_trait(kind, Sending.ANSWER):
         return whole
-    offer = _offer_window(parcel.id, languages)
+    offer = _offer_window(message.id, languages)
     if (redacted := _redact(about)) is not None:
-        public = render(kind, redacted, parcel.data, languages, again=again)
+        public = render(kind, redacted, message.data, languages, again=again)
         if public == whole:
             return whole
         if public is None:
             return _render_notice(_name_confidential(languages), offer)
         return _render_notice(public.text, offer) if isinstance(about, CurrentData) else _add_offer(public, offer)
-    if not _is_confidential(parcel, about):
+    if not _is_confidential(message, about):
         return whole
     text = write_notification(about, whole, languages)
     instructions = (line for line in _list_instructions(kind, about, languages) if line not in text)
@@ -72,10 +72,10 @@ def _redact_decision(brief: DecisionBrief) -> DecisionBrief:
     return brief if brief.decision.confidential is None else redact(brief)
 
 
-def _is_confidential(parcel: OutboxMessage, about: object) -> bool:
+def _is_confidential(message: OutboxMessage, about: object) -> bool:
     """Return whether the reader's copy has confidential words. Someone who may not read them has none to hide."""
     if isinstance(about, DecisionBrief):
-        quoted = (comment for comment in about.comments if comment.id == parcel.data.get("comment"))
+        quoted = (comment for comment in about.comments if comment.id == message.data.get("comment"))
         is_readable = about.decision.confidential is not None and not about.withheld
         return is_readable or any(comment.is_confidential for comment in quoted)
     return isinstance(about, ItemRequest) and bool(about.data["confidential"])

@@ -16,7 +16,7 @@ from bot.documents.writers import MEDIA
 from bot.handlers.personal.calendars import FEED_PATH, digest_of
 from bot.rules.facts.findings import Refusal
 from bot.services.briefs.documents import document
-from bot.services.documents.downloads import ParcelQuery, owed_file, parcel_asked
+from bot.services.documents.downloads import MessageQuery, message_asked, owed_file
 from bot.services.reminders.calendars import FeedQuery, feed_of, opens
 from bot.services.restore.holds import GateQuery, pass_gate
 from bot.services.shared_writes.files import FILE, forms_of
@@ -93,15 +93,15 @@ def _read_etags(request: web.Request) -> set[str]:
 
 
 async def make_download(
-    store: Store, parcel: OutboxMessage, language: str, form: str, site: str = ""
+    store: Store, message: OutboxMessage, language: str, form: str, site: str = ""
 ) -> MadeFile | None:
     """Make and record one of the files in a file message. Return None if its recipient may no longer read it."""
-    act = Act(team=parcel.team, person=parcel.to, via="site")
-    brief = await store.read(document, owed_file(parcel.body, parcel.data, act))
+    act = Act(team=message.team, person=message.to, via="site")
+    brief = await store.read(document, owed_file(message.body, message.data, act))
     if isinstance(brief, Refusal) or not can_make(brief, form):
         return None
     file = await make_file(store, act, brief, language, form, site=site)
-    once = Act(team=act.team, person=act.person, via="site", request=f"{parcel.id}:{file.sha256}")
+    once = Act(team=act.team, person=act.person, via="site", request=f"{message.id}:{file.sha256}")
     await issue(store, once, brief, file, act.person)
     return file
 
@@ -138,14 +138,14 @@ class FileRoutes:
             return None
         act = Act(team=params["team"], person=params["person"], via="site")
         key = make_key(FILE, params["about"], params["person"])
-        parcel = await self._store.read(parcel_asked, ParcelQuery(act=act, key=key))
+        message = await self._store.read(message_asked, MessageQuery(act=act, key=key))
         if (
-            parcel is None
-            or not await self._is_valid_secret(parcel, params["secret"])
-            or variant[2] not in forms_of(parcel.data)
+            message is None
+            or not await self._is_valid_secret(message, params["secret"])
+            or variant[2] not in forms_of(message.data)
         ):
             return None
-        return await make_download(self._store, parcel, variant[1], variant[2], self._site)
+        return await make_download(self._store, message, variant[1], variant[2], self._site)
 
     async def _is_valid_secret(self, message: OutboxMessage, secret: str) -> bool:
         """Return whether the secret matches the latest link that was sent, and that link has not expired."""

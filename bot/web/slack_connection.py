@@ -40,12 +40,12 @@ class Connection:
     door: InstallRoutes | None = None
     _teams_to_sync: asyncio.Queue[str] = field(default_factory=asyncio.Queue)
 
-    async def load_workspaces(self, desk: HandlerContext) -> None:
+    async def load_workspaces(self, context: HandlerContext) -> None:
         """Find the workspaces that have the app. With a single token, raise if Slack is unreachable or rejects it."""
-        accounts = desk.accounts = self.gate.accounts
+        accounts = context.accounts = self.gate.accounts
         if accounts is None:
             identity = await self.client.auth_test()
-            desk.files = can_read_files(identity)
+            context.files = can_read_files(identity)
             self._teams_to_sync.put_nowait(str(identity["team_id"]))
             return
         await accounts.encrypt_with_first_key()
@@ -54,16 +54,16 @@ class Connection:
             if is_workspace(installation.team):
                 self._teams_to_sync.put_nowait(installation.team)
 
-    async def sync_people(self, desk: HandlerContext) -> None:
+    async def sync_people(self, context: HandlerContext) -> None:
         """List the people of each workspace, now and whenever one installs the app. Runs until cancelled."""
-        await asyncio.gather(*(self._list_people(desk) for _ in range(MAX_CONCURRENT_SYNCS)))
+        await asyncio.gather(*(self._list_people(context) for _ in range(MAX_CONCURRENT_SYNCS)))
 
-    async def _list_people(self, desk: HandlerContext) -> None:
+    async def _list_people(self, context: HandlerContext) -> None:
         while True:
             team = await self._teams_to_sync.get()
             TEAM.set(team)
             try:
-                await _fetch_people_or_end(desk, team)
+                await _fetch_people_or_end(context, team)
             except AbsentError:
                 continue  # A new installation queues the workspace again.
             except Exception as error:  # noqa: BLE001  one workspace must not stop the listing of the others
@@ -72,14 +72,14 @@ class Connection:
                 asyncio.get_running_loop().call_later(RELIST_SECONDS, self._teams_to_sync.put_nowait, team)
 
 
-async def _fetch_people_or_end(desk: HandlerContext, team: str) -> None:
+async def _fetch_people_or_end(context: HandlerContext, team: str) -> None:
     """List a workspace's people. End its installation if it turns out to have removed the app unnoticed."""
-    account = None if desk.accounts is None else await desk.accounts.of(team)
+    account = None if context.accounts is None else await context.accounts.of(team)
     try:
-        await fetch_all_people(desk, team)
+        await fetch_all_people(context, team)
     except SlackApiError as error:
-        if desk.accounts is not None and account is not None and get_error_code(error) in REVOKED:
-            await desk.accounts.end_revoked(account)
+        if context.accounts is not None and account is not None and get_error_code(error) in REVOKED:
+            await context.accounts.end_revoked(account)
         raise
 
 

@@ -85,7 +85,7 @@ class DigestQueries(NextCheckQueries):
         """Return the reminders in a person's digests from day `first` to day `last`, in the order they were added."""
         return self._all(Reminder, _SELECT_REMINDERS, person=person, first=first, last=last)
 
-    def waiting_parcel(self, key: str) -> tuple[bool, Mapping[str, object]]:
+    def waiting_message(self, key: str) -> tuple[bool, Mapping[str, object]]:
         """Return whether the outbox message with this key can be added to (it is pending or absent), and its data.
 
         A pending message is locked, so that it is not sent before this transaction ends.

@@ -93,15 +93,15 @@ class FeedQueries(MeetingDetailQueries):
         """Retire a letterhead and delete its file."""
         self._update(Letterhead, ident, ended_at=at, data=b"")
 
-    def keep_with(self, parcel: OutboxMessage, data: Mapping[str, object]) -> bool:
+    def keep_with(self, message: OutboxMessage, data: Mapping[str, object]) -> bool:
         """Replace a leased message's data, for its next attempt. Return False if another sender has claimed it."""
-        return outbox.save_data(self._link, parcel, data)
+        return outbox.save_data(self._link, message, data)
 
     def is_owed(self, key: str) -> bool:
         """Return whether the outbox message with this key is still waiting to be sent."""
         return self._link.row(_SELECT_PENDING, team=self.team, key=key) is not None
 
-    def parcel(self, key: str) -> OutboxMessage | None:
+    def message(self, key: str) -> OutboxMessage | None:
         """Return the outbox message with this key, whether or not it has been sent."""
         return find_message(self._link, self.team, key)
 

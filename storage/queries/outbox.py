@@ -300,9 +300,9 @@ def redraw(link: DbConnection, team: str, *, decision: str = "", to: str = "", k
     link.posted = True
 
 
-def redraw_place(link: DbConnection, parcel: OutboxMessage, channel: str, ts: str) -> None:
+def redraw_place(link: DbConnection, message: OutboxMessage, channel: str, ts: str) -> None:
     """Queue an edit of whichever message is now at a place in Slack, even if it seems to change nothing."""
-    link.change(_REDRAW_PLACE, by_team=parcel.team, by_to=parcel.to, by_channel=channel, by_ts=ts)
+    link.change(_REDRAW_PLACE, by_team=message.team, by_to=message.to, by_channel=channel, by_ts=ts)
     link.posted = True
 
 
@@ -324,12 +324,12 @@ def detach_message(link: DbConnection, team: str, key: str) -> tuple[str, str] |
     return None if place is None else (place[0], place[1])
 
 
-def take_place(link: DbConnection, parcel: OutboxMessage, earlier: str) -> tuple[str, str] | None:
+def take_place(link: DbConnection, message: OutboxMessage, earlier: str) -> tuple[str, str] | None:
     """Give a claimed message the `(channel, ts)` of the one sent under the key `earlier`, and return that place."""
-    place = link.row(_FIND_LOCATION, by_team=parcel.team, by_key=earlier)
-    if place is None or not link.change(_PLACE, **_lease_params(parcel), sent_channel=place[0], sent_ts=place[1]):
+    place = link.row(_FIND_LOCATION, by_team=message.team, by_key=earlier)
+    if place is None or not link.change(_PLACE, **_lease_params(message), sent_channel=place[0], sent_ts=place[1]):
         return None
-    return detach_message(link, parcel.team, earlier)
+    return detach_message(link, message.team, earlier)
 
 
 def enqueue(
@@ -362,19 +362,19 @@ def enqueue_in_pairs(link: DbConnection, messages: Sequence[tuple[Mapping[str, A
 
 
 def mark_sent(
-    link: DbConnection, parcel: OutboxMessage, sent_channel: str, sent_ts: str, rest_until: datetime | None = None
+    link: DbConnection, message: OutboxMessage, sent_channel: str, sent_ts: str, rest_until: datetime | None = None
 ) -> bool:
     """Mark a message as sent. It stays pending if it was refreshed in the meantime.
 
     Its `sent_hash` is stored. No sender can claim a message for the same recipient until `rest_until`.
     """
-    sent = {"sent_channel": sent_channel, "sent_ts": sent_ts, "by_version": parcel.version, "rest_until": rest_until}
-    return link.change(_MARK_SENT, **_lease_params(parcel), **sent, sent_hash=parcel.sent_hash, by_to=parcel.to) == 1
+    sent = {"sent_channel": sent_channel, "sent_ts": sent_ts, "by_version": message.version, "rest_until": rest_until}
+    return link.change(_MARK_SENT, **_lease_params(message), **sent, sent_hash=message.sent_hash, by_to=message.to) == 1
 
 
 def postpone(
     link: DbConnection,
-    parcel: OutboxMessage,
+    message: OutboxMessage,
     until: datetime,
     why: str,
     rest_until: datetime | None = None,
@@ -385,45 +385,45 @@ def postpone(
 
     Pass `unsent` if this attempt definitely sent nothing. Otherwise the retry first searches Slack for the message.
     """
-    values = {**_lease_params(parcel), "until": until, "why": why, "rest_until": rest_until}
+    values = {**_lease_params(message), "until": until, "why": why, "rest_until": rest_until}
     if unsent:
-        return link.change(_POSTPONE_UNSENT, **values, before=parcel.tried_at) == 1
+        return link.change(_POSTPONE_UNSENT, **values, before=message.tried_at) == 1
     return link.change(_POSTPONE, **values) == 1
 
 
-def delay_edit(link: DbConnection, parcel: OutboxMessage, until: datetime, if_changed: datetime | None) -> bool:
+def delay_edit(link: DbConnection, message: OutboxMessage, until: datetime, if_changed: datetime | None) -> bool:
     """Put off an edit without counting an attempt or holding back its recipient.
 
     Pass the current time as `if_changed` to make the edit ready as soon as its subject changes again.
     """
-    times = {"until": until, "if_changed": if_changed or until, "rest_until": if_changed, "before": parcel.tried_at}
-    counts = {"by_version": parcel.version, "attempts": parcel.attempts - 1}
-    return link.change(_DELAY_EDIT, **_lease_params(parcel), **times, **counts) == 1
+    times = {"until": until, "if_changed": if_changed or until, "rest_until": if_changed, "before": message.tried_at}
+    counts = {"by_version": message.version, "attempts": message.attempts - 1}
+    return link.change(_DELAY_EDIT, **_lease_params(message), **times, **counts) == 1
 
 
-def dead_letter(link: DbConnection, parcel: OutboxMessage, why: str, *, is_unreachable: bool = False) -> bool:
+def dead_letter(link: DbConnection, message: OutboxMessage, why: str, *, is_unreachable: bool = False) -> bool:
     """Mark a message as permanently undeliverable.
 
     If it was refreshed in the meantime it stays pending. Pass `is_unreachable` if the recipient was refused, so that
     only a new recipient keeps it pending.
     """
-    if is_unreachable and link.change(_GIVE_UP, **_lease_params(parcel), why=why, by_to=parcel.to):
+    if is_unreachable and link.change(_GIVE_UP, **_lease_params(message), why=why, by_to=message.to):
         return True
-    return link.change(_DEAD_LETTER, **_lease_params(parcel), why=why, by_version=parcel.version) == 1
+    return link.change(_DEAD_LETTER, **_lease_params(message), why=why, by_version=message.version) == 1
 
 
-def renew(link: DbConnection, parcel: OutboxMessage, until: datetime) -> bool:
+def renew(link: DbConnection, message: OutboxMessage, until: datetime) -> bool:
     """Extend the lease on a message that is still being sent.
 
     A file can take minutes, so from now on its recipient's other messages may overtake it.
     """
-    return link.change(_RENEW_ASIDE if parcel.kind == "file" else _RENEW, **_lease_params(parcel), until=until) == 1
+    return link.change(_RENEW_ASIDE if message.kind == "file" else _RENEW, **_lease_params(message), until=until) == 1
 
 
-def save_data(link: DbConnection, parcel: OutboxMessage, data: Mapping[str, object]) -> bool:
+def save_data(link: DbConnection, message: OutboxMessage, data: Mapping[str, object]) -> bool:
     """Replace the message's data, to save progress for the next attempt."""
-    return link.change(_SAVE_DATA, **_lease_params(parcel), data=data) == 1
+    return link.change(_SAVE_DATA, **_lease_params(message), data=data) == 1
 
 
-def _lease_params(parcel: OutboxMessage) -> dict[str, Any]:
-    return {"by_team": parcel.team, "by_key": parcel.key, "by_taken": parcel.taken}
+def _lease_params(message: OutboxMessage) -> dict[str, Any]:
+    return {"by_team": message.team, "by_key": message.key, "by_taken": message.taken}

@@ -13,11 +13,11 @@ from tests.support.syntax import parse, walk
 
 ROOT = Path(__file__).parents[2]
 READERS = {
-    *("has_message", "posted_at", "parcel", "waiting_parcel", "standing", "is_owed", "delivered_at", "is_new_post"),
+    *("has_message", "posted_at", "parcel", "waiting_message", "standing", "is_owed", "delivered_at", "is_new_post"),
     *("amend_message", "replace_message_data", "release_messages", "discard_held_messages", "relocate_message"),
     *("put_in_place", "overwrite", "reuse_summary"),
 }
-TAKE_KEY = {"post", "redraw", "limit_redraws", "change", "ParcelQuery", "OwnMessageQuery"}
+TAKE_KEY = {"post", "redraw", "limit_redraws", "change", "MessageQuery", "OwnMessageQuery"}
 KEY_ARGUMENTS = {"key", "by_key", "last_receipt"}
 PARSING = re.compile(
     r"\b(message|parcel|receipt|request|alert|notice|earlier|sent)\.key"

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 import aiohttp
 
-from bot.demo.simulator.errors import DeskError
+from bot.demo.simulator.errors import SimulatedUserError
 from bot.services.agenda.automatic_items import update_agendas
 from bot.services.results.write_ups import find_held_batch
 from bot.views.components.message_parts import WINDOW
@@ -224,7 +224,7 @@ class Room:
             while self.slack.view(user):
                 try:
                     await self.slack.close(user)
-                except DeskError:
+                except SimulatedUserError:
                     break
 
     async def goes_to(self, moment: datetime) -> None:

@@ -73,19 +73,19 @@ async def test_after_an_absence_all_is_closed_in_order_and_nobody_is_flooded(tmp
     assert [datetime.fromisoformat(one["data"]["closed_at"]) for one in said] == [one.closes_at for one in found]
 
     fresh = (await world.parcels())[seen:]
-    results = [parcel["decision"] for parcel in fresh if parcel["kind"] == "result"]
+    results = [message["decision"] for message in fresh if message["kind"] == "result"]
     assert results == due, "each result once, in the order of the deadlines"
-    reminded = {(parcel["decision"], parcel["to"]) for parcel in fresh if parcel["kind"] == "reminder"}
+    reminded = {(message["decision"], message["to"]) for message in fresh if message["kind"] == "reminder"}
     assert reminded == {(today, PEOPLE[seat]) for seat in SEATS[10:]}, "reminded of what is closed, or closes at once"
     # Officers hear of an overdue task in their weekly list, and a day's absence from a Tuesday includes no Monday.
     officers = {("chair", LEADING), ("secretariat", SECRETARY)} if days > 1 else set()
     assert await _escalated(world, key) == officers
 
-    digests = Counter(parcel["to"] for parcel in fresh if parcel["kind"] == "digest")
+    digests = Counter(message["to"] for message in fresh if message["kind"] == "digest")
     assert digests[LEADING] == (1 if officers else 0), "all that is late comes in one digest"
     assert set(digests.values()) <= {1}
     members = set(PEOPLE.values()) - {LEADING}
-    told = Counter(parcel["to"] for parcel in fresh if parcel["to"] in members)
+    told = Counter(message["to"] for message in fresh if message["to"] in members)
     assert max(told.values(), default=0) <= 4, "besides three results and a reminder somebody is flooded"
     assert (await _look(world, soon)).state is DecisionState.OPEN
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()

@@ -135,11 +135,11 @@ async def test_each_event_that_needs_a_message_has_one_row_a_recipient_and_no_ro
     decision = await world.opened()
     await _a_full_life(world, decision)
     events = Counter(event.type for event in await world.look(lambda tx: tuple(tx.audit(world.body))))
-    parcels = await world.parcels()
-    kinds = Counter(parcel["kind"] for parcel in parcels)
+    messages = await world.parcels()
+    kinds = Counter(message["kind"] for message in messages)
     assert {kind: kinds[kind] for kind in OWED.values()} == {OWED[name]: events[name] for name in OWED}
     assert all(events[name] for name in OWED), "an act of the list never happened: nothing is proved of it"
-    assert set(Counter((p["kind"], p["key"]) for p in parcels).values()) == {1}
+    assert set(Counter((p["kind"], p["key"]) for p in messages).values()) == {1}
     assert kinds["card"] == 1, "many acts share one card"
     assert kinds["alternate-answered"] == 2, "the member and the alternate each hear of it once"
     followed = {

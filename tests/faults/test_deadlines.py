@@ -55,7 +55,7 @@ async def test_all_that_fell_due_in_an_absence_is_closed_in_the_order_of_the_dea
     assert [one.state for one in found] == [DecisionState.CLOSED] * 3
     assert [one.closed_at for one in found] == [one.closes_at for one in found]
     assert [one.outcome.result for one in found] == ["carried"] * 3
-    posted = [parcel["decision"] for parcel in await world.parcels("result")]
+    posted = [message["decision"] for message in await world.parcels("result")]
     assert posted == due
 
 

@@ -141,9 +141,9 @@ async def test_a_program_that_was_held_up_does_not_post_what_another_has_posted_
     real, first = delivery.load_message_data, []
     async with post_office(postgres_url(), 2) as office:
 
-        async def held_up(store, parcel, **options):
-            found = await real(store, parcel, **options)
-            if parcel.key == "n" and not first:
+        async def held_up(store, message, **options):
+            found = await real(store, message, **options)
+            if message.key == "n" and not first:
                 first.append(store)
                 await office.until(lambda: office.owed("id", key="n", state="sent"), "the other to send it")
             return found

@@ -28,19 +28,19 @@ class Owed:
         self.now = read_now() + ahead
 
     async def claim(self, **after):
-        (parcel,) = await self.office.store.claim(1, self.now + timedelta(**after), 30)
-        return parcel
+        (message,) = await self.office.store.claim(1, self.now + timedelta(**after), 30)
+        return message
 
     async def tries(self, sender, lease=None, **after):
         """Claim it some time `after` the start and send it; when it went wrong, put it off."""
         at = self.now + timedelta(**after)
-        parcel = await self.claim(**after)
+        message = await self.claim(**after)
         try:
-            found = await sender.send(parcel, SAID, {}, lease or Lease(float("inf"), 0.0, lambda: NotImplemented))
+            found = await sender.send(message, SAID, {}, lease or Lease(float("inf"), 0.0, lambda: NotImplemented))
         except Exception:
-            assert await self.office.store.postpone(parcel, at + timedelta(seconds=1), "uncertain")
+            assert await self.office.store.postpone(message, at + timedelta(seconds=1), "uncertain")
             raise
-        assert await self.office.store.mark_sent(parcel, *found)
+        assert await self.office.store.mark_sent(message, *found)
 
     async def others(self, number):
         for other in range(number):
@@ -103,8 +103,8 @@ async def test_what_is_not_there_is_looked_for_no_further_back_than_it_was_first
         return await real(**given)
 
     monkeypatch.setattr(office.clients[0], "conversations_history", counted)
-    parcel = await owed.claim()
-    assert await office.store.postpone(parcel, owed.now, "held up")
+    message = await owed.claim()
+    assert await office.store.postpone(message, owed.now, "held up")
     await owed.tries(Sender(office.clients[0]), minutes=1)
     assert len(looks) == sending.PAGES
     assert sum(office.came(since).values()) == 1
@@ -133,9 +133,9 @@ async def test_what_another_program_has_taken_up_meanwhile_is_not_posted_by_the_
     since = office.slack.world.clock()
     first, second = await owed.claim(), await owed.claim(seconds=31)
 
-    async def send(parcel):
-        lease = Lease(0.0, 1.0, lambda: office.store.renew(parcel, owed.now + timedelta(seconds=32), 30))
-        return await Sender(office.clients[0]).send(parcel, SAID, {}, lease)
+    async def send(message):
+        lease = Lease(0.0, 1.0, lambda: office.store.renew(message, owed.now + timedelta(seconds=32), 30))
+        return await Sender(office.clients[0]).send(message, SAID, {}, lease)
 
     with pytest.raises(TooLateError):
         await send(first)

@@ -73,10 +73,10 @@ async def test_a_fault_in_what_a_message_is_about_holds_up_no_other_message_to_t
     monkeypatch.setattr(retries, "MAX_RENDER_ATTEMPTS", 2)
     real = delivery.load_message_data
 
-    async def stumble(store, parcel, **options):
-        if parcel.key == "poisoned":
+    async def stumble(store, message, **options):
+        if message.key == "poisoned":
             raise KeyError("a fault of ours")
-        return await real(store, parcel, **options)
+        return await real(store, message, **options)
 
     monkeypatch.setattr(delivery, "load_message_data", stumble)
     async with post_office(database_url) as office:

@@ -8,7 +8,7 @@ from pathlib import Path
 from unittest.mock import patch
 
 from bot.delivery import outbox
-from bot.demo.simulator.errors import DeskError
+from bot.demo.simulator.errors import SimulatedUserError
 from bot.views.components.help import GROUPS, UNLISTED
 from tests.gallery.screens import Screen, from_view
 from tests.support.stories.console import Console
@@ -63,7 +63,7 @@ class Tour:
         self.keep(from_view(home, f"{ROLES[user]}, {stage}"))
         for action in dict.fromkeys(button["action_id"] for button in buttons(home["blocks"])):
             if not action.startswith(("vote.", "language.")):
-                with suppress(DeskError):  # An earlier button may have finished the task.
+                with suppress(SimulatedUserError):  # An earlier button may have finished the task.
                     await self.slack.press_view(user, action, home=True)
                 await self.collect_modals(user, f"{ROLES[user]}, from Home")
 

@@ -11,7 +11,7 @@ import structlog
 from aiohttp import web
 
 from bot import handlers
-from bot.demo.simulator.errors import DeskError
+from bot.demo.simulator.errors import SimulatedUserError
 from bot.handlers.core.incidents import describe_for_log, report_incident
 from bot.handlers.core.interactions import Interaction
 from bot.rules.facts.record import Choice
@@ -55,11 +55,11 @@ async def test_each_way_in_leads_to_the_number_that_the_log_has(workspace, monke
         monkeypatch.setitem(handlers.ACTIONS, action, stumble)
         if name == "home":
             await workspace.slack.home(DENTAL)
-            with pytest.raises(DeskError):  # Slack shows that it did not go through
+            with pytest.raises(SimulatedUserError):  # Slack shows that it did not go through
                 await workspace.slack.press_view(DENTAL, action, home=True)
             told[name] = str(workspace.slack.view(DENTAL)["blocks"])
         else:
-            with pytest.raises(DeskError):
+            with pytest.raises(SimulatedUserError):
                 await workspace.tap(DENTAL, action)
             told[name] = workspace.slack.messages(CHANNEL, DENTAL)[-1]["text"]
     monkeypatch.setitem(handlers.VERBS, "decisions", stumble)
@@ -116,8 +116,8 @@ async def test_where_the_act_is_stored_and_the_answer_fails_nobody_is_told_that_
 ):
     real = handlers.ACTIONS["vote.for"]
 
-    async def after(desk, tap):
-        await real(desk, tap)
+    async def after(context, tap):
+        await real(context, tap)
         raise StumbleError
 
     monkeypatch.setitem(handlers.ACTIONS, "vote.for", after)
@@ -133,8 +133,8 @@ async def test_where_the_act_is_stored_and_the_answer_fails_nobody_is_told_that_
 async def test_where_the_act_is_stored_and_ones_own_page_cannot_be_drawn_the_person_learns_both(
     workspace, monkeypatch, capfd
 ):
-    async def bare(desk, tap):
-        await desk.run(cast_ballot, CastBallot(act=tap.act, decision=tap.value, choice=Choice.FOR))
+    async def bare(context, tap):
+        await context.run(cast_ballot, CastBallot(act=tap.act, decision=tap.value, choice=Choice.FOR))
 
     monkeypatch.setitem(handlers.ACTIONS, "vote.for", bare)
     monkeypatch.setattr(handlers.looking_up, "redraw_home", stumble)
@@ -153,7 +153,7 @@ async def test_when_slack_will_not_show_it_where_it_was_tapped_it_comes_as_a_dir
     monkeypatch.setitem(handlers.ACTIONS, "vote.for", stumble)
     workspace.slack.weather.add(method="chat.postEphemeral", kind="error", code="internal_error")
     workspace.slack.weather.add(method="response_url", kind="server_error")
-    with pytest.raises(DeskError):
+    with pytest.raises(SimulatedUserError):
         await workspace.tap(DENTAL, "vote.for")
     said = await workspace.told(DENTAL, "Nothing was recorded")
     assert _numbers(capfd) == [NUMBER.search(said["text"])[1]]

@@ -34,24 +34,24 @@ def choice(at):
 @pytest.mark.parametrize(("order", "shown"), [(("1.1", "1.2"), "1.2"), (("1.2", "1.1"), "1.2")])
 async def test_of_two_quick_choices_the_later_is_answered(order, shown):
     form = Form()
-    desk = HandlerContext(store=None, client=form)
+    context = HandlerContext(store=None, client=form)
     for at in order:
-        await desk.update_modal(choice(at), {"said": at})
+        await context.update_modal(choice(at), {"said": at})
     assert form.shown == shown
 
 
-def submit(desk, form):
+def submit(context, form):
     act = Act(team="T1", person="U1", request="submission", via="form")
     tap = Interaction(act=act, name="open", view={"id": "V1", "hash": form.hash})
-    desk.note_answer(tap, {"response_action": "update", "view": {}})
+    context.note_answer(tap, {"response_action": "update", "view": {}})
     form.hash, form.shown = "next", "the next step"
 
 
 async def test_a_choice_that_arrives_after_the_submission_is_not_answered():
     form = Form()
-    desk = HandlerContext(store=None, client=form)
-    submit(desk, form)
-    assert not await desk.update_modal(choice("1.1"), {"said": "1.1"})
+    context = HandlerContext(store=None, client=form)
+    submit(context, form)
+    assert not await context.update_modal(choice("1.1"), {"said": "1.1"})
     assert form.shown == "the next step"
 
 
@@ -62,13 +62,13 @@ async def test_a_retry_that_is_overtaken_by_a_submission_does_not_undo_it():
         async def views_update(self, **asked):
             self.calls += 1
             if self.calls == 3:
-                submit(desk, self)
+                submit(context, self)
             return await super().views_update(**asked)
 
     form = Slow()
-    desk = HandlerContext(store=None, client=form)
+    context = HandlerContext(store=None, client=form)
     for at in ("1.1", "1.2"):
-        await desk.update_modal(choice(at), {"said": at})
+        await context.update_modal(choice(at), {"said": at})
     assert form.shown == "the next step"
 
 

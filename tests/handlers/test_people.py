@@ -70,10 +70,10 @@ async def _known(store, person):
 
 async def test_somebody_unknown_is_looked_up_once_and_then_known(store):
     slack = Slack({"user": profile("U9")})
-    desk = HandlerContext(store, slack)
-    desk.begin()
-    await fetch_person_if_unknown(desk, TAP, "U9")
-    await fetch_person_if_unknown(desk, TAP, "U9")
+    context = HandlerContext(store, slack)
+    context.begin()
+    await fetch_person_if_unknown(context, TAP, "U9")
+    await fetch_person_if_unknown(context, TAP, "U9")
     assert slack.asked == [{"user": "U9", "include_locale": True}]
     assert await _known(store, "U9")
 

@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 from structlog.testing import capture_logs
 
-from bot.demo.simulator.errors import DeskError
+from bot.demo.simulator.errors import SimulatedUserError
 from bot.handlers.core import people
 from bot.handlers.core.context import HandlerContext
 from bot.handlers.core.uploaded_files import NotHandedOverError, read_file
@@ -75,14 +75,14 @@ async def test_a_file_is_read_after_another_workspace_installs_and_a_sign_in_pag
     await install(bot, slacks, **team("T1"))
     await wait_for_people(bot, "T1")
     await install(bot, slacks, **team("T2"))
-    desk = HandlerContext(bot.store, bot.client, accounts=bot.delivery.gate.accounts)
+    context = HandlerContext(bot.store, bot.client, accounts=bot.delivery.gate.accounts)
     file = slacks.hand_in("T1", "people.csv", b"lead,Huw Bevan")
 
     async def download():
         TEAM.set("T1")
-        assert desk.reads_files
-        desk.accounts._known.clear()  # as in a process that has not yet served this workspace
-        return await read_file(desk, file, 100)
+        assert context.reads_files
+        context.accounts._known.clear()  # as in a process that has not yet served this workspace
+        return await read_file(context, file, 100)
 
     assert await asyncio.create_task(download()) == b"lead,Huw Bevan"
     slacks.remove_app("T1")
@@ -154,7 +154,7 @@ async def test_a_voter_is_told_what_became_of_a_vote_though_there_is_no_token(bo
     await bot.delivery.gate.accounts.end("T1")
     await slack.press("U0GP", "C0CLUSTER", card["ts"], "vote.for")
     assert "Your change was recorded" in str(slack.messages("C0CLUSTER", "U0GP"))
-    with pytest.raises(DeskError):
+    with pytest.raises(SimulatedUserError):
         await slack.press("U0SECRETARY", "C0CLUSTER", card["ts"], "vote.for")
     told = str(slack.messages("C0CLUSTER", "U0SECRETARY"))
     assert "Nothing was recorded" in told

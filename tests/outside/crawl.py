@@ -37,9 +37,9 @@ class Watch:
             self.pages[sealed] = Page(**json.loads(json.dumps(asdict(page))))
             return sealed
 
-        async def keep_service(desk, service, command):
+        async def keep_service(context, service, command):
             self.services.append(getattr(service, "func", service).__name__)
-            return await run(desk, service, command)
+            return await run(context, service, command)
 
         monkeypatch.setattr(Page, "seal", keep_page)
         monkeypatch.setattr(WebContext, "run", keep_service)

@@ -324,8 +324,8 @@ async def test_a_code_for_the_page_needs_a_page_and_a_part(world):
         ("http://quorate.example", GP, "has no web page"),
         ("https://q.example", OTHER, "role"),
     ):
-        desk = HandlerContext(world.store, None, site=site)
-        assert answer in await give_web_code(desk, Interaction(act=world.act(person), name="web"))
+        context = HandlerContext(world.store, None, site=site)
+        assert answer in await give_web_code(context, Interaction(act=world.act(person), name="web"))
         assert await world.look(lambda tx, person=person: tx.codes_of(person, world.now - timedelta(days=1))) == ()
 
 

@@ -75,11 +75,11 @@ async def test_rule_1_an_address_that_names_a_button_which_acts_does_nothing(dem
     address = Address(f"decision/{decision}", (step,))
     assert "What is it about?" in (await phone.open(str(address))).text
 
-    async def post_to_channel(desk, _tap):
-        await desk.client.chat_postMessage(channel=CHANNEL, text="Sent by a link")
+    async def post_to_channel(context, _tap):
+        await context.client.chat_postMessage(channel=CHANNEL, text="Sent by a link")
 
-    async def cast_vote(desk, tap):
-        await ACTIONS["vote.for"](desk, replace(tap, name="vote.for"))
+    async def cast_vote(context, tap):
+        await ACTIONS["vote.for"](context, replace(tap, name="vote.for"))
 
     before = count_rows(demo, "events", "ballots", "inbox")
     for handler in (cast_vote, post_to_channel):

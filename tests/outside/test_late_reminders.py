@@ -65,7 +65,7 @@ async def list_sent(room, at, kind="reminder", people=(GP, NIA)):
     await room.deliver()
     keys = [message["key"] for message in await room.world.parcels(kind) if message["to"] in people]
     assert keys, "nothing was queued"
-    messages = await room.world.look(lambda tx: [tx.parcel(key) for key in keys])
+    messages = await room.world.look(lambda tx: [tx.message(key) for key in keys])
     return [message.data for message in messages if message.sent_ts]
 
 

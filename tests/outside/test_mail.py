@@ -701,9 +701,9 @@ async def test_an_outage_has_one_alert_a_day_which_quotes_the_latest_reply(room)
 
 async def test_a_sign_in_code_that_is_refused_is_reported_and_its_owner_told_after_the_repair(room):
     async def ask(email):
-        desk = SimpleNamespace(store=room.world.store)
+        context = SimpleNamespace(store=room.world.store)
         facts = {"request": None, "team": team, "here": "", "words": None}
-        await SignInPages(desk=desk, mail=room.delivery.mail, **facts)._email_code(email, str(room.world.now))
+        await SignInPages(context=context, mail=room.delivery.mail, **facts)._email_code(email, str(room.world.now))
         return await room.subjects(seconds=1)
 
     address = await room.world.look(lambda tx: tx.address_of(NIA))

@@ -90,7 +90,7 @@ async def test_rule_7_text_that_is_missing_or_too_long_is_refused_and_kept(demo,
 
 async def test_rule_7_a_handler_gets_no_channel_and_the_log_names_the_browser(demo, phone, monkeypatch):
     taps, handler = [], ACTIONS["vote.for"]
-    monkeypatch.setitem(ACTIONS, "vote.for", lambda desk, tap: taps.append(tap) or handler(desk, tap))
+    monkeypatch.setitem(ACTIONS, "vote.for", lambda context, tap: taps.append(tap) or handler(context, tap))
     await post(phone, phone.page, [*phone.page.encode(phone.page.button("For")), ("channel", "C0PCPG")])
     huw = await find_huw(demo)
     (browser,) = await run(demo, lambda tx: tx.all(Browser, person=huw))

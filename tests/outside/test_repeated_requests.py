@@ -287,7 +287,7 @@ async def test_a_request_that_another_transaction_has_locked_is_still_replaced(t
         assert await asyncio.to_thread(is_locked.wait, 30)
         await world.store.mark_sent(second, first.sent_channel, "2.0")
         await holding
-        assert REPEATED in (await world.look(lambda tx: tx.parcel(first.key))).data
+        assert REPEATED in (await world.look(lambda tx: tx.message(first.key))).data
 
 
 async def test_only_the_latest_digest_or_reminder_has_a_button_for_a_task(room):

@@ -70,7 +70,7 @@ async def test_a_corrected_vote_is_a_new_request(world, confidential):
     form = OpenDecision(act=world.act(""), body="", channel=Channel.REMOTE, can_ask=True, **facts)
     accepted(await world.do(correct_decision, CorrectDecision, LEAD, decision=decision, form=form))
     assert ["vote.for" in str(message.blocks) for message in await inbox.messages(GP)] == [False, True]
-    assert [parcel.sent_ts for parcel in inbox.parcels.values() if parcel.to == GP][-1] == ""
+    assert [queued.sent_ts for queued in inbox.parcels.values() if queued.to == GP][-1] == ""
 
 
 async def test_a_member_who_is_named_to_chair_a_second_time_is_asked_again(world):

@@ -23,7 +23,7 @@ from structlog.testing import capture_logs
 from bot import app
 from bot.delivery import outbox, rate_limits
 from bot.demo.app import Demo
-from bot.demo.simulator.errors import DeskError
+from bot.demo.simulator.errors import SimulatedUserError
 from bot.handlers import listeners
 from bot.handlers.core.context import HandlerContext
 from bot.jobs import periodic
@@ -98,13 +98,13 @@ class CheckedSteps:
     messages: FreshMessages
 
     def __init__(
-        self, workspace: Workspace, desk: HandlerContext, database: sqlite3.Connection, logs: list[Any], parts: Parts
+        self, workspace: Workspace, context: HandlerContext, database: sqlite3.Connection, logs: list[Any], parts: Parts
     ) -> None:
         self.workspace, self.slack, self.database = workspace, workspace.slack, database
-        self.desk, self.screens = desk, Screens(self.slack)
+        self.context, self.screens = context, Screens(self.slack)
         self.parts, self.now = parts, read_clock
-        self.agreement = AgreementCheck(desk.store, self.slack, workspace.demo.mailbox.letters, self.parts.has_part)
-        self._bars = BarCheck(desk.store, database, self.slack.world.team_id)
+        self.agreement = AgreementCheck(context.store, self.slack, workspace.demo.mailbox.letters, self.parts.has_part)
+        self._bars = BarCheck(context.store, database, self.slack.world.team_id)
         self.log: list[str] = []
         self.faults: list[Fault] = []
         self.actions: set[str] = set()
@@ -147,7 +147,7 @@ class CheckedSteps:
         async def skip() -> None:
             asyncio.get_running_loop().skip(period.total_seconds())
             await self.workspace.demo.bot.sweep()
-            await periodic.clean_up(self.desk.store)
+            await periodic.clean_up(self.context.store)
 
         await self.take("", f"Time passes until {self.now() + period:%a %d %b %Y, %H:%M}", skip())
 
@@ -218,7 +218,7 @@ class CheckedSteps:
         readers = self.parts.map_readers()
         try:
             result = await action
-        except DeskError as error:
+        except SimulatedUserError as error:
             self.report(f"step failed: {error}")
         await self.settle()
         screens = self.effects.screens = self.screens.take_new()
@@ -250,7 +250,7 @@ class CheckedSteps:
         """Wait until the handlers have finished and every message that is due has been sent."""
         async with asyncio.timeout(MAX_STEP_SECONDS):
             await self.slack.settled()
-            await self.desk.wait_for_background_tasks()
+            await self.context.wait_for_background_tasks()
             await asyncio.sleep(STEP_SECONDS)
             while self.workspace.demo.bot.delivery.under_way:  # noqa: ASYNC110
                 await asyncio.sleep(STEP_SECONDS)
@@ -421,6 +421,6 @@ def _watch(steps: CheckedSteps, stack: ExitStack) -> None:
 
     spy(listeners, "find_action_handler", lambda interaction: steps.note_reached(steps.actions, interaction.name))
     spy(listeners, "find_view_handler", lambda interaction: steps.note_reached(steps.forms, interaction.name))
-    spy(steps.desk, "answered", note_result)
+    spy(steps.context, "answered", note_result)
     spy(pages, "refusal", lambda finding: steps.effects.refusals.add(finding.code))
     spy(logging.getLogger("bot.text.words"), "handle", lambda record: steps.report(f"logged: {record.getMessage()}"))

@@ -35,22 +35,22 @@ class FreshMessages:
     """Remembers what was last sent to each place in Slack, and when each message was last rendered."""
 
     def __init__(self, steps: CheckedSteps, stack: ExitStack) -> None:
-        self._steps, self._store = steps, steps.desk.store
+        self._steps, self._store = steps, steps.context.store
         self._sent: dict[tuple[str, str], Message] = {}
         self._rendered_at: dict[str, datetime] = {}
         self._languages: dict[str, str] = {}
         self.compared = 0
         send = Sender.send
 
-        async def send_and_remember(sender: Sender, parcel: OutboxMessage, message: Message, *args: Any) -> Any:
-            place = await send(sender, parcel, message, *args)
+        async def send_and_remember(sender: Sender, queued: OutboxMessage, message: Message, *args: Any) -> Any:
+            place = await send(sender, queued, message, *args)
             self._sent[place] = message
             return place
 
-        async def load_and_remember(store: Any, parcel: OutboxMessage, **options: Any) -> Any:
-            self._rendered_at[parcel.key] = steps.now()
-            about, self._languages[parcel.key] = await load_message_data(store, parcel, **options)
-            return about, self._languages[parcel.key]
+        async def load_and_remember(store: Any, queued: OutboxMessage, **options: Any) -> Any:
+            self._rendered_at[queued.key] = steps.now()
+            about, self._languages[queued.key] = await load_message_data(store, queued, **options)
+            return about, self._languages[queued.key]
 
         stack.enter_context(patch.object(Sender, "send", send_and_remember))
         stack.enter_context(patch.object(outbox, "load_message_data", load_and_remember))
@@ -62,38 +62,38 @@ class FreshMessages:
             if sent is None:
                 continue
             query = SeatedQuery(act=Act(team=team, person=""), body="")
-            parcel = await self._store.read(lambda tx, _query, key=key: tx.parcel(key), query)
-            if not self._must_follow(parcel):
+            message = await self._store.read(lambda tx, _query, key=key: tx.message(key), query)
+            if not self._must_follow(message):
                 continue
             self.compared += 1
-            fresh = await self._render(parcel, self._steps.now())
-            if fresh not in (None, sent) and await self._render(parcel, self._rendered_at[key]) != sent:
-                self._steps.report(f"outdated message: {parcel.kind}", f"{key}\n{_describe_change(sent, fresh)}")
+            fresh = await self._render(message, self._steps.now())
+            if fresh not in (None, sent) and await self._render(message, self._rendered_at[key]) != sent:
+                self._steps.report(f"outdated message: {message.kind}", f"{key}\n{_describe_change(sent, fresh)}")
 
-    def _must_follow(self, parcel: OutboxMessage) -> bool:
+    def _must_follow(self, message: OutboxMessage) -> bool:
         """Someone who has lost their part in a committee keeps their messages as they were."""
-        has_subject = parcel.decision or parcel.data.get("meeting") or parcel.data.get("meeting_id")
-        if has_trait(parcel.kind, Edits.HISTORY) or parcel.sent_hash == WITHHELD or not has_subject:
+        has_subject = message.decision or message.data.get("meeting") or message.data.get("meeting_id")
+        if has_trait(message.kind, Edits.HISTORY) or message.sent_hash == WITHHELD or not has_subject:
             return False
-        return self._steps.parts.has_part(parcel.to, parcel.body, parcel.decision)
+        return self._steps.parts.has_part(message.to, message.body, message.decision)
 
-    async def _render(self, parcel: OutboxMessage, now: datetime) -> Message | None:
+    async def _render(self, queued: OutboxMessage, now: datetime) -> Message | None:
         with patch.object(self._store, "_clock", return_value=now):
-            audience = await Audiences().read(self._store, parcel)
-            about, language = await load_message_data(self._store, parcel, language=audience.language)
-        if language != self._languages.get(parcel.key, language):
+            audience = await Audiences().read(self._store, queued)
+            about, language = await load_message_data(self._store, queued, language=audience.language)
+        if language != self._languages.get(queued.key, language):
             return None  # Choosing a language does not translate earlier messages.
         languages = tuple(words.at(now).for_zones(audience.zones) for words in tongues(language))
-        if parcel.to[0] not in "CG":
-            message = render_to_keep(parcel, about, languages)
-        elif withheld := render_withheld(parcel.kind, about, languages):
+        if queued.to[0] not in "CG":
+            message = render_to_keep(queued, about, languages)
+        elif withheld := render_withheld(queued.kind, about, languages):
             return withheld
         else:
-            message = render(parcel.kind, about, parcel.data, languages, again=True)
+            message = render(queued.kind, about, queued.data, languages, again=True)
         if message is None:
             return None
-        link = await self._steps.workspace.demo.bot.delivery.card_links.find_link(parcel)
-        return finish_message(parcel.kind, about, message, link, languages)
+        link = await self._steps.workspace.demo.bot.delivery.card_links.find_link(queued)
+        return finish_message(queued.kind, about, message, link, languages)
 
 
 def _describe_change(sent: Message, fresh: Message) -> str:

@@ -129,7 +129,7 @@ async def _check_delivery(workspace: Workspace) -> list[str]:
     problems = [f"{late} messages wait, the oldest since {since}"] if late else []
     posts = [entry for entry in list_posted(workspace.slack.ledger) if entry.metadata]
     sent = Counter(entry.metadata["event_payload"]["parcel"] for entry in posts)
-    twice = {parcel for parcel, number in sent.items() if number > 1}
+    twice = {message for message, number in sent.items() if number > 1}
     return problems + [
         f"sent {sent[duplicate]} times: {next(e.text for e in posts if e.metadata['event_payload']['parcel'] == duplicate)[:80]}"
         for duplicate in twice

@@ -10,7 +10,7 @@ from random import Random
 from typing import Any, NamedTuple
 
 from bot.demo.simulator.blocks.elements import elements_of, options_of
-from bot.demo.simulator.errors import DeskError
+from bot.demo.simulator.errors import SimulatedUserError
 from bot.views.components.blocks import MENU
 from bot.views.components.help import GROUPS
 from bot.views.console.screen import read_step
@@ -98,7 +98,7 @@ class RandomUsers:
     async def _attempt(self, action: Callable[[str], Any], user: str) -> None:
         try:
             await action(user)
-        except DeskError as error:  # as in the browser, the user sees the error and carries on
+        except SimulatedUserError as error:  # as in the browser, the user sees the error and carries on
             self.refused += 1
             self.did.append(f"  {error}")
 

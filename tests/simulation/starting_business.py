@@ -103,7 +103,7 @@ async def add_spending(steps: CheckedSteps) -> None:
 
     async def run(actor: str, service: Any, command: Any, **fields: Any) -> Any:
         act = Act(team=team, person=actor, request="", via="story")
-        return await steps.desk.store.run(service, build_command(command, act=act, **fields))
+        return await steps.context.store.run(service, build_command(command, act=act, **fields))
 
     async def decide() -> None:
         for first in (year + 1, year):
@@ -154,7 +154,7 @@ async def _change_people(users: CuriousUsers) -> None:
 async def _run(users: CuriousUsers, actor: str, service: Any, command: Any, **fields: Any) -> Any:
     steps = users.steps
     act = Act(team=steps.slack.world.team_id, person=actor, request="", via="story")
-    running = steps.desk.store.run(service, build_command(command, act=act, **fields))
+    running = steps.context.store.run(service, build_command(command, act=act, **fields))
     return await steps.take(actor, f"starts with {service.__name__} {fields}", running)
 
 

@@ -74,7 +74,7 @@ async def press(steps, person, name):
 async def send(steps, to, text, *buttons):
     blocks = [actions("planted", *buttons)] if buttons else None
     await steps.take(
-        "", "A message is planted", steps.desk.client.chat_postMessage(channel=to, text=text, blocks=blocks)
+        "", "A message is planted", steps.context.client.chat_postMessage(channel=to, text=text, blocks=blocks)
     )
 
 
@@ -93,8 +93,8 @@ async def declare(steps):
 @pytest.mark.provokes("incident")
 @with_steps
 async def test_an_incident_and_a_refusal_by_slack_are_reported(steps):
-    async def post_nowhere(desk, _tap):
-        await desk.client.chat_postMessage(channel="C0MISSING", text="Hello")
+    async def post_nowhere(context, _tap):
+        await context.client.chat_postMessage(channel="C0MISSING", text="Hello")
 
     await press(steps, MEMBER, "vote.for")
     assert (take_faults(steps), steps.actions) == ([], {"vote.for"})
@@ -112,8 +112,8 @@ async def test_a_change_by_someone_with_no_part_is_reported(steps):
     def record(tx, query):
         tx.log(tx.decision(query.body).body, "slack:decision:reminded", {}, decision=query.body)
 
-    async def allow_anyone(desk, tap):
-        await desk.run(record, SeatedQuery(act=replace(tap.act, request=""), body=tap.value))
+    async def allow_anyone(context, tap):
+        await context.run(record, SeatedQuery(act=replace(tap.act, request=""), body=tap.value))
 
     await press(steps, GUEST, "vote.for")
     with patch.dict(ACTIONS, {"vote.for": allow_anyone}):
@@ -209,7 +209,7 @@ async def test_a_screen_or_file_that_disagrees_with_the_card_is_reported(steps):
 
 @with_steps
 async def test_spending_that_starts_on_one_persons_acts_is_reported(steps):
-    body, store = steps.parts.bodies["pmg"], steps.desk.store
+    body, store = steps.parts.bodies["pmg"], steps.context.store
     act = Act(team=steps.slack.world.team_id, person="U0SECRETARY", request="", via="story")
 
     async def run(service, command, **fields):
@@ -246,7 +246,7 @@ async def test_spending_that_starts_on_one_persons_acts_is_reported(steps):
 
 @with_steps
 async def test_a_rehearsed_request_is_not_taken_for_a_real_one(steps):
-    body, store = steps.parts.bodies["pmg"], steps.desk.store
+    body, store = steps.parts.bodies["pmg"], steps.context.store
     act = Act(team=steps.slack.world.team_id, person="U0SECRETARY", request="", via="story")
     day = str(steps.now().date() + timedelta(days=1))
     call = CallMeeting(act=act, body=body, kind="ordinary", matters="Falls", date=day, time="10:00", place="Town hall")
@@ -256,7 +256,7 @@ async def test_a_rehearsed_request_is_not_taken_for_a_real_one(steps):
 
 async def erase_own_bar(steps):
     """The Lead must withdraw from an item. At the meeting, she changes that to "No interest was declared"."""
-    body, store = steps.parts.bodies["cluster"], steps.desk.store
+    body, store = steps.parts.bodies["cluster"], steps.context.store
     act = Act(team=steps.slack.world.team_id, person=LEAD, request="", via="story")
     meeting, planned = next(entry for entry in steps.parts.meetings.items() if entry[1].body == body)
     item = (await store.run(add_item, AddItem(act=act, meeting=meeting, title="Minibus"))).item

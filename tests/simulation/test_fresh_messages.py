@@ -18,7 +18,7 @@ async def list_outdated_after_editing_title(steps, title):
         "SELECT team, id, opened_by FROM decisions WHERE id IN (SELECT decision FROM outbox WHERE kind = 'signature-request')"
     ).fetchone()
     command = EditTitle(act=Act(team=team, person=opener), decision=decision, title=title)
-    await steps.take("", "The title is edited", steps.desk.store.run(edit_title, command))
+    await steps.take("", "The title is edited", steps.context.store.run(edit_title, command))
     await steps.messages.check()
     faults, steps.faults = steps.faults, []
     return {fault.summary for fault in faults}

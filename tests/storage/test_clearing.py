@@ -35,8 +35,8 @@ async def test_a_request_gets_its_first_answer_for_thirty_days(posting, url, age
 @pytest.mark.parametrize(("more", "kept"), [(-MICROSECOND, True), (0 * MICROSECOND, True), (MICROSECOND, False)])
 async def test_a_message_can_be_drawn_anew_for_four_hundred_days(posting, url, more, kept):
     await post(posting, "old", data={"words": "for the Lead"}, share=True)
-    (parcel,) = await claim(posting)
-    await posting.mark_sent(parcel, "C1", "5.0")
+    (message,) = await claim(posting)
+    await posting.mark_sent(message, "C1", "5.0")
     ((ready,),) = execute(url, "SELECT ready_at FROM outbox WHERE key = 'old'")
     ready = datetime.fromisoformat(ready) if isinstance(ready, str) else ready
     await posting.clearing.clear(ready + MESSAGES_KEPT + more)
@@ -48,13 +48,13 @@ async def test_a_message_can_be_drawn_anew_for_four_hundred_days(posting, url, m
 
 async def test_nobody_is_told_again_what_was_cleared_away_and_what_waits_stays(posting, url):
     await post(posting, "once")
-    (parcel,) = await claim(posting)
-    await posting.mark_sent(parcel, "C1", "5.0")
+    (message,) = await claim(posting)
+    await posting.mark_sent(message, "C1", "5.0")
     await post(posting, "waits", to="U1", data={"words": "still owed"})
     await posting.clearing.clear(await posting.now() + 2 * MESSAGES_KEPT)
     await post(posting, "once")
-    (parcel,) = await claim(posting)
-    assert (parcel.key, parcel.data) == ("waits", {"words": "still owed"})
+    (message,) = await claim(posting)
+    assert (message.key, message.data) == ("waits", {"words": "still owed"})
 
 
 async def test_a_pass_goes_through_all_a_little_at_a_time_and_then_rests(posting, url):

@@ -24,18 +24,18 @@ async def test_one_a_recipient_and_the_oldest_first(posting):
     await post(posting, "a2")
     await post(posting, "b1", to="U1")
     first = await claim(posting)
-    assert [(parcel.to, parcel.key) for parcel in first] == [("C1", "a1"), ("U1", "b1")]
+    assert [(message.to, message.key) for message in first] == [("C1", "a1"), ("U1", "b1")]
     assert await claim(posting) == []
     assert await posting.mark_sent(first[0], "C1", "1.5")
-    assert [parcel.key for parcel in await claim(posting)] == ["a2"]
+    assert [message.key for message in await claim(posting)] == ["a2"]
 
 
 async def test_a_parcel_carries_what_was_posted(posting):
     await post(posting, "k", data={"ballot": "7Q3F-2K", "choices": ["für"]}, decision="D000000001")
-    (parcel,) = await claim(posting)
-    assert (parcel.team, parcel.kind, parcel.body, parcel.to, parcel.key) == ("T1", "result", BODY, "C1", "k")
-    assert parcel.data == {"ballot": "7Q3F-2K", "choices": ["für"]}
-    assert (parcel.decision, parcel.attempts, parcel.version, parcel.tried_at) == ("D000000001", 1, 0, None)
+    (message,) = await claim(posting)
+    assert (message.team, message.kind, message.body, message.to, message.key) == ("T1", "result", BODY, "C1", "k")
+    assert message.data == {"ballot": "7Q3F-2K", "choices": ["für"]}
+    assert (message.decision, message.attempts, message.version, message.tried_at) == ("D000000001", 1, 0, None)
 
 
 async def test_two_programs_never_claim_the_same(posting, url):
@@ -45,11 +45,11 @@ async def test_two_programs_never_claim_the_same(posting, url):
         await post(posting, f"k{number}", to=f"U{number % 40}")
     seen = []
     while len(seen) < 60:
-        taken = [parcel for each in await asyncio.gather(claim(posting, 3), claim(other, 3)) for parcel in each]
-        assert len({parcel.to for parcel in taken}) == len(taken)
-        for parcel in taken:
-            assert await posting.mark_sent(parcel, parcel.to, "1.0")
-        seen += [parcel.key for parcel in taken]
+        taken = [message for each in await asyncio.gather(claim(posting, 3), claim(other, 3)) for message in each]
+        assert len({message.to for message in taken}) == len(taken)
+        for message in taken:
+            assert await posting.mark_sent(message, message.to, "1.0")
+        seen += [message.key for message in taken]
     assert sorted(seen) == sorted(f"k{number}" for number in range(60))
     assert await claim(posting) == await claim(other) == []
     await other.stop()
@@ -132,28 +132,28 @@ async def test_a_reminder_that_stands_is_drawn_anew_though_whoever_did_so_was_en
     await posting.mark_sent(sent, "C1", "1.0")
     await posting.run(lambda tx, _: tx.redraw(key="k"), Do(act=act()))
     assert len(await claim(posting)) == 1
-    assert [parcel.sent_ts for parcel in await claim(posting, later=1000)] == ["1.0"]
+    assert [message.sent_ts for message in await claim(posting, later=1000)] == ["1.0"]
 
 
 async def test_a_reminder_that_surely_was_not_sent_may_be_postponed(posting):
     await post(posting, "k", reminder=True)
-    (parcel,) = await claim(posting)
-    assert await posting.postpone(parcel, await posting.now() + timedelta(seconds=60), "429")
+    (message,) = await claim(posting)
+    assert await posting.postpone(message, await posting.now() + timedelta(seconds=60), "429")
     assert await claim(posting) == []
-    assert [parcel.key for parcel in await claim(posting, later=61)] == ["k"]
+    assert [message.key for message in await claim(posting, later=61)] == ["k"]
 
 
 async def test_a_poisoned_parcel_keeps_nobody_waiting(posting):
     await post(posting, "poisoned")
     await post(posting, "good")
-    (parcel,) = await claim(posting)
-    assert await posting.postpone(parcel, await posting.now() + timedelta(seconds=60), "500")
+    (message,) = await claim(posting)
+    assert await posting.postpone(message, await posting.now() + timedelta(seconds=60), "500")
     (good,) = await claim(posting)
     assert good.key == "good"
     await posting.mark_sent(good, "C1", "1.0")
-    (parcel,) = await claim(posting, later=61)
-    assert (parcel.key, parcel.attempts) == ("poisoned", 2)
-    assert await posting.dead_letter(parcel, "channel_not_found")
+    (message,) = await claim(posting, later=61)
+    assert (message.key, message.attempts) == ("poisoned", 2)
+    assert await posting.dead_letter(message, "channel_not_found")
     assert await claim(posting, later=1000) == []
 
 
@@ -196,8 +196,8 @@ async def test_behind_a_long_queue_to_somebody_who_rests_the_others_get_theirs(p
     await post(posting, *[f"a{number:03}" for number in range(claiming.FRONT_SIZE + 5)], to="C1")
     await post(posting, "b1", "b2", to="U1")
     await post(posting, "c1", to="U2")
-    assert [parcel.key for parcel in await claim(posting, limit=1)] == ["a000"]
-    assert [parcel.key for parcel in await claim(posting, limit=2)] == ["b1", "c1"]
+    assert [message.key for message in await claim(posting, limit=1)] == ["a000"]
+    assert [message.key for message in await claim(posting, limit=2)] == ["b1", "c1"]
     assert await claim(posting) == []
 
 
@@ -209,7 +209,7 @@ async def test_no_workspace_waits_behind_another(posting):
     for team in ("T0", "T2"):
         await posting.run(elsewhere, Do(act=replace(act(), team=team)))
     await post(posting, "a", "b", to="C1")
-    claimed = [(parcel.team, parcel.to) for parcel in await claim(posting)]
+    claimed = [(message.team, message.to) for message in await claim(posting)]
     assert sorted(claimed) == sorted(
         [(team, to) for team in ("T0", "T2") for to in ("A1", "C1", "Z1")] + [("T1", "C1")]
     )
@@ -286,11 +286,13 @@ async def test_a_new_message_goes_before_any_number_of_redraws(posting):
     await posting.run(lambda tx, _: tx.redraw(decision="D000000001", to="U99"), Do(act=act(person="")))
     await post(posting, "new", to="U0")
     await post(posting, "newer", to="U500")
-    assert [parcel.key for parcel in await claim(posting, 2)] == ["new", "newer"]
-    waiting = [parcel for parcel in await posting.claim(50, await posting.now(), 30, redraws=20) if parcel.to != "C1"]
+    assert [message.key for message in await claim(posting, 2)] == ["new", "newer"]
+    waiting = [
+        message for message in await posting.claim(50, await posting.now(), 30, redraws=20) if message.to != "C1"
+    ]
     assert waiting[0].key == "k99", "The person whom the change is about is next."
     assert 0 < len(waiting) <= 20
-    assert "U0" not in {parcel.to for parcel in waiting}, "A recipient has one message in flight at a time."
+    assert "U0" not in {message.to for message in waiting}, "A recipient has one message in flight at a time."
 
 
 @pytest.mark.parametrize(
@@ -302,7 +304,7 @@ async def test_more_redraws_are_claimed_if_they_are_about_the_same_meeting(posti
     await drain(posting)
     await posting.run(lambda tx, _: [tx.changed(meeting=meeting) for meeting in "ab"], Do(act=act(person="")))
     claimed = await posting.claim(limit, await posting.now(), 30, redraws=2, meeting_redraws=5)
-    assert [parcel.key for parcel in claimed] == expected
+    assert [message.key for message in claimed] == expected
 
 
 async def test_a_redraw_does_not_wait_for_a_message_that_is_held_until_later(posting):
@@ -310,7 +312,7 @@ async def test_a_redraw_does_not_wait_for_a_message_that_is_held_until_later(pos
     await drain(posting)
     await post(posting, "held", to="U1", not_before=await posting.now() + timedelta(hours=8))
     await posting.run(lambda tx, _: tx.changed(decision="D000000001"), Do(act=act()))
-    assert [parcel.key for parcel in await claim(posting) if parcel.to == "U1"] == ["sent"]
+    assert [message.key for message in await claim(posting) if message.to == "U1"] == ["sent"]
     assert (await posting.backlog(await posting.now()))[1] is None, "An old message’s age is not a delay."
 
 
@@ -323,7 +325,7 @@ async def test_a_crowds_receipts_are_left_alone_unless_the_change_is_about_their
     await posting.run(send_receipts, Do(act=act()))
     await drain(posting)
     await posting.run(lambda tx, _: tx.redraw(decision="D000000001", to="U7"), Do(act=act(person="")))
-    receipts = [parcel.to for parcel in await claim(posting, 400) if parcel.kind == "receipt"]
+    receipts = [message.to for message in await claim(posting, 400) if message.kind == "receipt"]
     assert (len(receipts), receipts[0]) == (redrawn, "U7")
 
 

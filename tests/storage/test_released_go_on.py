@@ -277,7 +277,7 @@ async def test_every_queued_message_and_one_sent_message_of_each_kind_can_be_ren
     assert queued
     assert len(sent) > 40
     for key in sorted({*queued, *sent.values()}):
-        stored = await reader.look(lambda tx, key=key: tx.parcel(key))
+        stored = await reader.look(lambda tx, key=key: tx.message(key))
         if stored.kind == FILE:
             query = owed_file(stored.body, stored.data, reader.act(stored.to, ""))
             assert (await reader.store.read(document, query)).document == stored.data["document"]

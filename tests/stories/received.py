@@ -22,10 +22,10 @@ def listening() -> Iterator[set[str]]:
     heard: set[str] = set()
     before = listeners.run_handler
 
-    async def answer(ack, desk, tap, handler):
+    async def answer(ack, context, tap, handler):
         if handler is not None and tap.act.via in TABLES:
             heard.add(TABLES[tap.act.via].format(tap.name))
-        return await before(ack, desk, tap, handler)
+        return await before(ack, context, tap, handler)
 
     listeners.run_handler = presses.run_handler = answer
     try:

@@ -182,7 +182,7 @@ async def test_a_comment_leaves_the_channel_when_its_item_is_made_confidential(s
 
     team, item = story.steps.database.execute("SELECT team, item FROM tableddecisions").fetchone()
     command = KeepConfidential(act=Act(team=team, person=LEAD, request="confidential"), item=item, reason="Staffing")
-    await story.do(story.steps.desk.store.run(keep_confidential, command))
+    await story.do(story.steps.context.store.run(keep_confidential, command))
     assert "Is there parking" not in read_channel(story)
     assert "Is there parking" in (await open_details(story, NURSE, ref)).text
 

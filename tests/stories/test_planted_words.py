@@ -262,8 +262,8 @@ async def test_a_window_shows_that_its_reader_agreed(tmp_path):
 
 
 async def test_the_upgrade_takes_the_words_out_of_earlier_messages_and_sends_nothing_new(room, monkeypatch):
-    def render_whole(parcel, about, languages):
-        return render(parcel.kind, about, parcel.data, languages, again=bool(parcel.sent_ts))
+    def render_whole(queued, about, languages):
+        return render(queued.kind, about, queued.data, languages, again=bool(queued.sent_ts))
 
     await call_meeting(room, confidential=WHY)
     await decline_a_proposal(room)

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.demo.simulator.errors import DeskError
+from bot.demo.simulator.errors import SimulatedUserError
 from bot.demo.simulator.workspace.manifest import read_manifest
 from bot.demo.simulator.workspace.world import Person
 from tests.stories.helpers.setup_pages import DATES, USER
@@ -53,7 +53,7 @@ async def test_a_command_can_be_typed_where_the_receipts_are(workspace):
     assert (await slack.command("U0GP", slack.dm_channel("U0GP"), "/quorate votes")).good
     read_only = read_manifest({"features": {"app_home": {"messages_tab_read_only_enabled": True}}})
     slack.stage.manifest = replace(slack.stage.manifest, messages_read_only=read_only.messages_read_only)
-    with pytest.raises(DeskError, match="turned off"):
+    with pytest.raises(SimulatedUserError, match="turned off"):
         await slack.command("U0GP", slack.dm_channel("U0GP"), "/quorate votes")
 
 

@@ -111,8 +111,8 @@ def test_slack_takes_a_digest_with_very_long_words_in_either_language():
 
 
 def test_its_metadata_names_tasks_and_clauses_and_no_person_or_title():
-    parcel = OutboxMessage(team="T0", id="P", key="digest:U0GP:2026-12-15", kind="digest", body="", to="U0GP")
-    why = occasion(parcel, brief(line(ACTION), line(d.SIGNATURE, yours=False)))
+    message = OutboxMessage(team="T0", id="P", key="digest:U0GP:2026-12-15", kind="digest", body="", to="U0GP")
+    why = occasion(message, brief(line(ACTION), line(d.SIGNATURE, yours=False)))
     assert (why["kind"], why["because"]) == ("digest", "somebody-owes-it")
     assert all(word in str(why) for word in ("action", "signature", "owner", "chair", "7.1", "3.2.4"))
     assert not any(word in str(why) for word in ("Write to the hub", "U0GP", "U0SIGNATORY", "Rhydfelin"))

@@ -40,11 +40,11 @@ def read_notification(sent: Message) -> str:
 
 
 def send_all(kinds, about, get_data, languages=ENGLISH) -> dict[str, Message]:
-    parcels = (
+    messages = (
         OutboxMessage(team="T0", id="M0", key="", kind=kind, body="B0", to="U0GP", data=get_data(kind), sent_ts="1")
         for kind in kinds
     )
-    rendered = {parcel.kind: render_to_keep(parcel, about, languages) for parcel in parcels}
+    rendered = {message.kind: render_to_keep(message, about, languages) for message in messages}
     return {kind: guard_notification(kind, shown) for kind, shown in rendered.items() if shown}
 
 

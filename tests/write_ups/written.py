@@ -56,7 +56,7 @@ def read_written(entry: Entry) -> dict[str, Counter[str]]:
 async def _render_messages(database: Database) -> dict[str, list[str]]:
     lines: dict[str, list[str]] = {}
     for key in database.list_message_keys():
-        message = database.read().parcel(key)
+        message = database.read().message(key)
         if message.kind == "refusal":  # It only answers the person who is typing.
             continue
         if message.kind in _NOT_RENDERED or (message.kind in _COPIED and message.kind in lines):

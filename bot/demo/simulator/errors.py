@@ -26,7 +26,7 @@ def invalid_arguments(*messages: str) -> SlackError:
     return SlackError("invalid_arguments", response_metadata={"messages": [f"[ERROR] {text}" for text in messages]})
 
 
-class DeskError(Exception):
+class SimulatedUserError(Exception):
     """A simulated user tried something that is not possible. Has an error code and a readable message."""
 
     def __init__(self, code: str, message: str) -> None:

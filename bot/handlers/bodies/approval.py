@@ -107,67 +107,77 @@ class _Review:
         return [pair for pair in self.pairs if pair.step in topics]
 
 
-async def activate(desk: HandlerContext, tap: Interaction) -> Answer:
+async def activate(context: HandlerContext, interaction: Interaction) -> Answer:
     """Handle "Approve": check rules from an interview, or name anyone who loses a role, or else activate the draft."""
-    draft = await desk.read(find_draft_to_approve, ApprovalQuery(act=tap.act, draft=tap.value))
-    replaced = await desk.read(find_replaced, DraftQuery(act=tap.act, draft=tap.value))
+    draft = await context.read(find_draft_to_approve, ApprovalQuery(act=interaction.act, draft=interaction.value))
+    replaced = await context.read(find_replaced, DraftQuery(act=interaction.act, draft=interaction.value))
     if isinstance(draft, Finding) or not (draft.is_interviewed or replaced.leavers):
-        return await setup.answer(desk, tap)
-    words, progress = await desk.words(tap), Progress(draft=draft.id, stamp=stamp_of(draft))
+        return await setup.answer(context, interaction)
+    words, progress = await context.words(interaction), Progress(draft=draft.id, stamp=stamp_of(draft))
     if draft.is_interviewed:
-        await put(desk, tap, await asyncio.to_thread(lambda: _Review.build(draft, words).render(progress, replaced)))
+        await put(
+            context,
+            interaction,
+            await asyncio.to_thread(lambda: _Review.build(draft, words).render(progress, replaced)),
+        )
     else:
-        await put(desk, tap, activation.render_leavers(progress, replaced.leavers, words))
+        await put(context, interaction, activation.render_leavers(progress, replaced.leavers, words))
     return None
 
 
-async def submit_examples(desk: HandlerContext, tap: Interaction) -> Answer:
+async def submit_examples(context: HandlerContext, interaction: Interaction) -> Answer:
     def add_answers(review: _Review, progress: Progress) -> dict[str, str]:
-        entered = {check.key: tap.entered(f"{activation.EXAMPLE}{index}") for index, check in enumerate(review.checks)}
+        entered = {
+            check.key: interaction.entered(f"{activation.EXAMPLE}{index}") for index, check in enumerate(review.checks)
+        }
         return entered | progress.list_answers(review.checks)
 
-    return await _show_next(desk, tap, add_answers)
+    return await _show_next(context, interaction, add_answers)
 
 
-async def answer_again(desk: HandlerContext, tap: Interaction) -> Answer:
+async def answer_again(context: HandlerContext, interaction: Interaction) -> Answer:
     """Ask again the examples whose answers differed."""
 
     def drop_differing(review: _Review, progress: Progress) -> dict[str, str]:
         return progress.list_answers(review.checks) | dict.fromkeys(review.list_differences(progress), "")
 
-    return await _show_next(desk, tap, drop_differing)
+    return await _show_next(context, interaction, drop_differing)
 
 
 async def _show_next(
-    desk: HandlerContext, tap: Interaction, find_answers: Callable[[_Review, Progress], dict[str, str]]
+    context: HandlerContext, interaction: Interaction, find_answers: Callable[[_Review, Progress], dict[str, str]]
 ) -> Answer:
-    (draft, progress), words = await _resume(desk, tap), await desk.words(tap)
+    (draft, progress), words = await _resume(context, interaction), await context.words(interaction)
     if isinstance(draft, Finding):
         return _show_refusal(draft, words)
     review = await asyncio.to_thread(_Review.build, draft, words)
     progress = progress.with_answers(review.checks, await asyncio.to_thread(find_answers, review, progress))
-    if activation.OPEN not in progress.letters and tap.act.person not in draft.first_attempts:
+    if activation.OPEN not in progress.letters and interaction.act.person not in draft.first_attempts:
         # The attempt is committed before Quorate's answers are shown, so that closing the form cannot hide it.
-        differences = await _word_for_author(desk, tap, draft, progress)
-        command = RecordAttempt(act=tap.act, draft=draft.id, stamp=progress.stamp, differences=differences)
-        if isinstance(result := await desk.run(record_attempt, command), Refusal):
+        differences = await _word_for_author(context, interaction, draft, progress)
+        command = RecordAttempt(act=interaction.act, draft=draft.id, stamp=progress.stamp, differences=differences)
+        if isinstance(result := await context.run(record_attempt, command), Refusal):
             return _show_refusal(result.finding, words)
-    replaced = await desk.read(find_replaced, DraftQuery(act=tap.act, draft=draft.id))
+    replaced = await context.read(find_replaced, DraftQuery(act=interaction.act, draft=draft.id))
     return {"response_action": "update", "view": await asyncio.to_thread(review.render, progress, replaced)}
 
 
-async def approve(desk: HandlerContext, tap: Interaction) -> Answer:
+async def approve(context: HandlerContext, interaction: Interaction) -> Answer:
     """Activate the draft with the answers in the form. The service checks them again."""
-    (draft, progress), words = await _resume(desk, tap), await desk.words(tap)
+    (draft, progress), words = await _resume(context, interaction), await context.words(interaction)
     if isinstance(draft, Finding) or not draft.is_interviewed:
         # After a finding the service refuses too, unless Slack has sent this form twice. It then repeats its result.
         answers = Approval(stamp=progress.stamp)
     else:
-        answers = await asyncio.to_thread(_build_approval, draft, progress, await _get_authors_words(desk, tap, draft))
-    result = await desk.run(answer_draft, AnswerDraft(act=tap.act, draft=tap.value, activate=True, approval=answers))
+        answers = await asyncio.to_thread(
+            _build_approval, draft, progress, await _get_authors_words(context, interaction, draft)
+        )
+    result = await context.run(
+        answer_draft, AnswerDraft(act=interaction.act, draft=interaction.value, activate=True, approval=answers)
+    )
     if isinstance(result, Refusal):
         return _show_refusal(result.finding, words)
-    return await desk.confirm(tap, note([words.say("approval-given")]))
+    return await context.confirm(interaction, note([words.say("approval-given")]))
 
 
 def _build_approval(draft: Draft, progress: Progress, words: Words) -> Approval:
@@ -176,54 +186,62 @@ def _build_approval(draft: Draft, progress: Progress, words: Words) -> Approval:
     return Approval(stamp=progress.stamp, answers=answers, cases=build_cases(interview, words))
 
 
-async def ask_reason(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask_reason(context: HandlerContext, interaction: Interaction) -> Answer:
     """Handle "Ask for changes". The form carries over any answers to the examples."""
-    draft = await desk.read(find_draft_to_return, ApprovalQuery(act=tap.act, draft=tap.value))
-    words = await desk.words(tap)
+    draft = await context.read(find_draft_to_return, ApprovalQuery(act=interaction.act, draft=interaction.value))
+    words = await context.words(interaction)
     if isinstance(draft, Finding):
-        await put(desk, tap, pages.refusal(draft, None, words))
+        await put(context, interaction, pages.refusal(draft, None, words))
     else:
-        progress = read_progress(tap.view) or Progress(draft=draft.id, stamp=stamp_of(draft))
-        await put(desk, tap, activation.render_reason(progress, words))
+        progress = read_progress(interaction.view) or Progress(draft=draft.id, stamp=stamp_of(draft))
+        await put(context, interaction, activation.render_reason(progress, words))
     return None
 
 
-async def send_back(desk: HandlerContext, tap: Interaction) -> Answer:
+async def send_back(context: HandlerContext, interaction: Interaction) -> Answer:
     """Send the draft back, and tell its author the reason and which examples differed."""
-    (draft, progress), words, reason = await _resume(desk, tap), await desk.words(tap), tap.entered("reason")
+    (draft, progress), words, reason = (
+        await _resume(context, interaction),
+        await context.words(interaction),
+        interaction.entered("reason"),
+    )
     if (error := check_reason(reason)) is not None:
         return {"response_action": "errors", "errors": {"reason": words.field_error(error, None)}}
     command = AnswerDraft(
-        act=tap.act, draft=tap.value, activate=False, approval=Approval(stamp=progress.stamp), reason=reason
+        act=interaction.act,
+        draft=interaction.value,
+        activate=False,
+        approval=Approval(stamp=progress.stamp),
+        reason=reason,
     )
     if progress.letters and not isinstance(draft, Finding):
-        command = replace(command, differences=await _word_for_author(desk, tap, draft, progress))
-    result = await desk.run(answer_draft, command)
+        command = replace(command, differences=await _word_for_author(context, interaction, draft, progress))
+    result = await context.run(answer_draft, command)
     if isinstance(result, Refusal):
         return _show_refusal(result.finding, words)
-    await convert_returned_draft(desk.store, tap.act.team, tap.value)
+    await convert_returned_draft(context.store, interaction.act.team, interaction.value)
     key = "approval-returned-reason" if reason.strip() else "approval-returned"
-    return await desk.confirm(tap, note([words.say(key, count=len(command.differences))]))
+    return await context.confirm(interaction, note([words.say(key, count=len(command.differences))]))
 
 
 async def _word_for_author(
-    desk: HandlerContext, tap: Interaction, draft: Draft, progress: Progress
+    context: HandlerContext, interaction: Interaction, draft: Draft, progress: Progress
 ) -> tuple[Difference, ...]:
     """Return the examples whose answers differ, in the author's language."""
-    words = await _get_authors_words(desk, tap, draft)
+    words = await _get_authors_words(context, interaction, draft)
     return await asyncio.to_thread(lambda: tuple(_Review.build(draft, words).list_differences(progress).values()))
 
 
-async def _resume(desk: HandlerContext, tap: Interaction) -> tuple[Draft | Finding, Progress]:
+async def _resume(context: HandlerContext, interaction: Interaction) -> tuple[Draft | Finding, Progress]:
     """Return the draft that an open form is about, or why it can no longer be approved, and the form's progress."""
-    progress = read_progress(tap.view) or Progress(draft=tap.value, stamp="")
-    query = ApprovalQuery(act=tap.act, draft=tap.value, stamp=progress.stamp)
-    return await desk.read(find_draft_to_approve, query), progress
+    progress = read_progress(interaction.view) or Progress(draft=interaction.value, stamp="")
+    query = ApprovalQuery(act=interaction.act, draft=interaction.value, stamp=progress.stamp)
+    return await context.read(find_draft_to_approve, query), progress
 
 
-async def _get_authors_words(desk: HandlerContext, tap: Interaction, draft: Draft) -> Words:
-    author = replace(tap.act, person=draft.submitted_by or draft.started_by)
-    return words_in(await desk.read(language_of, LanguageQuery(act=author)))
+async def _get_authors_words(context: HandlerContext, interaction: Interaction, draft: Draft) -> Words:
+    author = replace(interaction.act, person=draft.submitted_by or draft.started_by)
+    return words_in(await context.read(language_of, LanguageQuery(act=author)))
 
 
 def _show_refusal(finding: Finding, words: Words) -> Answer:

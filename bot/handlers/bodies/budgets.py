@@ -26,75 +26,79 @@ from bot.views.components.blocks import note
 from bot.views.components.form import Check
 
 
-async def show(desk: HandlerContext, tap: Interaction) -> Answer:
+async def show(context: HandlerContext, interaction: Interaction) -> Answer:
     """Show the budgets privately, from `/quorate budgets` or the button below the register of decisions."""
-    query = BudgetsQuery(act=tap.act, channel=tap.channel, only_recent=True, max_statuses=budgets.MAX_USED)
-    briefs = await desk.read(budgets_shown, query)
-    message = budgets.budgets(briefs, await desk.words(tap))
-    if tap.name != "budgets":
-        await desk.send_ephemeral(tap, message.text, message.blocks)
+    query = BudgetsQuery(
+        act=interaction.act, channel=interaction.channel, only_recent=True, max_statuses=budgets.MAX_USED
+    )
+    briefs = await context.read(budgets_shown, query)
+    message = budgets.budgets(briefs, await context.words(interaction))
+    if interaction.name != "budgets":
+        await context.send_ephemeral(interaction, message.text, message.blocks)
         return None
     return build_ephemeral(message.text, message.blocks)
 
 
-async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form that adds a budget, or increases or reduces an existing one."""
-    (brief,) = await desk.read(budgets_shown, BudgetsQuery(act=tap.act, body=tap.value, max_statuses=0)) or (None,)
-    words = await desk.words(tap)
-    render = budgets.changing if tap.name == "budget.change" else budgets.entering
-    await desk.open_modal(tap, pages.not_found(words) if brief is None else render(brief, words))
+    (brief,) = await context.read(
+        budgets_shown, BudgetsQuery(act=interaction.act, body=interaction.value, max_statuses=0)
+    ) or (None,)
+    words = await context.words(interaction)
+    render = budgets.changing if interaction.name == "budget.change" else budgets.entering
+    await context.open_modal(interaction, pages.not_found(words) if brief is None else render(brief, words))
     return None
 
 
-def _read_entry(tap: Interaction) -> EnterBudget:
+def _read_entry(interaction: Interaction) -> EnterBudget:
     return EnterBudget(
-        act=tap.act,
-        body=tap.value,
-        name=tap.entered("name"),
-        source=tap.entered("source"),
-        amount=tap.entered("amount"),
-        begins=tap.entered("begins"),
-        ends=tap.entered("ends"),
-        adds_to=tap.entered("adds_to"),
-        less=tap.entered("way") == "less",
+        act=interaction.act,
+        body=interaction.value,
+        name=interaction.entered("name"),
+        source=interaction.entered("source"),
+        amount=interaction.entered("amount"),
+        begins=interaction.entered("begins"),
+        ends=interaction.entered("ends"),
+        adds_to=interaction.entered("adds_to"),
+        less=interaction.entered("way") == "less",
     )
 
 
-async def _describe_check(desk: HandlerContext, tap: Interaction) -> Check | None:
-    command = _read_entry(tap)
-    result = await rehearse(desk, enter_budget, command)
+async def _describe_check(context: HandlerContext, interaction: Interaction) -> Check | None:
+    command = _read_entry(interaction)
+    result = await rehearse(context, enter_budget, command)
     if isinstance(result, FieldErrors | Refusal):
         return None
     period = [day for day in map(day_typed, (command.begins, command.ends)) if day is not None]
-    return budgets.describe_check(result, period, await desk.words(tap))
+    return budgets.describe_check(result, period, await context.words(interaction))
 
 
-async def enter(desk: HandlerContext, tap: Interaction) -> Answer:
+async def enter(context: HandlerContext, interaction: Interaction) -> Answer:
     """Save a new budget, or a change to one, from the submitted form."""
-    result = await desk.run(enter_budget, _read_entry(tap))
+    result = await context.run(enter_budget, _read_entry(interaction))
     if isinstance(result, FieldErrors | Refusal):
-        return await not_recorded(desk, tap, result)
-    words = await desk.words(tap)
-    return await desk.confirm(tap, note([budgets.entered(result, words)]))
+        return await not_recorded(context, interaction, result)
+    words = await context.words(interaction)
+    return await context.confirm(interaction, note([budgets.entered(result, words)]))
 
 
-async def ask_move(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask_move(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form that moves spending to another budget."""
-    movable = await desk.read(list_movable, MovableQuery(act=tap.act, body=tap.value))
+    movable = await context.read(list_movable, MovableQuery(act=interaction.act, body=interaction.value))
     if isinstance(movable, Refusal):
-        await desk.open_modal(tap, await render_refusal_page(desk, tap, movable.finding))
+        await context.open_modal(interaction, await render_refusal_page(context, interaction, movable.finding))
     else:
-        await desk.open_modal(tap, budgets.render_form(movable, await desk.words(tap)))
+        await context.open_modal(interaction, budgets.render_form(movable, await context.words(interaction)))
     return None
 
 
-async def move(desk: HandlerContext, tap: Interaction) -> Answer:
-    entered = {name: tap.entered(name) for name in ("decision", "budget", "reason")}
-    result = await desk.run(move_spending, MoveSpending(act=tap.act, body=tap.value, **entered))
+async def move(context: HandlerContext, interaction: Interaction) -> Answer:
+    entered = {name: interaction.entered(name) for name in ("decision", "budget", "reason")}
+    result = await context.run(move_spending, MoveSpending(act=interaction.act, body=interaction.value, **entered))
     if isinstance(result, FieldErrors | Refusal):
-        return await not_recorded(desk, tap, result)
-    outcome = budgets.confirm(result, await desk.words(tap))
-    return await confirm_spending(desk, tap, entered["decision"], outcome, is_moved=True)
+        return await not_recorded(context, interaction, result)
+    outcome = budgets.confirm(result, await context.words(interaction))
+    return await confirm_spending(context, interaction, entered["decision"], outcome, is_moved=True)
 
 
 ACTIONS = {"budgets.show": show, "budget.enter": ask, "budget.change": ask, "budget.move": ask_move}

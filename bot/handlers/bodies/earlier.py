@@ -45,75 +45,77 @@ class _Upload:
     """The digest of the changes on the page, or "" on a page of questions."""
 
 
-async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form for uploading a workbook of earlier records (`/quorate earlier`)."""
-    await ask_in_a_body(desk, tap, "earlier.ask", partial(views.asking, reads_files=desk.reads_files))
+    await ask_in_a_body(context, interaction, "earlier.ask", partial(views.asking, reads_files=context.reads_files))
     return None
 
 
-async def give(desk: HandlerContext, tap: Interaction) -> Answer:
+async def give(context: HandlerContext, interaction: Interaction) -> Answer:
     """Show the preview of an uploaded workbook."""
-    return await _read(desk, tap, _Upload(body=tap.value, url=(get_uploaded_file(tap) or {}).get(_URL, "")))
+    return await _read(
+        context, interaction, _Upload(body=interaction.value, url=(get_uploaded_file(interaction) or {}).get(_URL, ""))
+    )
 
 
-async def answer_preview(desk: HandlerContext, tap: Interaction) -> Answer:
+async def answer_preview(context: HandlerContext, interaction: Interaction) -> Answer:
     """Take the answers on a page of the preview. Import if the page showed exactly what would now be stored."""
-    upload = _Upload(**json.loads(tap.value))
-    return await _read(desk, tap, replace(upload, answers={**upload.answers, **tap.all_entered}))
+    upload = _Upload(**json.loads(interaction.value))
+    return await _read(context, interaction, replace(upload, answers={**upload.answers, **interaction.all_entered}))
 
 
-async def _read(desk: HandlerContext, tap: Interaction, upload: _Upload) -> Answer:
-    words = await desk.words(tap)
+async def _read(context: HandlerContext, interaction: Interaction, upload: _Upload) -> Answer:
+    words = await context.words(interaction)
 
     def render(errors: list[str]) -> Mapping[str, Any]:
         finished = views.render_notice(words.say("preview-finished"), words)
         return views.ask_again(upload.body, errors, words) if errors else finished
 
     work, waiting = (
-        _preview_or_import(desk, tap, upload),
+        _preview_or_import(context, interaction, upload),
         views.render_notice(words.say("preview-working"), words),
     )
-    return await answer_in_time(desk, tap, work, seconds=WAIT_SECONDS, waiting=waiting, render=render)
+    return await answer_in_time(context, interaction, work, seconds=WAIT_SECONDS, waiting=waiting, render=render)
 
 
 def _parse(data: bytes, answers: Mapping[str, str], order: DateOrder, currency: str) -> Lines:
     return lines_in(read_workbook(data, is_wanted), answers, order, currency)
 
 
-async def _preview_or_import(desk: HandlerContext, tap: Interaction, upload: _Upload) -> Answer:
-    words = await desk.words(tap)
-    currency = await desk.read(read_currency, CurrencyQuery(act=tap.act, body=upload.body))
+async def _preview_or_import(context: HandlerContext, interaction: Interaction, upload: _Upload) -> Answer:
+    words = await context.words(interaction)
+    currency = await context.read(read_currency, CurrencyQuery(act=interaction.act, body=upload.body))
     try:
-        data = await read_file(desk, {_URL: upload.url}, MAX_BYTES)
-        order = (await desk.read(read_local_time, LocalTimeQuery(act=tap.act, body=upload.body))).date_order
+        data = await read_file(context, {_URL: upload.url}, MAX_BYTES)
+        order = (await context.read(read_local_time, LocalTimeQuery(act=interaction.act, body=upload.body))).date_order
         lines = await asyncio.to_thread(_parse, data, upload.answers, order, currency)
     except NotHandedOverError:
-        return _reject(tap, upload, [words.say("file-not-read")], words)
+        return _reject(interaction, upload, [words.say("file-not-read")], words)
     except UnreadableError as error:
         reason = words.say("earlier-no-workbook") if error.why == "no-table" else explain_unreadable(error, words)
-        return _reject(tap, upload, [reason], words)
+        return _reject(interaction, upload, [reason], words)
     if upload.digest:
-        command = TakeEarlier(act=tap.act, body=upload.body, sheets=lines, digest=upload.digest)
-        result = await desk.run(take_earlier, command)
+        command = TakeEarlier(act=interaction.act, body=upload.body, sheets=lines, digest=upload.digest)
+        result = await context.run(take_earlier, command)
         if isinstance(result, Refusal):
-            return await not_recorded(desk, tap, result)
+            return await not_recorded(context, interaction, result)
         if not isinstance(result, FieldErrors):
-            return await desk.confirm(tap, note([views.taken(result, words)]))
-    preview = await desk.read(preview_earlier, PreviewQuery(act=tap.act, body=upload.body, lines=lines))
+            return await context.confirm(interaction, note([views.taken(result, words)]))
+    preview = await context.read(preview_earlier, PreviewQuery(act=interaction.act, body=upload.body, lines=lines))
     if isinstance(preview, Refusal):
-        return await not_recorded(desk, tap, preview)
+        return await not_recorded(context, interaction, preview)
     if preview.problems:
-        return _reject(tap, upload, views.doubts(preview.problems, words), words)
+        return _reject(interaction, upload, views.doubts(preview.problems, words), words)
     upload = replace(upload, digest="" if preview.review.open_questions else preview.digest)
     state = json.dumps(asdict(upload), separators=(",", ":"))
     if len(state) > _MAX_STATE:
-        return _reject(tap, upload, [words.say("preview-too-many-questions")], words)
+        return _reject(interaction, upload, [words.say("preview-too-many-questions")], words)
     return {"response_action": "update", "view": render_preview(preview, state, words)}
 
 
-def _reject(tap: Interaction, upload: _Upload, problems: list[str], words: Words) -> Answer:
+def _reject(interaction: Interaction, upload: _Upload, problems: list[str], words: Words) -> Answer:
     """Show the problems on the upload form, going back to it from the preview."""
-    if tap.name == "earlier.give":
+    if interaction.name == "earlier.give":
         return {"response_action": "errors", "errors": {"file": plainly("\n".join(problems))}}
     return {"response_action": "update", "view": views.ask_again(upload.body, problems, words)}
 

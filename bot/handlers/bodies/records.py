@@ -38,21 +38,21 @@ ERASE = "record.erase"
 _NO_PREVIEW = "none"
 
 
-async def open_erasure_form(desk: HandlerContext, tap: Interaction) -> Answer:
+async def open_erasure_form(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the erasure form (`/quorate erase`) for this channel's committee, or one that the user is in charge of."""
-    await ask_in_a_body(desk, tap, ERASE, erasure.erasing)
+    await ask_in_a_body(context, interaction, ERASE, erasure.erasing)
     return None
 
 
-async def submit_erasure(desk: HandlerContext, tap: Interaction) -> Answer:
+async def submit_erasure(context: HandlerContext, interaction: Interaction) -> Answer:
     """Show a preview of the erasure. Erase only if the form already showed a preview that is still correct."""
-    words, token = await desk.words(tap), erasure.read_token(tap.view)
-    entered = {name: tap.entered(name) for name in ("words", "person", "reason")}
-    zone = (await desk.read(read_local_time, LocalTimeQuery(act=tap.act, body=tap.value))).zone
-    instead = erasure.instead(await desk.store.now(), entered["reason"], words, zone)
+    words, token = await context.words(interaction), erasure.read_token(interaction.view)
+    entered = {name: interaction.entered(name) for name in ("words", "person", "reason")}
+    zone = (await context.read(read_local_time, LocalTimeQuery(act=interaction.act, body=interaction.value))).zone
+    instead = erasure.instead(await context.store.now(), entered["reason"], words, zone)
     command = Erase(
-        act=tap.act,
-        body=tap.value,
+        act=interaction.act,
+        body=interaction.value,
         words=entered["words"],
         person=entered["person"],
         reason=entered["reason"],
@@ -60,98 +60,104 @@ async def submit_erasure(desk: HandlerContext, tap: Interaction) -> Answer:
         token=token,
     )
     if token:
-        result = await desk.run(erase, command)
+        result = await context.run(erase, command)
         if isinstance(result, WordsErased):
             lines = [words.say("erase-done"), *erasure.describe_remains(result.remains, result.zone, words)]
-            lines += [words.say("erase-file-not-cleared")] if desk.store.keeps_erased_text else []
-            return await desk.confirm(tap, note(lines))
+            lines += [words.say("erase-file-not-cleared")] if context.store.keeps_erased_text else []
+            return await context.confirm(interaction, note(lines))
         if not isinstance(result, FieldErrors):
-            return await respond_to_form(desk, tap, result, "erase-done")
-    preview = await desk.read(preview_erasure, command)
+            return await respond_to_form(context, interaction, result, "erase-done")
+    preview = await context.read(preview_erasure, command)
     if isinstance(preview, Refusal):
-        await desk.run(erase, replace(command, token=_NO_PREVIEW))  # A read cannot log the refusal.
+        await context.run(erase, replace(command, token=_NO_PREVIEW))  # A read cannot log the refusal.
     if not isinstance(preview, ErasurePreview):
-        return await respond_to_form(desk, tap, preview, "erase-done")
+        return await respond_to_form(context, interaction, preview, "erase-done")
     return {"response_action": "update", "view": erasure.render_preview(preview, entered, words, again=bool(token))}
 
 
-async def open_publishing(desk: HandlerContext, tap: Interaction) -> Answer:
+async def open_publishing(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the page that shows what would be public, and whether publishing is on."""
-    bodies = await desk.read(to_publish, PublicQuery(act=tap.act, channel=tap.channel))
-    await desk.open_modal(tap, publishing.page(bodies, await desk.words(tap)))
+    bodies = await context.read(to_publish, PublicQuery(act=interaction.act, channel=interaction.channel))
+    await context.open_modal(interaction, publishing.page(bodies, await context.words(interaction)))
     return None
 
 
-async def choose_publishing(desk: HandlerContext, tap: Interaction) -> Answer:
+async def choose_publishing(context: HandlerContext, interaction: Interaction) -> Answer:
     """Turn publishing on or off for a committee, and refresh the page."""
-    public = tap.name == "publish.start"
-    result = await desk.run(set_public, SetPublic(act=tap.act, body=tap.value, public=public))
+    public = interaction.name == "publish.start"
+    result = await context.run(set_public, SetPublic(act=interaction.act, body=interaction.value, public=public))
     if isinstance(result, Refusal):
-        await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
+        await context.update_modal(interaction, await render_refusal_page(context, interaction, result.finding))
         return None
-    words = await desk.words(tap)
-    bodies = await desk.read(to_publish, PublicQuery(act=tap.act, channel=tap.channel))
-    await desk.update_modal(tap, publishing.page(bodies, words, first=words.say("publish-done")))
+    words = await context.words(interaction)
+    bodies = await context.read(to_publish, PublicQuery(act=interaction.act, channel=interaction.channel))
+    await context.update_modal(interaction, publishing.page(bodies, words, first=words.say("publish-done")))
     return None
 
 
-async def preview(desk: HandlerContext, tap: Interaction) -> Answer:
+async def preview(context: HandlerContext, interaction: Interaction) -> Answer:
     """Show one page of the site. The value is the body's ID, then a space and the page's name."""
-    body, _, name = tap.value.partition(" ")
-    result = await desk.read(preview_site, BodyRequest(act=tap.act, body=body))
+    body, _, name = interaction.value.partition(" ")
+    result = await context.read(preview_site, BodyRequest(act=interaction.act, body=body))
     if isinstance(result, Refusal):
-        await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
+        await context.update_modal(interaction, await render_refusal_page(context, interaction, result.finding))
         return None
-    words = await desk.words(tap)
+    words = await context.words(interaction)
     paper = public_site.render_lists(result.site, words).get(name)
-    if (query := public_site.list_documents(result.site, tap.act).get(name)) is not None:
-        brief = await desk.read(document, query)
+    if (query := public_site.list_documents(result.site, interaction.act).get(name)) is not None:
+        brief = await context.read(document, query)
         paper = None if isinstance(brief, Refusal) else public_site.render_document(result.site, name, brief, words)
-    await desk.update_modal(tap, publishing.render_preview(result, paper, words))
+    await context.update_modal(interaction, publishing.render_preview(result, paper, words))
     return None
 
 
-async def open_letterhead_form(desk: HandlerContext, tap: Interaction) -> Answer:
+async def open_letterhead_form(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form for uploading or removing a letterhead (`/quorate letterhead`)."""
-    await ask_in_a_body(desk, tap, "letterhead.ask", partial(letterheads.asking, reads_files=desk.reads_files))
+    await ask_in_a_body(
+        context, interaction, "letterhead.ask", partial(letterheads.asking, reads_files=context.reads_files)
+    )
     return None
 
 
-async def submit_letterhead(desk: HandlerContext, tap: Interaction) -> Answer:
+async def submit_letterhead(context: HandlerContext, interaction: Interaction) -> Answer:
     """Validate and store the uploaded letterhead, or remove the current one."""
-    words = await desk.words(tap)
-    if get_uploaded_file(tap) is None:
-        return await _keep(desk, tap)
+    words = await context.words(interaction)
+    if get_uploaded_file(interaction) is None:
+        return await _keep(context, interaction)
 
     def render(errors: list[str]) -> Mapping[str, Any]:
         if errors:
-            return form.amend(tap.view, {"file": " ".join(errors)})
+            return form.amend(interaction.view, {"file": " ".join(errors)})
         return pages.page(words, "letterhead", [words.say("letterhead-saved")])
 
     waiting = pages.page(words, "letterhead", [words.say("upload-working")])
-    return await answer_in_time(desk, tap, _keep(desk, tap), seconds=WAIT_SECONDS, waiting=waiting, render=render)
+    return await answer_in_time(
+        context, interaction, _keep(context, interaction), seconds=WAIT_SECONDS, waiting=waiting, render=render
+    )
 
 
-async def _keep(desk: HandlerContext, tap: Interaction) -> Answer:
-    words = await desk.words(tap)
+async def _keep(context: HandlerContext, interaction: Interaction) -> Answer:
+    words = await context.words(interaction)
     name, data = "", b""
-    if tap.entered("what") != letterheads.ENDED:
-        file = get_uploaded_file(tap)
+    if interaction.entered("what") != letterheads.ENDED:
+        file = get_uploaded_file(interaction)
         if file is None:
             return _reject_file(words.say("letterhead-missing"))
         name = str(file.get("name", ""))
         try:
-            data = await read_file(desk, file, MAX_BYTES)
+            data = await read_file(context, file, MAX_BYTES)
         except NotHandedOverError:
             return _reject_file(words.say("file-not-read"))
         if problems := await asyncio.to_thread(unfit, data):
             return _reject_file(" ".join(letterheads.refused(problems, name, words)))
-    result = await desk.run(keep_letterhead, KeepLetterhead(act=tap.act, body=tap.value, name=name, data=data))
+    result = await context.run(
+        keep_letterhead, KeepLetterhead(act=interaction.act, body=interaction.value, name=name, data=data)
+    )
     if isinstance(result, Refusal):
-        return await not_recorded(desk, tap, result)
-    brief = await desk.read(letterhead_of, LetterheadQuery(act=tap.act, body=result.body))
+        return await not_recorded(context, interaction, result)
+    brief = await context.read(letterhead_of, LetterheadQuery(act=interaction.act, body=result.body))
     text = letterheads.kept(brief.body.name if brief else "", name, words, shown=bool(result.shown))
-    return await desk.confirm(tap, note([text]))
+    return await context.confirm(interaction, note([text]))
 
 
 def _reject_file(message: str) -> Answer:

@@ -23,26 +23,26 @@ from bot.services.shared_writes.restored_bodies import AcceptLoss, LossAnswers
 from bot.views.bodies.restore import BARS, MAX_BARRED, render_questions
 
 
-async def accept(desk: HandlerContext, tap: Interaction) -> Answer:
+async def accept(context: HandlerContext, interaction: Interaction) -> Answer:
     """Accept the loss of changes since the backup or, if Quorate can't tell what they were, ask first."""
-    command = AcceptLoss(act=tap.act, body=tap.value)
-    if (asked := await desk.read(read_questions, command)) is None:
-        await desk.run(accept_loss, command)
+    command = AcceptLoss(act=interaction.act, body=interaction.value)
+    if (asked := await context.read(read_questions, command)) is None:
+        await context.run(accept_loss, command)
     else:
-        await desk.open_modal(tap, render_questions(asked, {}, await desk.words(tap)))
+        await context.open_modal(interaction, render_questions(asked, {}, await context.words(interaction)))
     return None
 
 
-async def submit(desk: HandlerContext, tap: Interaction) -> Answer:
+async def submit(context: HandlerContext, interaction: Interaction) -> Answer:
     """Add any fields that the answers call for. If the form has them all, accept the loss."""
-    entered = {name: tuple(value.split(",")) if value else () for name, value in tap.all_entered.items()}
-    barred, words = entered.get("barred", ()), await desk.words(tap)
+    entered = {name: tuple(value.split(",")) if value else () for name, value in interaction.all_entered.items()}
+    barred, words = entered.get("barred", ()), await context.words(interaction)
     if len(barred) > MAX_BARRED:
         return {"response_action": "errors", "errors": {"barred": words.say("accept-too-many", most=MAX_BARRED)}}
     needed = {name_bar_field(business, BARS[0]) for business in barred} | (
         {"reason"} if entered.get("hidden") else set()
     )
-    asked = await desk.read(read_questions, AcceptLoss(act=tap.act, body=tap.value))
+    asked = await context.read(read_questions, AcceptLoss(act=interaction.act, body=interaction.value))
     if asked is not None and not needed <= entered.keys():
         return {"response_action": "update", "view": render_questions(asked, entered, words)}
     bars = tuple(
@@ -55,28 +55,28 @@ async def submit(desk: HandlerContext, tap: Interaction) -> Answer:
         errors = {name_bar_field(business, BARS[0]): words.say("accept-no-one") for business in empty}
         return {"response_action": "errors", "errors": errors}
     lists = {name: entered.get(name, ()) for name in ("hidden", "withdrawn", "changed")}
-    answers = LossAnswers(bars=bars, reason=tap.entered("reason"), **lists)
-    result = await desk.run(accept_loss, AcceptLoss(act=tap.act, body=tap.value, answers=answers))
-    return await respond_to_form(desk, tap, result, "accept-done")
+    answers = LossAnswers(bars=bars, reason=interaction.entered("reason"), **lists)
+    result = await context.run(accept_loss, AcceptLoss(act=interaction.act, body=interaction.value, answers=answers))
+    return await respond_to_form(context, interaction, result, "accept-done")
 
 
-async def restart(desk: HandlerContext, tap: Interaction) -> Answer:
+async def restart(context: HandlerContext, interaction: Interaction) -> Answer:
     """Start a vote again. If it can no longer start as it was, open its form."""
-    result = await desk.run(restart_vote, RestartVote(act=tap.act, decision=tap.value))
-    words = await desk.words(tap)
+    result = await context.run(restart_vote, RestartVote(act=interaction.act, decision=interaction.value))
+    words = await context.words(interaction)
     if isinstance(result, FieldErrors):
-        await open_following_form(desk, tap)
+        await open_following_form(context, interaction)
     elif isinstance(result, AlreadyRestarted):
-        await desk.send_ephemeral(tap, words.say("restore-restarted", ref=result.ref))
+        await context.send_ephemeral(interaction, words.say("restore-restarted", ref=result.ref))
     elif not isinstance(result, Refusal):
-        await desk.send_ephemeral(
-            tap, words.say("decision-opened-done" if isinstance(result, Opened) else "petition-vote-done")
+        await context.send_ephemeral(
+            interaction, words.say("decision-opened-done" if isinstance(result, Opened) else "petition-vote-done")
         )
     return None
 
 
-async def confirm(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.run(confirm_restored, ConfirmRestored(act=tap.act, decision=tap.value))
+async def confirm(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.run(confirm_restored, ConfirmRestored(act=interaction.act, decision=interaction.value))
     return None
 
 

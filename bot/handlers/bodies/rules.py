@@ -48,13 +48,13 @@ def _update(view: View) -> Answer:
     return {"response_action": "update", "view": view}
 
 
-async def _read_draft(desk: HandlerContext, tap: Interaction) -> DraftBrief | None:
-    return await desk.read(draft_brief, DraftQuery(act=tap.act, draft=tap.value.partition(":")[0]))
+async def _read_draft(context: HandlerContext, interaction: Interaction) -> DraftBrief | None:
+    return await context.read(draft_brief, DraftQuery(act=interaction.act, draft=interaction.value.partition(":")[0]))
 
 
-async def _save_date(desk: HandlerContext, tap: Interaction, draft: str) -> object:
-    entered = {name: tap.entered(name) for name in ("holds_from", "agreed")}
-    return await desk.run(date_change, DateChange(act=tap.act, draft=draft, **entered))
+async def _save_date(context: HandlerContext, interaction: Interaction, draft: str) -> object:
+    entered = {name: interaction.entered(name) for name in ("holds_from", "agreed")}
+    return await context.run(date_change, DateChange(act=interaction.act, draft=draft, **entered))
 
 
 async def _ask_about_names(brief: DraftBrief | None, topic: str, values: Mapping[str, str]) -> list[Question]:
@@ -66,46 +66,48 @@ async def _ask_about_names(brief: DraftBrief | None, topic: str, values: Mapping
     return await asyncio.to_thread(ask_about_names, open_rules(draft, brief.terms), values, has_people=has_people)
 
 
-async def open_form(desk: HandlerContext, tap: Interaction) -> Answer:
+async def open_form(context: HandlerContext, interaction: Interaction) -> Answer:
     """Show a topic's form in place of the page, first keeping what was entered at the foot of the page."""
-    draft, _, topic = tap.value.partition(":")
-    if tap.entered("agreed"):
-        await _save_date(desk, tap, draft)
-    await show(desk, tap, draft, f"rule:{topic}")
+    draft, _, topic = interaction.value.partition(":")
+    if interaction.entered("agreed"):
+        await _save_date(context, interaction, draft)
+    await show(context, interaction, draft, f"rule:{topic}")
     return None
 
 
-async def redraw_form(desk: HandlerContext, tap: Interaction) -> Answer:
+async def redraw_form(context: HandlerContext, interaction: Interaction) -> Answer:
     """Show the fields that an answer, or More options, has asked for. What was entered is kept."""
-    draft, _, topic = str(tap.view.get("private_metadata", "")).partition(":")
-    brief = await desk.read(draft_brief, DraftQuery(act=tap.act, draft=draft))
+    draft, _, topic = str(interaction.view.get("private_metadata", "")).partition(":")
+    brief = await context.read(draft_brief, DraftQuery(act=interaction.act, draft=draft))
     if brief is None or brief.terms is None:
-        await show(desk, tap, draft, "rules")
+        await show(context, interaction, draft, "rules")
         return None
-    entered = under(tap, topic.partition(":")[0]) | ({MORE: MORE} if tap.value == MORE else {})
+    entered = under(interaction, topic.partition(":")[0]) | ({MORE: MORE} if interaction.value == MORE else {})
     questions = await asyncio.to_thread(list_form, open_history(brief.draft, brief.terms), topic)
     if pick_renamings(entered):
         questions = (*await _ask_about_names(brief, topic, entered), *questions)
-    words = await desk.words(tap)
-    await desk.update_modal(tap, rule_changes.render_form(draft, topic, questions, brief.terms, words, entered=entered))
+    words = await context.words(interaction)
+    await context.update_modal(
+        interaction, rule_changes.render_form(draft, topic, questions, brief.terms, words, entered=entered)
+    )
     return None
 
 
-async def save_form(desk: HandlerContext, tap: Interaction) -> Answer:
+async def save_form(context: HandlerContext, interaction: Interaction) -> Answer:
     """Save one rule, and return to the page. A committee without a model goes on to the next rule that it lacks."""
-    (draft, _, topic), words = tap.value.partition(":"), await desk.words(tap)
+    (draft, _, topic), words = interaction.value.partition(":"), await context.words(interaction)
     phrases = {name: words.say(f"rules-phrase.{name}", role="{role}", amount="{amount}") for name in _PHRASES}
-    values = under(tap, topic.partition(":")[0])
+    values = under(interaction, topic.partition(":")[0])
     answers = {ASKED_AGAIN.get(name, name): value for name, value in values.items()}
-    before = await _read_draft(desk, tap)
+    before = await _read_draft(context, interaction)
     entered = {name: value for name, value in values.items() if name not in ASKED_AGAIN}
     renamings = await _ask_about_names(before, topic, values)
     if before and before.terms and any(values.get(row.name) not in row.options for row in renamings):
         questions = await asyncio.to_thread(list_form, open_history(before.draft, before.terms), topic)
         asked = (*renamings, *questions)
         return _update(rule_changes.render_form(draft, topic, asked, before.terms, words, entered=entered))
-    result = await desk.run(
-        change_rule, ChangeRule(act=tap.act, draft=draft, topic=topic, values=answers, phrases=phrases)
+    result = await context.run(
+        change_rule, ChangeRule(act=interaction.act, draft=draft, topic=topic, values=answers, phrases=phrases)
     )
     if isinstance(result, RuleUnfit):
         if result.why == REMOVED and "roles" in result.facts and before is not None and before.terms is not None:
@@ -118,9 +120,9 @@ async def save_form(desk: HandlerContext, tap: Interaction) -> Answer:
         return {"response_action": "errors", "errors": {field: rule_changes.describe_unfit(result, words)}}
     if isinstance(result, Refusal):
         return _update(pages.refusal(result.finding, None, words))
-    look_ahead(desk, brief := await _read_draft(desk, tap))
+    look_ahead(context, brief := await _read_draft(context, interaction))
     following = _find_next_form(topic, before, brief) if before and brief else ""
-    return _update(await view_of(desk, tap, draft, f"rule:{following}" if following else "rules"))
+    return _update(await view_of(context, interaction, draft, f"rule:{following}" if following else "rules"))
 
 
 def _find_next_form(topic: str, before: DraftBrief, brief: DraftBrief) -> str:
@@ -135,72 +137,84 @@ def _find_next_form(topic: str, before: DraftBrief, brief: DraftBrief) -> str:
     return next(iter(list_unset(brief.draft.terms)), "")
 
 
-async def leave_page(desk: HandlerContext, tap: Interaction) -> Answer:
+async def leave_page(context: HandlerContext, interaction: Interaction) -> Answer:
     """Go on to the people or, for a change of rules, to the review."""
-    brief = await _read_draft(desk, tap)
+    brief = await _read_draft(context, interaction)
     if brief is None or brief.draft.body is None:
         unset = list_unset(brief.draft.terms) if brief else ()
-        look_ahead(desk, brief)
-        return _update(await view_of(desk, tap, tap.value, f"rule:{unset[0]}" if unset else "people"))
-    result = await _save_date(desk, tap, tap.value)
-    wanting = brief.wanting if (brief := await _read_draft(desk, tap)) else {}
+        look_ahead(context, brief)
+        return _update(
+            await view_of(context, interaction, interaction.value, f"rule:{unset[0]}" if unset else "people")
+        )
+    result = await _save_date(context, interaction, interaction.value)
+    wanting = brief.wanting if (brief := await _read_draft(context, interaction)) else {}
     errors = {name: wanting[name] for name in ("holds_from", "agreed") if name in wanting}
     return await after(
-        desk, tap, FieldErrors(errors=errors) if errors and not isinstance(result, Refusal) else result, "review"
+        context,
+        interaction,
+        FieldErrors(errors=errors) if errors and not isinstance(result, Refusal) else result,
+        "review",
     )
 
 
-async def find(desk: HandlerContext, tap: Interaction) -> Answer:
+async def find(context: HandlerContext, interaction: Interaction) -> Answer:
     """Show clauses on top of the form, which keeps its answers. Ask for the document if there is none."""
-    brief, words = await _read_draft(desk, tap), await desk.words(tap)
+    brief, words = await _read_draft(context, interaction), await context.words(interaction)
     if brief is None or not brief.documents:
-        return await ask_for_document(desk, tap)
+        return await ask_for_document(context, interaction)
     documents = [Document.model_validate(document) for document in brief.documents]
-    topic = tap.value.partition(":")[2]
-    await desk.open_modal(tap, await asyncio.to_thread(rule_changes.render_clauses, documents, topic, words))
+    topic = interaction.value.partition(":")[2]
+    await context.open_modal(interaction, await asyncio.to_thread(rule_changes.render_clauses, documents, topic, words))
     return None
 
 
-async def ask_for_document(desk: HandlerContext, tap: Interaction) -> Answer:
-    words = await desk.words(tap)
-    await desk.open_modal(tap, rule_changes.render_upload(tap.value, words, reads_files=desk.reads_files))
+async def ask_for_document(context: HandlerContext, interaction: Interaction) -> Answer:
+    words = await context.words(interaction)
+    await context.open_modal(
+        interaction, rule_changes.render_upload(interaction.value, words, reads_files=context.reads_files)
+    )
     return None
 
 
-async def submit_document(desk: HandlerContext, tap: Interaction) -> Answer:
+async def submit_document(context: HandlerContext, interaction: Interaction) -> Answer:
     """Read and keep the document, then show the clauses that were being looked for."""
-    words, (draft, _, topic) = await desk.words(tap), tap.value.partition(":")
-    file, text = get_uploaded_file(tap), "\n".join(filter(None, map(tap.entered, rule_changes.PARTS))).strip()
+    words, (draft, _, topic) = await context.words(interaction), interaction.value.partition(":")
+    file, text = (
+        get_uploaded_file(interaction),
+        "\n".join(filter(None, map(interaction.entered, rule_changes.PARTS))).strip(),
+    )
     if bool(file) == bool(text):
         error = words.say("setup-document-both" if file else "setup-document-missing")
         return {"response_action": "errors", "errors": {"file" if file else rule_changes.PARTS[0]: error}}
 
     def render_refused(reasons: list[str]) -> View:
         notice = words.say("setup-document-refused", why=" ".join(reasons))
-        return rule_changes.render_upload(tap.value, words, reads_files=desk.reads_files, notice=notice)
+        return rule_changes.render_upload(interaction.value, words, reads_files=context.reads_files, notice=notice)
 
     async def read() -> Answer:
-        if isinstance(document := await _read_document(desk, file, text, words), str):
+        if isinstance(document := await _read_document(context, file, text, words), str):
             return _update(render_refused([document]))
-        command = KeepDocument(act=tap.act, draft=draft, document=document.model_dump(mode="json"))
-        if isinstance(result := await desk.run(keep_document, command), Refusal):
+        command = KeepDocument(act=interaction.act, draft=draft, document=document.model_dump(mode="json"))
+        if isinstance(result := await context.run(keep_document, command), Refusal):
             return _update(pages.refusal(result.finding, None, words))
         if topic:
             return _update(await asyncio.to_thread(rule_changes.render_clauses, [document], topic, words))
         return _update(rule_changes.render_kept(document, words))
 
     waiting = rule_changes.render_reading(words)
-    return await answer_in_time(desk, tap, read(), seconds=READING_SECONDS, waiting=waiting, render=render_refused)
+    return await answer_in_time(
+        context, interaction, read(), seconds=READING_SECONDS, waiting=waiting, render=render_refused
+    )
 
 
 async def _read_document(
-    desk: HandlerContext, file: Mapping[str, Any] | None, text: str, words: Words
+    context: HandlerContext, file: Mapping[str, Any] | None, text: str, words: Words
 ) -> Document | str:
     """Read an uploaded file or else the pasted text. Return the reason if it can't be read."""
     try:
         if not file:
             return await asyncio.to_thread(read_text, text, words.say("setup-document-pasted"))
-        data = await read_file(desk, file, MAX_BYTES)
+        data = await read_file(context, file, MAX_BYTES)
         return await read_in_background(data, own(str(file.get("name", "")), MAX_FILE_NAME))
     except NotHandedOverError:
         return words.say("file-not-read")

@@ -67,54 +67,54 @@ def make_decision_command(handler: Handler, **meaning: Any) -> Handler:
     `meaning` holds fields of `MeantQuery`: which decision to use if none is named, and which permission is needed.
     """
 
-    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
-        query = MeantQuery(act=tap.act, typed=tap.text, channel=tap.channel, **meaning)
-        if tap.text and tap.text in tap.typed and tap.act.via == "command":
-            query = await _doubt_reference(desk, query)
-        result = await desk.read(meant, query)
+    async def handle(context: HandlerContext, interaction: Interaction) -> Answer:
+        query = MeantQuery(act=interaction.act, typed=interaction.text, channel=interaction.channel, **meaning)
+        if interaction.text and interaction.text in interaction.typed and interaction.act.via == "command":
+            query = await _doubt_reference(context, query)
+        result = await context.read(meant, query)
         if not isinstance(result, Refusal):
-            return await handler(desk, replace(tap, value=result))
-        if (code := result.finding.code) in SEVERAL | NONE or (tap.typed and code == "no-such-reference"):
-            return await _offer_choices(desk, tap, query, result.finding)
-        return await _explain_refusal(desk, tap, tap.text.partition(" ")[0], result.finding)
+            return await handler(context, replace(interaction, value=result))
+        if (code := result.finding.code) in SEVERAL | NONE or (interaction.typed and code == "no-such-reference"):
+            return await _offer_choices(context, interaction, query, result.finding)
+        return await _explain_refusal(context, interaction, interaction.text.partition(" ")[0], result.finding)
 
     return handle
 
 
-async def _offer_choices(desk: HandlerContext, tap: Interaction, query: MeantQuery, why: Finding) -> Answer:
+async def _offer_choices(context: HandlerContext, interaction: Interaction, query: MeantQuery, why: Finding) -> Answer:
     """Offer the decisions on which the person may use the command. If it is refused on them all, say why."""
     if why.code in NONE:  # These buttons only open Details.
         query = replace(query, ended=False, either=False, to="", offered_for="")
-    choices = await desk.read(list_choices, query)
+    choices = await context.read(list_choices, query)
     refused = [(decision.id, finding) for decision, finding in choices if finding is not None]
     allowed = tuple(decision for decision, finding in choices if finding is None)
     if refused and not allowed:
-        return await _explain_refusal(desk, tap, *refused[0])
-    message = which(why, tap.name, allowed, await desk.words(tap))
+        return await _explain_refusal(context, interaction, *refused[0])
+    message = which(why, interaction.name, allowed, await context.words(interaction))
     return build_ephemeral(message.text, message.blocks)
 
 
-async def _explain_refusal(desk: HandlerContext, tap: Interaction, decision: str, finding: Finding) -> str:
-    subject = await read_refusal_context(desk, replace(tap, value=decision))
-    return knowing(await desk.words(tap), subject).reason(finding, subject.terms if subject else None)
+async def _explain_refusal(context: HandlerContext, interaction: Interaction, decision: str, finding: Finding) -> str:
+    subject = await read_refusal_context(context, replace(interaction, value=decision))
+    return knowing(await context.words(interaction), subject).reason(finding, subject.terms if subject else None)
 
 
-async def _doubt_reference(desk: HandlerContext, query: MeantQuery) -> MeantQuery:
+async def _doubt_reference(context: HandlerContext, query: MeantQuery) -> MeantQuery:
     """Ask which decision is meant if a reference inside a sentence is one of several, as in "replaced by REF"."""
-    refs = {decision.ref for decision in await desk.read(meant_here, query)}
+    refs = {decision.ref for decision in await context.read(meant_here, query)}
     return replace(query, typed="") if refs > set(decision_typed(query.typed).refs) else query
 
 
 def make_choice_handler(verbs: Mapping[str, Handler]) -> Handler:
     """Return a handler for the buttons that pick a decision. It runs the subcommand with that decision's reference."""
 
-    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
-        verb, _, ref = tap.value.partition(" ")
-        response = await verbs[verb](desk, replace(tap, name=verb, text=ref, value=""))
+    async def handle(context: HandlerContext, interaction: Interaction) -> Answer:
+        verb, _, ref = interaction.value.partition(" ")
+        response = await verbs[verb](context, replace(interaction, name=verb, text=ref, value=""))
         if isinstance(response, str):
-            await desk.send_ephemeral(tap, response)
+            await context.send_ephemeral(interaction, response)
         elif response is not None:
-            await desk.send_ephemeral(tap, response["text"], response["blocks"])
+            await context.send_ephemeral(interaction, response["text"], response["blocks"])
         return None
 
     return handle
@@ -127,24 +127,24 @@ def make_fallback_handler(verbs: Mapping[str, Handler]) -> Handler:
     alternate, the labels of Home tab buttons and common synonyms. Anything else shows the help.
     """
 
-    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
-        if (subcommand := IN_WELSH.get(tap.name)) is not None:
-            return await verbs[subcommand](desk, replace(tap, name=subcommand))
-        if is_like_a_vote(typed := f"{tap.name} {tap.text}".strip()):
-            return await verbs["vote"](desk, replace(tap, name="vote", text=typed))
-        words = await desk.words(tap)
-        terms = await desk.read(terms_here, TermsQuery(act=tap.act, channel=tap.channel))
+    async def handle(context: HandlerContext, interaction: Interaction) -> Answer:
+        if (subcommand := IN_WELSH.get(interaction.name)) is not None:
+            return await verbs[subcommand](context, replace(interaction, name=subcommand))
+        if is_like_a_vote(typed := f"{interaction.name} {interaction.text}".strip()):
+            return await verbs["vote"](context, replace(interaction, name="vote", text=typed))
+        words = await context.words(interaction)
+        terms = await context.read(terms_here, TermsQuery(act=interaction.act, channel=interaction.channel))
         vocabularies = [body_words(body_terms) for body_terms in terms]
-        if tap.name in {
+        if interaction.name in {
             word.lower()
             for vocabulary in vocabularies
             for word in (vocabulary["alternate"], words.say("own-word", **vocabulary))
         }:
-            return await verbs["alternate"](desk, tap)
-        if (synonym := called_otherwise(tap.name, tap.text, verbs, words)) is not None:
+            return await verbs["alternate"](context, interaction)
+        if (synonym := called_otherwise(interaction.name, interaction.text, verbs, words)) is not None:
             subcommand, rest = synonym
-            return await verbs[subcommand](desk, replace(tap, name=subcommand, text=rest))
-        return await verbs["help"](desk, tap)
+            return await verbs[subcommand](context, replace(interaction, name=subcommand, text=rest))
+        return await verbs["help"](context, interaction)
 
     return handle
 
@@ -155,31 +155,39 @@ def make_message_command(kind: str) -> Handler:
 
 
 def make_message_handler(kind: str) -> Handler:
-    """Return a handler that privately shows the message of this kind for the decision in `tap.value`."""
+    """Return a handler that privately shows the message of this kind for the decision in `interaction.value`."""
 
-    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
-        about = await desk.read(
-            brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, reader=tap.act.person)
+    async def handle(context: HandlerContext, interaction: Interaction) -> Answer:
+        about = await context.read(
+            brief,
+            BriefQuery(
+                act=interaction.act,
+                decision=interaction.value,
+                channel=interaction.channel,
+                reader=interaction.act.person,
+            ),
         )
-        words = await desk.words(tap)
+        words = await context.words(interaction)
         message = RENDER[kind](read_in(about, words), {}, words.in_currency(about.terms.currency) if about else words)
         if message is None:
-            return words.say("nothing-asked", ref=about.decision.ref if about else tap.text)
+            return words.say("nothing-asked", ref=about.decision.ref if about else interaction.text)
         return build_ephemeral(message.text, message.blocks)
 
     return handle
 
 
-async def confirm_command(desk: HandlerContext, tap: Interaction, result: object, done: str) -> Answer:
+async def confirm_command(context: HandlerContext, interaction: Interaction, result: object, done: str) -> Answer:
     """Confirm what a slash command recorded. `done` is the confirmation's message key.
 
     Button presses and most refusals get no response here, because the service sends a direct message. The exception is
     a refusal whose reading is "register", such as an unknown decision, which has no direct message.
     """
-    if tap.act.via != "command":
+    if interaction.act.via != "command":
         return None
-    words = await desk.words(tap)
-    about = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
+    words = await context.words(interaction)
+    about = await context.read(
+        brief, BriefQuery(act=interaction.act, decision=interaction.value, channel=interaction.channel, outlook=False)
+    )
     if isinstance(result, Refusal):
         return words.reason(result.finding, None) if result.finding.reading == "register" else None
     return words.say(done, ref=about.decision.ref if about else "")
@@ -201,40 +209,46 @@ def add_word_reading(verbs: Mapping[str, Handler]) -> dict[str, Handler]:
     return {**verbs, **{verb: with_words(verb, verbs[verb]) for verb in listed}}
 
 
-async def split_text(desk: HandlerContext, tap: Interaction) -> tuple[Argument, str]:
+async def split_text(context: HandlerContext, interaction: Interaction) -> tuple[Argument, str]:
     """Return the split text of a command, and the ID of the committee that it names or ""."""
-    if not tap.text:
+    if not interaction.text:
         return Argument(text=""), ""
-    return await desk.read(read_argument, ArgumentQuery(act=tap.act, text=tap.text, channel=tap.channel))
+    return await context.read(
+        read_argument, ArgumentQuery(act=interaction.act, text=interaction.text, channel=interaction.channel)
+    )
 
 
 def with_words(verb: str, handler: Handler) -> Handler:
-    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
+    async def handle(context: HandlerContext, interaction: Interaction) -> Answer:
         name = _REST_OF_NAME.get(verb)
-        text = re.sub(rf"^({name})(:|( on| about| to)?(\s|$))", "", tap.text) if name else tap.text
-        argument, body = await split_text(desk, replace(tap, text=text))
+        text = re.sub(rf"^({name})(:|( on| about| to)?(\s|$))", "", interaction.text) if name else interaction.text
+        argument, body = await split_text(context, replace(interaction, text=text))
         whole = argument.text if argument.words else ""
         if verb in IN_A_COMMITTEE:
-            tap = replace(tap, value=body, typed=whole)
+            interaction = replace(interaction, value=body, typed=whole)
         elif verb in ABOUT_A_PERSON and _MENTION.search(text):
-            named = await desk.read(read_typed_cover, TypedCoverQuery(act=tap.act, text=text, channel=tap.channel))
-            tap = replace(tap, typed=f"<@{named.person}>" if named.person else whole)
+            named = await context.read(
+                read_typed_cover, TypedCoverQuery(act=interaction.act, text=text, channel=interaction.channel)
+            )
+            interaction = replace(interaction, typed=f"<@{named.person}>" if named.person else whole)
         elif verb not in ABOUT_A_DECISION | WITHOUT_A_FORM:
             # The only field for apologies is for views, which go to the meeting. "I am ill" must not.
-            tap = replace(tap, text=argument.committee, typed="" if verb == "apologies" else whole)
+            interaction = replace(interaction, text=argument.committee, typed="" if verb == "apologies" else whole)
         elif argument.words and verb in WITHOUT_A_FORM:
-            message = render_words_refused(verb, argument.reference, await desk.words(tap))
+            message = render_words_refused(verb, argument.reference, await context.words(interaction))
             return build_ephemeral(message.text, message.blocks)
         elif argument.words:
-            tap = replace(tap, text=argument.reference, typed="" if is_like_a_vote(argument.words) else argument.words)
-        return await run_keeping_words(handler, desk, tap)
+            interaction = replace(
+                interaction, text=argument.reference, typed="" if is_like_a_vote(argument.words) else argument.words
+            )
+        return await run_keeping_words(handler, context, interaction)
 
     return handle
 
 
-async def run_keeping_words(handler: Handler, desk: HandlerContext, tap: Interaction) -> Answer:
+async def run_keeping_words(handler: Handler, context: HandlerContext, interaction: Interaction) -> Answer:
     """Run a command. If it asks which decision or meeting is meant, its buttons pass the words on."""
-    answer = await handler(desk, tap)
-    if tap.typed and isinstance(answer, Mapping):
-        return {**answer, "blocks": pass_words_on(answer["blocks"], tap.typed)}
+    answer = await handler(context, interaction)
+    if interaction.typed and isinstance(answer, Mapping):
+        return {**answer, "blocks": pass_words_on(answer["blocks"], interaction.typed)}
     return answer

@@ -71,7 +71,7 @@ class SlowFormError(TimeoutError):
 class Handler(Protocol):
     """Reads an interaction, calls a service and returns the answer."""
 
-    async def __call__(self, desk: HandlerContext, tap: Interaction) -> Answer: ...
+    async def __call__(self, context: HandlerContext, interaction: Interaction) -> Answer: ...
 
 
 @dataclass(slots=True)
@@ -167,42 +167,44 @@ class HandlerContext:
         """Return this request's refusal, or the blocks of a private reply that its window must show."""
         return _reply.get()
 
-    def home_is_stale(self, tap: Interaction) -> bool:
+    def home_is_stale(self, interaction: Interaction) -> bool:
         """Return True if the request came from Home and changed something, so that Home needs refreshing."""
-        return _stale.get() and is_from_home(tap)
+        return _stale.get() and is_from_home(interaction)
 
-    def modal_is_stale(self, tap: Interaction) -> bool:
+    def modal_is_stale(self, interaction: Interaction) -> bool:
         """Return True if a button in a modal ran a service, and its handler has not updated that modal."""
-        return _stale.get() and not self.has_updated_modal(tap)
+        return _stale.get() and not self.has_updated_modal(interaction)
 
-    def has_updated_modal(self, tap: Interaction) -> bool:
-        form = self._forms.get(str(tap.view.get("id")))
-        return form is not None and form.changed_at == tap.act.action_ts
+    def has_updated_modal(self, interaction: Interaction) -> bool:
+        form = self._forms.get(str(interaction.view.get("id")))
+        return form is not None and form.changed_at == interaction.act.action_ts
 
-    def note_answer(self, tap: Interaction, answer: Mapping[str, Any]) -> None:
+    def note_answer(self, interaction: Interaction, answer: Mapping[str, Any]) -> None:
         """Remember a submission whose answer replaces its modal."""
         if answer.get("response_action") == "update":
-            self._get_form(tap).replaced[tap.view.get("hash")] = tap.act.request
-            self.vote_screens.note(self.store, self.client, tap.act, {**answer["view"], "id": tap.view.get("id")})
+            self._get_form(interaction).replaced[interaction.view.get("hash")] = interaction.act.request
+            self.vote_screens.note(
+                self.store, self.client, interaction.act, {**answer["view"], "id": interaction.view.get("id")}
+            )
 
-    def note_shown(self, tap: Interaction, view: Mapping[str, Any], response: Any) -> None:
+    def note_shown(self, interaction: Interaction, view: Mapping[str, Any], response: Any) -> None:
         """Remember a view that was sent to Slack, with Slack's response."""
         if shown := response.get("view") if response else None:
             known = {**view, "id": shown.get("id"), "hash": shown.get("hash")}
-            self.vote_screens.note(self.store, self.client, tap.act, known)
+            self.vote_screens.note(self.store, self.client, interaction.act, known)
 
-    def note_closed(self, tap: Interaction) -> None:
-        self._get_form(tap).is_closed = True
-        self.vote_screens.forget(str(tap.view.get("id")))
+    def note_closed(self, interaction: Interaction) -> None:
+        self._get_form(interaction).is_closed = True
+        self.vote_screens.forget(str(interaction.view.get("id")))
 
-    def is_modal_closed(self, tap: Interaction) -> bool:
+    def is_modal_closed(self, interaction: Interaction) -> bool:
         """Return True if Slack has already told this process that the request's modal was closed."""
-        return self._get_form(tap).is_closed
+        return self._get_form(interaction).is_closed
 
-    def _get_form(self, tap: Interaction) -> _OpenForm:
+    def _get_form(self, interaction: Interaction) -> _OpenForm:
         if len(self._forms) >= MAX_FORMS:
             self._forms.clear()
-        return self._forms.setdefault(str(tap.view.get("id")), _OpenForm())
+        return self._forms.setdefault(str(interaction.view.get("id")), _OpenForm())
 
     async def run(self, service: Callable[[Transaction, C], R], command: C) -> R:
         """Run a service in a transaction. It has committed when this returns."""
@@ -218,47 +220,47 @@ class HandlerContext:
         """Run a read-only query."""
         return await self.store.read(query, command)
 
-    async def words(self, tap: Interaction) -> Words:
+    async def words(self, interaction: Interaction) -> Words:
         """Return the message catalogue for the person's language and time zone."""
-        readers, key = _readers.get({}), (tap.act.team, tap.act.person)
+        readers, key = _readers.get({}), (interaction.act.team, interaction.act.person)
         if key not in readers:
-            readers[key] = await self.read(read_private_audience, AudienceQuery(act=tap.act))
+            readers[key] = await self.read(read_private_audience, AudienceQuery(act=interaction.act))
         reader = readers[key]
         return words(reader.language).at(self.store.estimate_now()).for_zones(reader.zones)
 
-    def forget_language(self, tap: Interaction) -> None:
+    def forget_language(self, interaction: Interaction) -> None:
         """Make the rest of this request use the language that the person has just chosen."""
-        self.forget_profile(tap.act.team, tap.act.person)
+        self.forget_profile(interaction.act.team, interaction.act.person)
 
     def forget_profile(self, team: str, person: str) -> None:
         """Make this request read a person's language and time zone again."""
         _readers.get({}).pop((team, person), None)
 
-    async def open_modal(self, tap: Interaction, view: Mapping[str, Any]) -> None:
+    async def open_modal(self, interaction: Interaction, view: Mapping[str, Any]) -> None:
         """Open a modal. Its trigger expires in three seconds, so this cannot go through the outbox.
 
         On top of "Run meeting" one form replaces another, so that closing it always leads back there.
         The third modal is also replaced, because Slack refuses a fourth.
         """
-        if not can_push(tap):
-            await self.update_modal(tap, view)
+        if not can_push(interaction):
+            await self.update_modal(interaction, view)
             return
-        shown = mark_origin(tap, await self._keep_typed(tap, view))
+        shown = mark_origin(interaction, await self._keep_typed(interaction, view))
         opening = self.run_in_background(
-            self.client.views_push(trigger_id=tap.trigger, view=shown)
-            if tap.view.get("type") == "modal"
-            else self.client.views_open(trigger_id=tap.trigger, view=shown)
+            self.client.views_push(trigger_id=interaction.trigger, view=shown)
+            if interaction.view.get("type") == "modal"
+            else self.client.views_open(trigger_id=interaction.trigger, view=shown)
         )
         if not await _finishes_in_time(opening):
             raise SlowFormError(opening)
-        self.note_shown(tap, shown, opening.result())
+        self.note_shown(interaction, shown, opening.result())
 
-    async def _keep_typed(self, tap: Interaction, view: Mapping[str, Any]) -> Mapping[str, Any]:
-        return keep_words(view, tap.typed, await self.words(tap)) if tap.typed else view
+    async def _keep_typed(self, interaction: Interaction, view: Mapping[str, Any]) -> Mapping[str, Any]:
+        return keep_words(view, interaction.typed, await self.words(interaction)) if interaction.typed else view
 
     async def send_ephemeral(
         self,
-        tap: Interaction,
+        interaction: Interaction,
         said: str,
         blocks: Sequence[dict[str, Any]] | None = None,
         *,
@@ -266,20 +268,20 @@ class HandlerContext:
         or_direct: bool = False,
     ) -> None:
         """Show a message to this person alone, where they acted or wrote. `PrivateAnswer.send` explains the options."""
-        if tap.view.get("callback_id") == WINDOW and not or_direct:  # It hides the conversation.
+        if interaction.view.get("callback_id") == WINDOW and not or_direct:  # It hides the conversation.
             _reply.set(blocks or [section(said)])
             _stale.set(True)
             return
-        answer = PrivateAnswer(self.store, self.client, tap, said, blocks)
+        answer = PrivateAnswer(self.store, self.client, interaction, said, blocks)
         with suppress(TimeoutError):  # It is still sent, after the acknowledgement.
-            await self.call_with_deadline(answer.send(tap.channel, replace=replace, or_direct=or_direct))
+            await self.call_with_deadline(answer.send(interaction.channel, replace=replace, or_direct=or_direct))
 
-    async def confirm(self, tap: Interaction, outcome: Message) -> Answer:
+    async def confirm(self, interaction: Interaction, outcome: Message) -> Answer:
         """Close a submitted form. Show its outcome privately where it was opened, or else by direct message."""
-        self.send_in_order(tap, [outcome])
+        self.send_in_order(interaction, [outcome])
         return {"response_action": "clear"}
 
-    def send_in_order(self, tap: Interaction, messages: Sequence[Message], *, is_direct: bool = False) -> None:
+    def send_in_order(self, interaction: Interaction, messages: Sequence[Message], *, is_direct: bool = False) -> None:
         """Send private messages one after another, without delaying the acknowledgement.
 
         They are ephemeral where possible. With `is_direct` they are direct messages, which survive a reload.
@@ -287,37 +289,43 @@ class HandlerContext:
 
         async def send() -> None:
             for message in messages:
-                answer = PrivateAnswer(self.store, self.client, tap, message.text, message.blocks)
-                await answer.send("" if is_direct else find_origin(tap), or_direct=True)
+                answer = PrivateAnswer(self.store, self.client, interaction, message.text, message.blocks)
+                await answer.send("" if is_direct else find_origin(interaction), or_direct=True)
 
         self.run_in_background(send())
 
-    async def update_modal(self, tap: Interaction, view: Mapping[str, Any]) -> bool:
+    async def update_modal(self, interaction: Interaction, view: Mapping[str, Any]) -> bool:
         """Replace the open modal, unless a later press or submission in it has already done so.
 
         Return False if the view was not shown: it was superseded, the modal was closed, or Slack was too slow.
         """
-        form = self._get_form(tap)
-        form.changed_at = max(tap.act.action_ts, form.changed_at)
-        earlier = set(form.replaced) - {tap.view.get("hash")}
-        view, tried = await self._keep_typed(tap, view), [tap.view.get("hash")]
-        while (is_shown := await self._try_update(tap, view, tried[-1])) is None:
+        form = self._get_form(interaction)
+        form.changed_at = max(interaction.act.action_ts, form.changed_at)
+        earlier = set(form.replaced) - {interaction.view.get("hash")}
+        view, tried = await self._keep_typed(interaction, view), [interaction.view.get("hash")]
+        while (is_shown := await self._try_update(interaction, view, tried[-1])) is None:
             submissions = {request for old, request in form.replaced.items() if old not in earlier}
-            if tap.act.action_ts < form.changed_at or submissions - {tap.act.request} or tried[-1] is None:
+            if (
+                interaction.act.action_ts < form.changed_at
+                or submissions - {interaction.act.request}
+                or tried[-1] is None
+            ):
                 return False
             # With a hash, a retry that is itself late can't undo a submission. Only another process's change has none.
             tried.append(None if form.hash in tried else form.hash)
         return is_shown
 
-    async def update_unchanged_modal(self, tap: Interaction, view: Mapping[str, Any]) -> None:
+    async def update_unchanged_modal(self, interaction: Interaction, view: Mapping[str, Any]) -> None:
         """Replace the open modal only if nothing has changed it since this request. It supersedes no other redraw."""
-        await self._try_update(tap, view, tap.view.get("hash"))
+        await self._try_update(interaction, view, interaction.view.get("hash"))
 
-    async def _try_update(self, tap: Interaction, view: Mapping[str, Any], view_hash: str | None) -> bool | None:
+    async def _try_update(
+        self, interaction: Interaction, view: Mapping[str, Any], view_hash: str | None
+    ) -> bool | None:
         """Return whether the view was shown, or None if the modal no longer has this hash."""
-        shown = {**add_suffixes(view, tap.view, tap.marks), **_get_origin_marker(tap)}
+        shown = {**add_suffixes(view, interaction.view, interaction.marks), **_get_origin_marker(interaction)}
         try:
-            call = self.client.views_update(view_id=str(tap.view["id"]), hash=view_hash, view=shown)
+            call = self.client.views_update(view_id=str(interaction.view["id"]), hash=view_hash, view=shown)
             response = await self.call_with_deadline(call)
         except SlackApiError as error:
             if get_error_code(error) not in ("not_found", "hash_conflict"):
@@ -325,8 +333,8 @@ class HandlerContext:
             return None if get_error_code(error) == "hash_conflict" else False
         except TimeoutError:
             return False  # The call continues, so the view may still appear.
-        self._get_form(tap).hash = response["view"].get("hash") if response and response.get("view") else None
-        self.note_shown(tap, shown, response)
+        self._get_form(interaction).hash = response["view"].get("hash") if response and response.get("view") else None
+        self.note_shown(interaction, shown, response)
         return True
 
 
@@ -336,66 +344,81 @@ async def _finishes_in_time(task: asyncio.Task[Any], most: float | None = None) 
     return bool(done)
 
 
-def mark_origin(tap: Interaction, view: Mapping[str, Any]) -> dict[str, Any]:
+def mark_origin(interaction: Interaction, view: Mapping[str, Any]) -> dict[str, Any]:
     """Give a new modal an external ID that says where it was opened."""
-    channel = find_origin(tap)
-    origin = FROM_HOME if is_from_home(tap) else f"{FROM_CHANNEL}{channel}." if channel else ""
-    below = f"{_OVER_MEETING}{tap.view['private_metadata']}" if tap.view.get("callback_id") == RUN_MEETING else ""
-    below = f"{_AT_POSITION}{position}{below}" if (position := read_position(tap.view).encode()) else below
+    channel = find_origin(interaction)
+    origin = FROM_HOME if is_from_home(interaction) else f"{FROM_CHANNEL}{channel}." if channel else ""
+    below = (
+        f"{_OVER_MEETING}{interaction.view['private_metadata']}"
+        if interaction.view.get("callback_id") == RUN_MEETING
+        else ""
+    )
+    below = f"{_AT_POSITION}{position}{below}" if (position := read_position(interaction.view).encode()) else below
     return {**view, "external_id": f"{origin}{secrets.token_hex(8)}{below}"} if origin or below else dict(view)
 
 
-def get_meeting_below(tap: Interaction) -> str:
+def get_meeting_below(interaction: Interaction) -> str:
     """Return the meeting whose "Run meeting" screen is beneath this modal, or "" if there is none."""
-    return str(tap.view.get("external_id") or "").partition(_OVER_MEETING)[2]
+    return str(interaction.view.get("external_id") or "").partition(_OVER_MEETING)[2]
 
 
-def get_position_below(tap: Interaction) -> Position:
+def get_position_below(interaction: Interaction) -> Position:
     """Return what the "Run meeting" screen beneath this modal shows."""
-    origin = str(tap.view.get("external_id") or "").partition(_OVER_MEETING)[0]
+    origin = str(interaction.view.get("external_id") or "").partition(_OVER_MEETING)[0]
     return Position.decode(origin.partition(_AT_POSITION)[2])
 
 
-def can_push(tap: Interaction) -> bool:
+def can_push(interaction: Interaction) -> bool:
     """Return whether another modal may open on top of this one. If not, it must replace it."""
-    return not (get_meeting_below(tap) or _is_stack_full(tap))
+    return not (get_meeting_below(interaction) or _is_stack_full(interaction))
 
 
-def _is_stack_full(tap: Interaction) -> bool:
+def _is_stack_full(interaction: Interaction) -> bool:
     """Return whether this is the third modal: the one beneath it is not the first. The web page has no limit."""
-    root, below = tap.view.get("root_view_id"), tap.view.get("previous_view_id")
+    root, below = interaction.view.get("root_view_id"), interaction.view.get("previous_view_id")
     return bool(root and below and below != root)
 
 
-def _get_origin_marker(tap: Interaction) -> dict[str, str]:
+def _get_origin_marker(interaction: Interaction) -> dict[str, str]:
     """Return the external ID to carry over to the next view, which says where the first one was opened."""
-    external_id = str(tap.view.get("external_id") or "")
-    is_marked = external_id.startswith((FROM_HOME, FROM_CHANNEL)) or get_meeting_below(tap)
+    external_id = str(interaction.view.get("external_id") or "")
+    is_marked = external_id.startswith((FROM_HOME, FROM_CHANNEL)) or get_meeting_below(interaction)
     return {"external_id": external_id} if is_marked else {}
 
 
-def is_from_home(tap: Interaction) -> bool:
-    return tap.view.get("type") == "home" or str(tap.view.get("external_id") or "").startswith(FROM_HOME)
+def is_from_home(interaction: Interaction) -> bool:
+    return interaction.view.get("type") == "home" or str(interaction.view.get("external_id") or "").startswith(
+        FROM_HOME
+    )
 
 
-def find_origin(tap: Interaction) -> str:
+def find_origin(interaction: Interaction) -> str:
     """Return the conversation in which the person acted or opened this modal, or "" if it was Home."""
-    external_id = str(tap.view.get("external_id") or "")
-    return tap.channel or (external_id.split(".")[1] if external_id.startswith(FROM_CHANNEL) else "")
+    external_id = str(interaction.view.get("external_id") or "")
+    return interaction.channel or (external_id.split(".")[1] if external_id.startswith(FROM_CHANNEL) else "")
 
 
-def restore_slack_ids(tap: Interaction, answer: Mapping[str, Any]) -> dict[str, Any]:
+def restore_slack_ids(interaction: Interaction, answer: Mapping[str, Any]) -> dict[str, Any]:
     """Give the fields in a form's answer the block IDs that they have in Slack (see `choices`).
 
     A replacement view also keeps the marker that shows where it was opened.
     """
     match answer.get("response_action"):
-        case "push" if _is_stack_full(tap):
-            return restore_slack_ids(tap, {**answer, "response_action": "update"})
+        case "push" if _is_stack_full(interaction):
+            return restore_slack_ids(interaction, {**answer, "response_action": "update"})
         case "update":
-            return {**answer, "view": {**add_suffixes(answer["view"], tap.view, tap.marks), **_get_origin_marker(tap)}}
+            return {
+                **answer,
+                "view": {
+                    **add_suffixes(answer["view"], interaction.view, interaction.marks),
+                    **_get_origin_marker(interaction),
+                },
+            }
         case "errors":
-            return {**answer, "errors": {tap.marks.get(name, name): text for name, text in answer["errors"].items()}}
+            return {
+                **answer,
+                "errors": {interaction.marks.get(name, name): text for name, text in answer["errors"].items()},
+            }
         case _:
             return dict(answer)
 

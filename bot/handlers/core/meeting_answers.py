@@ -118,20 +118,22 @@ settle_and_store = partial(settle_doubt, store_copies=_store_copies)
 approve_and_store = partial(approve_minutes, store_copies=_store_copies, count_doubts=count_doubts)
 
 
-def read_entered(tap: Interaction) -> Entered:
-    return Entered(values=tap.all_entered, hands=read_show_of_hands(tap.view), nonce=read_step(tap.view)[1])
+def read_entered(interaction: Interaction) -> Entered:
+    return Entered(
+        values=interaction.all_entered, hands=read_show_of_hands(interaction.view), nonce=read_step(interaction.view)[1]
+    )
 
 
-def find_position(tap: Interaction) -> Position:
+def find_position(interaction: Interaction) -> Position:
     """Return where the reader was in the screen. If they are only now opening it, a write-up starts on its agenda."""
-    if read_step(tap.view)[0]:
-        return read_position(tap.view)
-    return get_position_below(tap) if get_meeting_below(tap) else Position(Mode.AGENDA)
+    if read_step(interaction.view)[0]:
+        return read_position(interaction.view)
+    return get_position_below(interaction) if get_meeting_below(interaction) else Position(Mode.AGENDA)
 
 
 async def render_current(
-    desk: HandlerContext,
-    tap: Interaction,
+    context: HandlerContext,
+    interaction: Interaction,
     result: object = None,
     *,
     done: str = "",
@@ -145,19 +147,25 @@ async def render_current(
     What the reader had entered is kept only if the step is still the one that they entered it for. `position`
     moves them within a write-up, and `preset` answers fields of the step there.
     """
-    query = MeetingQuery(act=tap.act, meeting=meeting or tap.view.get("private_metadata", ""), channel=tap.channel)
-    console, words = await desk.read(read_console, query), await desk.words(tap)
+    query = MeetingQuery(
+        act=interaction.act,
+        meeting=meeting or interaction.view.get("private_metadata", ""),
+        channel=interaction.channel,
+    )
+    console, words = await context.read(read_console, query), await context.words(interaction)
     if console is None:
         return pages.not_found(words)
     if isinstance(result, Refusal):
         named = knowing(words, console.meeting)
-        explain = named.finding if tap.warning else named.reason  # With a warning, the notes were recorded.
+        explain = named.finding if interaction.warning else named.reason  # With a warning, the notes were recorded.
         done = explain(result.finding, console.meeting.terms)
-    done = "\n".join(filter(None, (done, tap.warning)))
-    entered = (entered or read_entered(tap)) if read_step(tap.view)[0] == console.step.key else Entered()
-    request = tap.act.request[:8]
-    entered = replace(entered, nonce=entered.nonce or request, request=request, boxes=read_boxes(tap.view))
-    position = resolve_position(console, position or find_position(tap))
+    done = "\n".join(filter(None, (done, interaction.warning)))
+    entered = (
+        (entered or read_entered(interaction)) if read_step(interaction.view)[0] == console.step.key else Entered()
+    )
+    request = interaction.act.request[:8]
+    entered = replace(entered, nonce=entered.nonce or request, request=request, boxes=read_boxes(interaction.view))
+    position = resolve_position(console, position or find_position(interaction))
     stage = console.step.stage if console.step.item == position.item else None
     if position.how and stage is Stage.MOTION:
         preset = preset or {"how": position.how}
@@ -168,67 +176,81 @@ async def render_current(
     return (render_write_up if is_agenda else render_console)(console, words, entered, done)
 
 
-async def redraw_console(desk: HandlerContext, tap: Interaction, result: object = None, *, done: str = "") -> bool:
+async def redraw_console(
+    context: HandlerContext, interaction: Interaction, result: object = None, *, done: str = ""
+) -> bool:
     """Replace the open modal with the current step. Return False if it could not be shown."""
-    return await desk.update_modal(tap, await render_current(desk, tap, result, done=done))
+    return await context.update_modal(interaction, await render_current(context, interaction, result, done=done))
 
 
-async def open_meeting_modal(desk: HandlerContext, tap: Interaction, draw: Draw, to: str = "") -> None:
+async def open_meeting_modal(context: HandlerContext, interaction: Interaction, draw: Draw, to: str = "") -> None:
     """Open the modal that `draw` renders for a meeting, as this user may see it.
 
     If the modal is a form, `to` names the action that the user needs permission for.
     """
-    query = MeetingQuery(act=tap.act, meeting=tap.value, reader=tap.act.person, channel=tap.channel)
-    meeting = await desk.read(meeting_brief, query)
-    words = await desk.words(tap)
+    query = MeetingQuery(
+        act=interaction.act, meeting=interaction.value, reader=interaction.act.person, channel=interaction.channel
+    )
+    meeting = await context.read(meeting_brief, query)
+    words = await context.words(interaction)
     if meeting is None:
-        await desk.open_modal(tap, pages.not_found(words))
-    elif not await refuse_if_forbidden(desk, tap, meeting, to):
-        await desk.open_modal(tap, draw(meeting, words))
+        await context.open_modal(interaction, pages.not_found(words))
+    elif not await refuse_if_forbidden(context, interaction, meeting, to):
+        await context.open_modal(interaction, draw(meeting, words))
 
 
 async def render_agenda_page(
-    desk: HandlerContext, tap: Interaction, brief: MeetingBrief | None, outcome: str = "", showing: str = ""
+    context: HandlerContext, interaction: Interaction, brief: MeetingBrief | None, outcome: str = "", showing: str = ""
 ) -> Block:
     """Render the Agenda page. If it is long, this is the part with the item whose ID is `showing`."""
-    words = await desk.words(tap)
+    words = await context.words(interaction)
     if brief is None:
         return pages.not_found(words)
-    is_asked = can_edit(brief) and await desk.read(is_with_others, MeetingQuery(act=tap.act, meeting=brief.meeting.id))
+    is_asked = can_edit(brief) and await context.read(
+        is_with_others, MeetingQuery(act=interaction.act, meeting=brief.meeting.id)
+    )
     return meeting_pages.agenda(brief, words, outcome, showing=showing, is_asked=is_asked)
 
 
-async def refuse_if_forbidden(desk: HandlerContext, tap: Interaction, about: MeetingBrief, to: str) -> bool:
+async def refuse_if_forbidden(context: HandlerContext, interaction: Interaction, about: MeetingBrief, to: str) -> bool:
     """Show a refusal and return True if the user may not perform the action `to`, so they never see its form."""
-    finding = await desk.read(why_not, MayQuery(act=tap.act, meeting=about.meeting.id, to=to)) if to else None
+    finding = (
+        await context.read(why_not, MayQuery(act=interaction.act, meeting=about.meeting.id, to=to)) if to else None
+    )
     if finding is not None:
-        await desk.open_modal(tap, answers.page(finding, about, await desk.words(tap)))
+        await context.open_modal(interaction, answers.page(finding, about, await context.words(interaction)))
     return finding is not None
 
 
 def make_meeting_handler(draw: Draw, to: str = "") -> Handler:
     """Return a button handler that opens the modal that `draw` renders for the button's meeting."""
 
-    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
-        await open_meeting_modal(desk, tap, draw, to)
+    async def handle(context: HandlerContext, interaction: Interaction) -> Answer:
+        await open_meeting_modal(context, interaction, draw, to)
         return None
 
     return handle
 
 
 async def resolve_meeting(
-    desk: HandlerContext, tap: Interaction, button: str, *, ahead: bool = False
+    context: HandlerContext, interaction: Interaction, button: str, *, ahead: bool = False
 ) -> MeetingBrief | Answer:
     """Return the meeting that a subcommand refers to or, unless exactly one matches, a response that asks which."""
-    meetings = await desk.read(meetings_meant, MeetingsQuery(act=tap.act, channel=tap.channel, ahead=ahead))
-    return meetings[0] if len(meetings) == 1 else await ask_which_meeting(desk, tap, meetings, button)
+    meetings = await context.read(
+        meetings_meant, MeetingsQuery(act=interaction.act, channel=interaction.channel, ahead=ahead)
+    )
+    return meetings[0] if len(meetings) == 1 else await ask_which_meeting(context, interaction, meetings, button)
 
 
 async def ask_which_meeting(
-    desk: HandlerContext, tap: Interaction, found: tuple[MeetingBrief, ...], button: str, none: str = "meetings-none"
+    context: HandlerContext,
+    interaction: Interaction,
+    found: tuple[MeetingBrief, ...],
+    button: str,
+    none: str = "meetings-none",
 ) -> Answer:
     """Ask which meeting the user means, with a button for each. `none` is the message key for an empty list."""
-    words = await desk.words(tap)
+    words = await context.words(interaction)
     if not found:
         return words.say(none)
     message = meeting_pages.meant(found, button, words)
@@ -236,30 +258,35 @@ async def ask_which_meeting(
 
 
 async def respond_to_meeting_form(
-    desk: HandlerContext, tap: Interaction, result: object, key: str, meeting: str = "", **facts: object
+    context: HandlerContext, interaction: Interaction, result: object, key: str, meeting: str = "", **facts: object
 ) -> Answer:
     """Respond to a meeting's form with field errors, a refusal or a confirmation.
 
     The confirmation appears in the modal that the form was opened from if possible, and otherwise privately.
     """
-    words = await desk.words(tap)
+    words = await context.words(interaction)
     if isinstance(result, FieldErrors):
-        brief = await read_meeting_brief(desk, tap, meeting) or await read_refusal_context(desk, tap)
+        brief = await read_meeting_brief(context, interaction, meeting) or await read_refusal_context(
+            context, interaction
+        )
         words_with_names, terms = knowing(words, brief), brief.terms if brief else None
-        errors = forms.field_errors(result.errors, tap.view, words_with_names, terms)
+        errors = forms.field_errors(result.errors, interaction.view, words_with_names, terms)
         return {"response_action": "errors", "errors": errors}
     if isinstance(result, Refusal):
-        await return_typed_notes(desk, tap)
-        return {"response_action": "update", "view": await _render_refusal(desk, tap, result.finding, meeting)}
+        await return_typed_notes(context, interaction)
+        return {
+            "response_action": "update",
+            "view": await _render_refusal(context, interaction, result.finding, meeting),
+        }
     text = words.say(key, **facts)
     if has_joined_notes(result):
         text = f"{text} {words.say('notes-joined')}"
-    return await confirm_meeting_form(desk, tap, text, meeting)
+    return await confirm_meeting_form(context, interaction, text, meeting)
 
 
 async def confirm_meeting_form(
-    desk: HandlerContext,
-    tap: Interaction,
+    context: HandlerContext,
+    interaction: Interaction,
     text: str,
     meeting: str,
     position: Position | None = None,
@@ -267,16 +294,16 @@ async def confirm_meeting_form(
     motion: str = "",
 ) -> Answer:
     """Show a saved form's outcome, with a warning if the motion that it changed overspends."""
-    warning = await read_warning(desk, tap, motion) if motion else ""
-    if await refresh_parent_modal(desk, tap, f"{text} {warning}".strip(), meeting, position):
+    warning = await read_warning(context, interaction, motion) if motion else ""
+    if await refresh_parent_modal(context, interaction, f"{text} {warning}".strip(), meeting, position):
         return None
-    return await confirm_with_warning(desk, tap, motion, text, warning)
+    return await confirm_with_warning(context, interaction, motion, text, warning)
 
 
-async def explain_partial_save(desk: HandlerContext, tap: Interaction, refusal: Refusal, key: str) -> str:
+async def explain_partial_save(context: HandlerContext, interaction: Interaction, refusal: Refusal, key: str) -> str:
     """Say what a form did record, with the message `key`, and then why the rest was refused."""
-    brief = await read_meeting_brief(desk, tap)
-    words = knowing(await desk.words(tap), brief)
+    brief = await read_meeting_brief(context, interaction)
+    words = knowing(await context.words(interaction), brief)
     return words.say("pair", first=words.say(key), second=words.why(refusal.finding, brief.terms if brief else None))
 
 
@@ -286,91 +313,110 @@ def has_joined_notes(result: object) -> bool:
 
 
 async def refresh_parent_modal(
-    desk: HandlerContext, tap: Interaction, text: str, meeting: str = "", position: Position | None = None
+    context: HandlerContext, interaction: Interaction, text: str, meeting: str = "", position: Position | None = None
 ) -> bool:
     """Refresh the modal beneath a form with `text`, so that closing the form leads back to it.
 
     It shows the agenda before the meeting, "Run meeting" during it, and the minutes afterwards. Returns False if there
     is no such modal, the user may neither run the meeting nor edit its agenda, or the update fails.
     """
-    parent_view_id = tap.view.get("previous_view_id")
-    brief = await read_meeting_brief(desk, tap, meeting) if parent_view_id else None
+    parent_view_id = interaction.view.get("previous_view_id")
+    brief = await read_meeting_brief(context, interaction, meeting) if parent_view_id else None
     if parent_view_id is None or brief is None:
         return False
     if brief.reader is None or not (brief.reader.may_run or brief.reader.edits_agenda):
         return False
-    if brief.sitting.state is SittingState.CALLED and not get_meeting_below(tap):
-        page = await render_agenda_page(desk, tap, brief, text)
+    if brief.sitting.state is SittingState.CALLED and not get_meeting_below(interaction):
+        page = await render_agenda_page(context, interaction, brief, text)
     elif brief.sitting.state is SittingState.CLOSED:
-        page = minutes.minutes(brief, await desk.words(tap), text)
+        page = minutes.minutes(brief, await context.words(interaction), text)
     else:
-        page = await render_current(desk, tap, done=text, meeting=brief.meeting.id, position=position)
+        page = await render_current(context, interaction, done=text, meeting=brief.meeting.id, position=position)
     try:
-        shown = await desk.call_with_deadline(desk.client.views_update(view_id=str(parent_view_id), view=dict(page)))
+        shown = await context.call_with_deadline(
+            context.client.views_update(view_id=str(parent_view_id), view=dict(page))
+        )
     except (SlackApiError, TimeoutError):
         return False
-    desk.note_shown(tap, page, shown)
+    context.note_shown(interaction, page, shown)
     return True
 
 
-async def read_meeting_brief(desk: HandlerContext, tap: Interaction, meeting: str = "") -> MeetingBrief | None:
-    query = MeetingQuery(act=tap.act, meeting=meeting or tap.value, reader=tap.act.person, channel=tap.channel)
-    return await desk.read(meeting_brief, query)
+async def read_meeting_brief(
+    context: HandlerContext, interaction: Interaction, meeting: str = ""
+) -> MeetingBrief | None:
+    query = MeetingQuery(
+        act=interaction.act,
+        meeting=meeting or interaction.value,
+        reader=interaction.act.person,
+        channel=interaction.channel,
+    )
+    return await context.read(meeting_brief, query)
 
 
 async def refresh_run_modal(
-    desk: HandlerContext, tap: Interaction, result: object, key: str, meeting: str = ""
+    context: HandlerContext, interaction: Interaction, result: object, key: str, meeting: str = ""
 ) -> None:
     """Refresh the "Run meeting" modal after a button in it was pressed, with a confirmation or a refusal."""
-    if tap.view.get("type") != "modal":
+    if interaction.view.get("type") != "modal":
         return
-    view = await render_current(desk, tap, result, done=(await desk.words(tap)).say(key), meeting=meeting or tap.value)
-    await notify_if_unseen(desk, tap, result, shown=await desk.update_modal(tap, view))
+    view = await render_current(
+        context,
+        interaction,
+        result,
+        done=(await context.words(interaction)).say(key),
+        meeting=meeting or interaction.value,
+    )
+    await notify_if_unseen(context, interaction, result, shown=await context.update_modal(interaction, view))
 
 
-async def refresh_current_modal(desk: HandlerContext, tap: Interaction, result: object, key: str) -> None:
+async def refresh_current_modal(context: HandlerContext, interaction: Interaction, result: object, key: str) -> None:
     """Show a button's result in the "Run meeting" modal if it was pressed there, and otherwise as a result page."""
-    if tap.view.get("callback_id") == RUN:
-        await refresh_run_modal(desk, tap, result, key, str(tap.view.get("private_metadata", "")))
+    if interaction.view.get("callback_id") == RUN:
+        await refresh_run_modal(context, interaction, result, key, str(interaction.view.get("private_metadata", "")))
     else:
-        await show_result_page(desk, tap, result, key)
+        await show_result_page(context, interaction, result, key)
 
 
 async def _render_refusal(
-    desk: HandlerContext, tap: Interaction, finding: Finding, meeting: str = ""
+    context: HandlerContext, interaction: Interaction, finding: Finding, meeting: str = ""
 ) -> Mapping[str, Any]:
     """Render a refusal in the committee's own words, even for someone who can no longer see the meeting."""
-    words = await desk.words(tap)
-    if brief := await read_meeting_brief(desk, tap, meeting):
+    words = await context.words(interaction)
+    if brief := await read_meeting_brief(context, interaction, meeting):
         return answers.page(finding, brief, words)
-    terms = await desk.read(read_known_terms, MeetingQuery(act=tap.act, meeting=meeting or tap.value))
-    return pages.refusal(finding, terms, words) if terms else await render_refusal_page(desk, tap, finding)
+    terms = await context.read(
+        read_known_terms, MeetingQuery(act=interaction.act, meeting=meeting or interaction.value)
+    )
+    return pages.refusal(finding, terms, words) if terms else await render_refusal_page(context, interaction, finding)
 
 
-async def show_result_page(desk: HandlerContext, tap: Interaction, result: object, key: str) -> None:
+async def show_result_page(context: HandlerContext, interaction: Interaction, result: object, key: str) -> None:
     """Show a button's result in the modal in which it was pressed. An agenda or minutes page stays open."""
-    if tap.view.get("type") != "modal":
+    if interaction.view.get("type") != "modal":
         return
-    words = await desk.words(tap)
-    meeting = str(tap.view.get("private_metadata", ""))
-    render = _PAGE_BY_CALLBACK.get(str(tap.view.get("callback_id")))
+    words = await context.words(interaction)
+    meeting = str(interaction.view.get("private_metadata", ""))
+    render = _PAGE_BY_CALLBACK.get(str(interaction.view.get("callback_id")))
     if isinstance(result, Refusal):
-        page = await _render_refusal(desk, tap, result.finding)
-    elif tap.view.get("callback_id") == "page.agenda" and (brief := await read_meeting_brief(desk, tap, meeting)):
-        page = await render_agenda_page(desk, tap, brief, words.say(key))
-    elif render and (brief := await read_meeting_brief(desk, tap, meeting)):
+        page = await _render_refusal(context, interaction, result.finding)
+    elif interaction.view.get("callback_id") == "page.agenda" and (
+        brief := await read_meeting_brief(context, interaction, meeting)
+    ):
+        page = await render_agenda_page(context, interaction, brief, words.say(key))
+    elif render and (brief := await read_meeting_brief(context, interaction, meeting)):
         page = render(brief, words, words.say(key))
     else:
         page = pages.receipt(words.say(key), words)
-    await notify_if_unseen(desk, tap, result, shown=await desk.update_modal(tap, page))
+    await notify_if_unseen(context, interaction, result, shown=await context.update_modal(interaction, page))
 
 
-async def notify_if_unseen(desk: HandlerContext, tap: Interaction, result: object, *, shown: bool) -> None:
+async def notify_if_unseen(context: HandlerContext, interaction: Interaction, result: object, *, shown: bool) -> None:
     """Send a refusal as a message if the modal could not show it."""
     if isinstance(result, Refusal) and not shown:
-        act = replace(tap.act, request=f"{tap.act.request}:unseen")
-        meeting = str(tap.view.get("private_metadata", ""))
-        await desk.store.run(notify_unseen_refusal, TellUnseen(act=act, meeting=meeting, finding=result.finding))
+        act = replace(interaction.act, request=f"{interaction.act.request}:unseen")
+        meeting = str(interaction.view.get("private_metadata", ""))
+        await context.store.run(notify_unseen_refusal, TellUnseen(act=act, meeting=meeting, finding=result.finding))
 
 
 def append_meeting_name(found: MeetingBrief, done: str, said: Words) -> str:
@@ -382,28 +428,32 @@ def append_meeting_name(found: MeetingBrief, done: str, said: Words) -> str:
 
 
 async def submit_closing(
-    desk: HandlerContext,
-    tap: Interaction,
+    context: HandlerContext,
+    interaction: Interaction,
     render: Callable[[HandlerContext, Interaction], Awaitable[Block | None]],
     *,
     is_item_by_item: bool,
 ) -> Answer:
     """If the items that the form listed have changed, ask again with the form that `render` returns."""
     command = CloseMeeting(
-        act=tap.act_on_page,
-        meeting=tap.value,
-        confirmed=tap.entered("confirmed") == "yes",
-        log=tap.entered("log"),
-        taken=tap.entered("taken") == "done",
-        times=read_times(tap.all_entered),
-        write_up=replace(read_answers(tap.all_entered), is_item_by_item=is_item_by_item),
-        parts=tap.entered(PARTS),
+        act=interaction.act_on_page,
+        meeting=interaction.value,
+        confirmed=interaction.entered("confirmed") == "yes",
+        log=interaction.entered("log"),
+        taken=interaction.entered("taken") == "done",
+        times=read_times(interaction.all_entered),
+        write_up=replace(read_answers(interaction.all_entered), is_item_by_item=is_item_by_item),
+        parts=interaction.entered(PARTS),
     )
-    result = await desk.run(close_meeting, command)
-    if isinstance(result, Refusal) and result.finding.code == "step-changed" and (view := await render(desk, tap)):
-        notice = section((await desk.words(tap)).say("write-up-changed"))
+    result = await context.run(close_meeting, command)
+    if (
+        isinstance(result, Refusal)
+        and result.finding.code == "step-changed"
+        and (view := await render(context, interaction))
+    ):
+        notice = section((await context.words(interaction)).say("write-up-changed"))
         return {"response_action": "update", "view": {**view, "blocks": [notice, *view["blocks"]]}}
-    return await respond_to_meeting_form(desk, tap, result, "meeting-closed-done")
+    return await respond_to_meeting_form(context, interaction, result, "meeting-closed-done")
 
 
 def choose_service(

@@ -83,32 +83,36 @@ def _is_in_workspace(team: str, profile: Mapping[str, Any]) -> bool:
     return profile.get("team_id", team) == team or team in workspaces
 
 
-async def fetch_person_if_unknown(desk: HandlerContext, tap: Interaction, person: str) -> None:
+async def fetch_person_if_unknown(context: HandlerContext, interaction: Interaction, person: str) -> None:
     """Fetch and store a person's Slack profile if they are not known yet. Call this before giving them a role.
 
     If Slack fails or times out, the person stays unknown and the service refuses the action as usual.
     """
-    if not person or is_outside_id(person) or await desk.read(is_known, PersonQuery(act=tap.act, person=person)):
+    if (
+        not person
+        or is_outside_id(person)
+        or await context.read(is_known, PersonQuery(act=interaction.act, person=person))
+    ):
         return
 
     async def look_up() -> None:
-        response = await desk.client.users_info(user=person, include_locale=True)
-        await _store_profile(desk, tap.act.team, response["user"])
+        response = await context.client.users_info(user=person, include_locale=True)
+        await _store_profile(context, interaction.act.team, response["user"])
 
     try:
-        await desk.call_with_deadline(look_up(), LOOK_UP_SECONDS)
+        await context.call_with_deadline(look_up(), LOOK_UP_SECONDS)
     except (SlackClientError, aiohttp.ClientError, TimeoutError) as error:
         log.warning("person not looked up", trouble=type(error).__name__)
 
 
-async def fetch_people_if_unknown(desk: HandlerContext, tap: Interaction, people: Iterable[str]) -> None:
+async def fetch_people_if_unknown(context: HandlerContext, interaction: Interaction, people: Iterable[str]) -> None:
     """Do `fetch_person_if_unknown` for everyone chosen in a form, at the same time."""
     await asyncio.gather(
-        *(fetch_person_if_unknown(desk, tap, person) for person in set(people) if not parse_invitee(person))
+        *(fetch_person_if_unknown(context, interaction, person) for person in set(people) if not parse_invitee(person))
     )
 
 
-async def fetch_all_people(desk: HandlerContext, team: str) -> None:
+async def fetch_all_people(context: HandlerContext, team: str) -> None:
     """Fetch and store everyone in the workspace, page by page, retrying failed pages. Runs in the background.
 
     With many workspaces, an error that no retry will soon fix is raised, so that the others do not wait for this one.
@@ -116,10 +120,10 @@ async def fetch_all_people(desk: HandlerContext, team: str) -> None:
     cursor = ""
     while True:
         try:
-            page = await desk.client.users_list(limit=PAGE, cursor=cursor, include_locale=True)
-            await asyncio.gather(*(_store_profile(desk, team, profile) for profile in page.get("members") or ()))
+            page = await context.client.users_list(limit=PAGE, cursor=cursor, include_locale=True)
+            await asyncio.gather(*(_store_profile(context, team, profile) for profile in page.get("members") or ()))
         except (SlackClientError, aiohttp.ClientError, TimeoutError, NotStoredError) as error:
-            if desk.accounts is not None and _is_lasting(error):
+            if context.accounts is not None and _is_lasting(error):
                 raise
             log.warning("people not listed", trouble=type(error).__name__)
             if isinstance(error, SlackApiError) and get_error_code(error) == "invalid_cursor":
@@ -144,42 +148,42 @@ def _get_retry_delay(error: Exception) -> float:
     return float(retry_after) if str(retry_after).isdecimal() else RETRY_SECONDS
 
 
-async def _store_profile(desk: HandlerContext, team: str, profile: Mapping[str, Any]) -> None:
+async def _store_profile(context: HandlerContext, team: str, profile: Mapping[str, Any]) -> None:
     act = Act(team=team, person="", request="", via="directory")
-    await _remember(desk, RememberPerson(act=act, person=read_person(team, profile)))
+    await _remember(context, RememberPerson(act=act, person=read_person(team, profile)))
 
 
-async def _remember(desk: HandlerContext, command: RememberPerson) -> None:
-    remembered = await desk.run(remember_person, command)
-    desk.forget_profile(command.act.team, remembered.person)
+async def _remember(context: HandlerContext, command: RememberPerson) -> None:
+    remembered = await context.run(remember_person, command)
+    context.forget_profile(command.act.team, remembered.person)
 
 
-async def on_user_change(desk: HandlerContext, tap: Interaction) -> Answer:
-    person = read_person(tap.act.team, tap.event["user"])
-    await _remember(desk, RememberPerson(act=tap.act, person=person))
+async def on_user_change(context: HandlerContext, interaction: Interaction) -> Answer:
+    person = read_person(interaction.act.team, interaction.event["user"])
+    await _remember(context, RememberPerson(act=interaction.act, person=person))
     return None
 
 
 def read_typed_person(
-    tap: Interaction, field: str, service: Callable[[Transaction, Any], R], command: Any
+    interaction: Interaction, field: str, service: Callable[[Transaction, Any], R], command: Any
 ) -> ForNewPerson[R] | None:
     """Return the command for a person who was typed in, or None if the form has a picker or was left blank."""
-    name, email = tap.entered(field), tap.entered(field + EMAIL)
-    if field + EMAIL not in tap.all_entered or not (name or email):
+    name, email = interaction.entered(field), interaction.entered(field + EMAIL)
+    if field + EMAIL not in interaction.all_entered or not (name or email):
         return None
     return ForNewPerson(act=command.act, field=field, name=name, email=email, service=service, command=command)
 
 
-def describe_typed_address(tap: Interaction, words: Words, field: str = "person") -> str:
+def describe_typed_address(interaction: Interaction, words: Words, field: str = "person") -> str:
     """Repeat the address that was typed, so that a mistake is seen. Return "" if the person was chosen from a list."""
-    email = email_typed(tap.entered(field + EMAIL))
-    name = own(tap.entered(field), 100)
+    email = email_typed(interaction.entered(field + EMAIL))
+    name = own(interaction.entered(field), 100)
     return words.say("appoint-emailed", name=name, email=own(email.lower(), 254)) if email else ""
 
 
 async def run_for_person(
-    desk: HandlerContext,
-    tap: Interaction,
+    context: HandlerContext,
+    interaction: Interaction,
     service: Callable[[Transaction, Any], R],
     command: Any,
     field: str = "person",
@@ -187,10 +191,10 @@ async def run_for_person(
     is_rehearsal: bool = False,
 ) -> R | FieldErrors | Refusal:
     """Run a service whose command's `person` comes from this field."""
-    typed = read_typed_person(tap, field, service, command)
-    run: Callable[..., Awaitable[R]] = partial(rehearse, desk) if is_rehearsal else desk.run
+    typed = read_typed_person(interaction, field, service, command)
+    run: Callable[..., Awaitable[R]] = partial(rehearse, context) if is_rehearsal else context.run
     if typed is None:
-        await fetch_person_if_unknown(desk, tap, tap.entered(field))
+        await fetch_person_if_unknown(context, interaction, interaction.entered(field))
         return await run(service, command)
     try:
         return await run(run_for_new_person, typed)
@@ -198,8 +202,10 @@ async def run_for_person(
         return error.result
 
 
-async def on_swap(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.update_modal(tap, swap_fields(tap.view, await desk.words(tap), tap.value))
+async def on_swap(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.update_modal(
+        interaction, swap_fields(interaction.view, await context.words(interaction), interaction.value)
+    )
     return None
 
 

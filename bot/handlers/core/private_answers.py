@@ -52,18 +52,22 @@ ACTING: ContextVar[Act | None] = ContextVar("acting", default=None)
 log = structlog.get_logger(__name__)
 
 
-def replace_accounts(tap: Interaction, accounts: Mapping[str, str]) -> Interaction:
+def replace_accounts(interaction: Interaction, accounts: Mapping[str, str]) -> Interaction:
     """Return a request from Slack with people's own IDs: for its sender, and anyone whom they picked or mentioned."""
     if not accounts:
-        return tap
+        return interaction
     people = {account: person for person, account in accounts.items()}
 
     def translate(text: str) -> str:
         return _SLACK_ID.sub(lambda match: people.get(match[0], match[0]), text)
 
-    view = {**tap.view, "state": json.loads(translate(json.dumps(tap.view["state"])))} if "state" in tap.view else None
-    act = replace(tap.act, person=people.get(tap.act.person, tap.act.person))
-    return replace(tap, act=act, text=translate(tap.text), view=view or tap.view)
+    view = (
+        {**interaction.view, "state": json.loads(translate(json.dumps(interaction.view["state"])))}
+        if "state" in interaction.view
+        else None
+    )
+    act = replace(interaction.act, person=people.get(interaction.act.person, interaction.act.person))
+    return replace(interaction, act=act, text=translate(interaction.text), view=view or interaction.view)
 
 
 def replace_people(node: Any, accounts: Mapping[str, str], key: str = "") -> Any:
@@ -168,7 +172,7 @@ async def prepare_for_slack(store: Store, team: str, payload: Payload) -> Payloa
 class PrivateAnswer:
     store: Store
     client: AsyncWebClient
-    tap: Interaction
+    interaction: Interaction
     text: str
     blocks: Sequence[Block] | None = None
     send_direct: Callable[[], Awaitable[object]] | None = None
@@ -180,13 +184,15 @@ class PrivateAnswer:
         With `replace`, it takes the place of the pressed message, but only if no one else can read that message.
         With `or_direct`, the last route is a direct message. That lasts and notifies, and is never updated or erased.
         """
-        tap = self.tap
+        interaction = self.interaction
         routes: list[Callable[[], Awaitable[object]]] = []
-        if replace and tap.response_url and (tap.is_ephemeral or tap.is_on_direct_message):
+        if replace and interaction.response_url and (interaction.is_ephemeral or interaction.is_on_direct_message):
             routes.append(lambda: self._respond(replace=True))
         if channel:
             routes.append(lambda: self._post_ephemeral(channel))
-        if channel and tap.response_url:  # This works without a token, and in conversations that Quorate is not in.
+        if (
+            channel and interaction.response_url
+        ):  # This works without a token, and in conversations that Quorate is not in.
             routes.append(lambda: self._respond(replace=False))
         if or_direct:
             routes.append(self.send_direct or self._post_direct)
@@ -201,18 +207,22 @@ class PrivateAnswer:
 
     async def _post_ephemeral(self, channel: str) -> None:
         place: dict[str, Any] = {"channel": channel}
-        if thread := self.tap.event.get("thread_ts"):
+        if thread := self.interaction.event.get("thread_ts"):
             place["thread_ts"] = thread
-        await self.client.chat_postEphemeral(**place, user=self.tap.act.person, text=self.text, blocks=self.blocks)
+        await self.client.chat_postEphemeral(
+            **place, user=self.interaction.act.person, text=self.text, blocks=self.blocks
+        )
 
     async def _respond(self, *, replace: bool) -> None:
-        content = await name_outside_people(self.store, self.tap.act.team, {"text": self.text, "blocks": self.blocks})
-        await post_to_response_url(self.client, self.tap.response_url, dict(content), replace=replace)
+        content = await name_outside_people(
+            self.store, self.interaction.act.team, {"text": self.text, "blocks": self.blocks}
+        )
+        await post_to_response_url(self.client, self.interaction.response_url, dict(content), replace=replace)
 
     async def _post_direct(self) -> None:
         blocks = as_rich_text(Message(self.text, list(self.blocks))).blocks if self.blocks else None
         await self.client.chat_postMessage(
-            channel=self.tap.act.person, text=self.text, blocks=blocks, unfurl_links=False, unfurl_media=False
+            channel=self.interaction.act.person, text=self.text, blocks=blocks, unfurl_links=False, unfurl_media=False
         )
 
 

@@ -37,22 +37,22 @@ class NotHandedOverError(Exception):
     """The file could not be downloaded from Slack, or the download timed out."""
 
 
-def get_uploaded_file(tap: Interaction) -> Mapping[str, Any] | None:
+def get_uploaded_file(interaction: Interaction) -> Mapping[str, Any] | None:
     """Return Slack's file object for the first file in a form's field, or None if the field is empty."""
-    return next(iter(list_uploaded_files(tap, "file")), None)
+    return next(iter(list_uploaded_files(interaction, "file")), None)
 
 
-def list_uploaded_files(tap: Interaction, name: str = "file") -> list[Mapping[str, Any]]:
-    fields = tap.view.get("state", {}).get("values", {}).get(name, {})
+def list_uploaded_files(interaction: Interaction, name: str = "file") -> list[Mapping[str, Any]]:
+    fields = interaction.view.get("state", {}).get("values", {}).get(name, {})
     return [file for element in fields.values() for file in element.get("files") or ()]
 
 
-async def read_paper(desk: HandlerContext, file: Mapping[str, Any], words: Words) -> CheckedFile | str:
+async def read_paper(context: HandlerContext, file: Mapping[str, Any], words: Words) -> CheckedFile | str:
     """Download and check a paper, whose title is its file's name. If it is unfit, return what the user should do."""
     name, _, ending = str(file.get("name", "")).strip().rpartition(".")
     ending = ending.lower()
     try:
-        data = await read_file(desk, file, MAX_BYTES) if ending in ENDINGS else b""
+        data = await read_file(context, file, MAX_BYTES) if ending in ENDINGS else b""
         pages = await asyncio.to_thread(check_paper, ending, data)
     except NotHandedOverError:
         return words.say("file-not-read")
@@ -62,23 +62,25 @@ async def read_paper(desk: HandlerContext, file: Mapping[str, Any], words: Words
     return CheckedFile(title=title, ending=ending, data=data, pages=pages)
 
 
-async def read_file(desk: HandlerContext, file: Mapping[str, Any], most: int) -> bytes:
+async def read_file(context: HandlerContext, file: Mapping[str, Any], most: int) -> bytes:
     """Download a file, or raise `NotHandedOverError`. It can be slow, so call this under `answer_in_time`.
 
     Reading stops once there are more than `most` bytes, so a result longer than `most` means the file is too large.
     """
     try:
-        token = desk.client.token if desk.accounts is None else (await desk.accounts.of(TEAM.get())).tokens.access
-        data = await download_file(desk.client, token, file, most)
+        token = (
+            context.client.token if context.accounts is None else (await context.accounts.of(TEAM.get())).tokens.access
+        )
+        data = await download_file(context.client, token, file, most)
     except (AbsentError, aiohttp.ClientError, TimeoutError):
         raise NotHandedOverError from None
-    desk.restart_deadline()  # The download may have used up the time for this task's other calls to Slack.
+    context.restart_deadline()  # The download may have used up the time for this task's other calls to Slack.
     return data
 
 
 async def answer_in_time(
-    desk: HandlerContext,
-    tap: Interaction,
+    context: HandlerContext,
+    interaction: Interaction,
     work: Coroutine[Any, Any, Answer],
     *,
     seconds: float,
@@ -96,10 +98,10 @@ async def answer_in_time(
     async def run() -> Answer:
         nonlocal is_saved
         answer = await work
-        is_saved = desk.recorded()  # Only the task that did the work can tell.
+        is_saved = context.recorded()  # Only the task that did the work can tell.
         return answer
 
-    task = desk.run_in_background(run())
+    task = context.run_in_background(run())
 
     async def wait() -> Answer:
         return await task
@@ -109,38 +111,46 @@ async def answer_in_time(
         try:
             answer = await task
         except Exception as error:  # noqa: BLE001  the request is over, so nothing else would report it
-            answer = await report_incident(desk, tap, error)
+            answer = await report_incident(context, interaction, error)
         result = answer if isinstance(answer, Mapping) else {}
         errors = result.get("errors", {})
-        view = amend(tap.view, errors) if keeps_form and errors else result.get("view")
+        view = amend(interaction.view, errors) if keeps_form and errors else result.get("view")
         view = view or render("\n".join(errors.values()).splitlines())
         if result.get("response_action") == "push":  # It replaces the form, so there is nothing to go back to.
-            view = {**view, "close": {"type": "plain_text", "text": (await desk.words(tap)).say("close-form")}}
-        shown = restore_slack_ids(tap, {"response_action": "update", "view": view})["view"]
+            view = {
+                **view,
+                "close": {"type": "plain_text", "text": (await context.words(interaction)).say("close-form")},
+            }
+        shown = restore_slack_ids(interaction, {"response_action": "update", "view": view})["view"]
         try:
-            await desk.client.views_update(view_id=str(tap.view["id"]), view=shown)
+            await context.client.views_update(view_id=str(interaction.view["id"]), view=shown)
         except (SlackClientError, aiohttp.ClientError, TimeoutError):
             if result.get("response_action") != "clear":  # A form that closes itself has sent its own confirmation.
-                await _send_outcome(desk, tap, view, errors, is_saved=is_saved)
+                await _send_outcome(context, interaction, view, errors, is_saved=is_saved)
 
     try:
-        return await desk.call_with_deadline(wait(), seconds)
+        return await context.call_with_deadline(wait(), seconds)
     except TimeoutError:
-        desk.run_in_background(show_later())
+        context.run_in_background(show_later())
         return {"response_action": "update", "view": waiting}
 
 
 async def _send_outcome(
-    desk: HandlerContext, tap: Interaction, view: Mapping[str, Any], errors: Mapping[str, str], *, is_saved: bool
+    context: HandlerContext,
+    interaction: Interaction,
+    view: Mapping[str, Any],
+    errors: Mapping[str, str],
+    *,
+    is_saved: bool,
 ) -> None:
     """Tell the person what the view that they missed means, and send back anything that they must type again."""
-    words = await desk.words(tap)
+    words = await context.words(interaction)
     if errors or view.get("submit"):
-        messages = add_typed_text(render_unfinished(tap.view, errors.values(), words), tap.view, words)
+        messages = add_typed_text(render_unfinished(interaction.view, errors.values(), words), interaction.view, words)
     else:
-        outcome = render_missed_page(tap.view, view, words)
-        messages = [outcome] if is_saved else add_typed_text(outcome, tap.view, words)
-    await send_back(desk, tap, messages)
+        outcome = render_missed_page(interaction.view, view, words)
+        messages = [outcome] if is_saved else add_typed_text(outcome, interaction.view, words)
+    await send_back(context, interaction, messages)
 
 
 async def download_file(client: AsyncWebClient, token: str | None, file: Mapping[str, Any], most: int) -> bytes:

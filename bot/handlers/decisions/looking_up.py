@@ -39,38 +39,38 @@ log = structlog.get_logger(__name__)
 _CALLBACK_IDS = frozenset({"decisions.search", "page.decisions"})
 
 
-async def open_home(desk: HandlerContext, tap: Interaction) -> Answer:
-    if tap.event.get("tab", "home") == "home":
-        desk.open_homes.record_visit(tap.act)
+async def open_home(context: HandlerContext, interaction: Interaction) -> Answer:
+    if interaction.event.get("tab", "home") == "home":
+        context.open_homes.record_visit(interaction.act)
         with suppress(TimeoutError):  # The call continues in the background.
-            await desk.call_with_deadline(publish_home(desk, tap))
+            await context.call_with_deadline(publish_home(context, interaction))
     return None
 
 
-async def publish_home(desk: HandlerContext, tap: Interaction) -> None:
+async def publish_home(context: HandlerContext, interaction: Interaction) -> None:
     """Render the user's Home tab from the current facts, and publish it."""
-    passage, words = await pass_gate(desk.store, GateQuery(act=tap.act)), await desk.words(tap)
+    passage, words = await pass_gate(context.store, GateQuery(act=interaction.act)), await context.words(interaction)
     if passage.pause is None:
-        view = home(await desk.read(home_of, HomeQuery(act=passage.act)), words)
+        view = home(await context.read(home_of, HomeQuery(act=passage.act)), words)
     else:
         view = {"type": "home", "blocks": render_pause(passage.pause, words).blocks}
-    await desk.client.views_publish(user_id=tap.act.person, view=view)
+    await context.client.views_publish(user_id=interaction.act.person, view=view)
 
 
-async def redraw_home(desk: HandlerContext, tap: Interaction) -> None:
+async def redraw_home(context: HandlerContext, interaction: Interaction) -> None:
     """Refresh the user's Home tab after an action. A Slack failure is only logged, as the action is already stored."""
     try:
-        await publish_home(desk, tap)
+        await publish_home(context, interaction)
     except (SlackClientError, aiohttp.ClientError, TimeoutError) as error:
         log.warning("home not redrawn", why=type(error).__name__)
 
 
-async def help_(desk: HandlerContext, tap: Interaction) -> Answer:
+async def help_(context: HandlerContext, interaction: Interaction) -> Answer:
     """Answer `/quorate help`, All commands, or a command that does not exist."""
-    if tap.name == "home.help" or tap.text == "all":
-        message = help_page(await desk.words(tap), await _list_commands(desk, tap))
+    if interaction.name == "home.help" or interaction.text == "all":
+        message = help_page(await context.words(interaction), await _list_commands(context, interaction))
     else:
-        message = await _render_help(desk, tap, "" if tap.name == "help" else tap.name)
+        message = await _render_help(context, interaction, "" if interaction.name == "help" else interaction.name)
     return build_ephemeral(message.text, message.blocks)
 
 
@@ -80,89 +80,102 @@ def split_mention(text: str, bot: str) -> tuple[bool, str]:
     return count > 0, rest.strip()
 
 
-async def answer_direct_message(desk: HandlerContext, tap: Interaction) -> None:
+async def answer_direct_message(context: HandlerContext, interaction: Interaction) -> None:
     """Answer privately what was typed in the Messages tab, or with a mention of Quorate.
 
     A command's word gets a button that runs it, because a message can't open a form and must never record anything.
     Anything else gets the help, with a warning if it looks like a vote.
     """
-    text = html.unescape(split_mention(str(tap.event.get("text", "")), tap.bot)[1])
-    words = await desk.words(tap)
+    text = html.unescape(split_mention(str(interaction.event.get("text", "")), interaction.bot)[1])
+    words = await context.words(interaction)
     if is_like_a_vote(text):
-        warning, commands = note([words.say("help-typed-vote")]), await _render_help(desk, tap)
+        warning, commands = note([words.say("help-typed-vote")]), await _render_help(context, interaction)
         message = Message(f"{warning.text}\n{commands.text}", [*warning.blocks, *commands.blocks])
     else:
-        message = offer_command(text, words, await _list_commands(desk, tap)) or await _render_help(desk, tap)
-    await desk.send_ephemeral(tap, message.text, message.blocks)
+        message = offer_command(text, words, await _list_commands(context, interaction)) or await _render_help(
+            context, interaction
+        )
+    await context.send_ephemeral(interaction, message.text, message.blocks)
 
 
-async def _render_help(desk: HandlerContext, tap: Interaction, unknown: str = "") -> Message:
-    standing = await desk.read(find_standing, TermsQuery(act=tap.act))
-    home_url = f"slack://app?team={tap.act.team}&id={tap.app}&tab=home" if tap.app else ""
-    usable = await _list_commands(desk, tap)
-    return first_help(await desk.words(tap), unknown, tap.text, standing=standing, home_url=home_url, usable=usable)
+async def _render_help(context: HandlerContext, interaction: Interaction, unknown: str = "") -> Message:
+    standing = await context.read(find_standing, TermsQuery(act=interaction.act))
+    home_url = f"slack://app?team={interaction.act.team}&id={interaction.app}&tab=home" if interaction.app else ""
+    usable = await _list_commands(context, interaction)
+    return first_help(
+        await context.words(interaction), unknown, interaction.text, standing=standing, home_url=home_url, usable=usable
+    )
 
 
-async def _list_commands(desk: HandlerContext, tap: Interaction) -> frozenset[str]:
-    usable = await desk.read(list_usable_commands, TermsQuery(act=tap.act, channel=tap.channel))
-    return usable if can_serve_pages(desk.site) else usable - {"web", "link"}
+async def _list_commands(context: HandlerContext, interaction: Interaction) -> frozenset[str]:
+    usable = await context.read(list_usable_commands, TermsQuery(act=interaction.act, channel=interaction.channel))
+    return usable if can_serve_pages(context.site) else usable - {"web", "link"}
 
 
 needed = make_modal_handler(explanation.needed)
 explain = make_modal_handler(explanation.explanation)
 
 
-async def decisions(desk: HandlerContext, tap: Interaction) -> Answer:
+async def decisions(context: HandlerContext, interaction: Interaction) -> Answer:
     """Search the decisions of this channel's committee, or of all the user's (`/quorate decisions WORDS`)."""
-    search = Search(words=tap.text.strip()[: log_views.MAX_WORDS])
-    log, budgets = await desk.read(search_log, LogQuery(act=tap.act, search=search, channel=tap.channel)), []
+    search = Search(words=interaction.text.strip()[: log_views.MAX_WORDS])
+    log, budgets = (
+        await context.read(search_log, LogQuery(act=interaction.act, search=search, channel=interaction.channel)),
+        [],
+    )
     if log.body is not None:
         log = replace(log, search=replace(search, body=log.body.id))
         if not search.is_filtered:
             query = BudgetsQuery(
-                act=tap.act, channel=tap.channel, body=log.search.body, only_recent=True, max_statuses=0
+                act=interaction.act, channel=interaction.channel, body=log.search.body, only_recent=True, max_statuses=0
             )
-            budgets = [budget for brief in await desk.read(budgets_shown, query) for budget in brief.budgets]
-    message = log_views.render_message(log, budgets, await desk.words(tap))
+            budgets = [budget for brief in await context.read(budgets_shown, query) for budget in brief.budgets]
+    message = log_views.render_message(log, budgets, await context.words(interaction))
     return build_ephemeral(message.text, message.blocks)
 
 
-async def _read_log(desk: HandlerContext, tap: Interaction, search: Search) -> DecisionLog:
-    channel = find_origin(tap) if search.body else ""
-    return await desk.read(search_log, LogQuery(act=tap.act, search=search, channel=channel))
+async def _read_log(context: HandlerContext, interaction: Interaction, search: Search) -> DecisionLog:
+    channel = find_origin(interaction) if search.body else ""
+    return await context.read(search_log, LogQuery(act=interaction.act, search=search, channel=channel))
 
 
-async def render_log(desk: HandlerContext, tap: Interaction, search: Search) -> Block:
-    return log_views.render_modal(await _read_log(desk, tap, search), await desk.words(tap))
+async def render_log(context: HandlerContext, interaction: Interaction, search: Search) -> Block:
+    return log_views.render_modal(await _read_log(context, interaction, search), await context.words(interaction))
 
 
-async def open_log(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.open_modal(tap, await render_log(desk, tap, Search()))
+async def open_log(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.open_modal(interaction, await render_log(context, interaction, Search()))
     return None
 
 
-async def show_page(desk: HandlerContext, tap: Interaction) -> Answer:
+async def show_page(context: HandlerContext, interaction: Interaction) -> Answer:
     """Show the page that a button names. On the web page, Search leads to the fields alone."""
-    log, words = await _read_log(desk, tap, log_views.decode_search(tap.value)), await desk.words(tap)
-    is_form = tap.name == "decisions.search" and words.is_away
+    log, words = (
+        await _read_log(context, interaction, log_views.decode_search(interaction.value)),
+        await context.words(interaction),
+    )
+    is_form = interaction.name == "decisions.search" and words.is_away
     view = log_views.render_form(log, words) if is_form else log_views.render_modal(log, words)
-    if tap.view.get("callback_id") in _CALLBACK_IDS:
-        await desk.update_modal(tap, _keep_close_button(tap, view))
+    if interaction.view.get("callback_id") in _CALLBACK_IDS:
+        await context.update_modal(interaction, _keep_close_button(interaction, view))
     else:
-        await desk.open_modal(tap, view)
+        await context.open_modal(interaction, view)
     return None
 
 
-async def submit_search(desk: HandlerContext, tap: Interaction) -> Answer:
-    outcome = next((outcome for outcome in LogOutcome if outcome == tap.entered("outcome")), None)
-    year = int(tap.entered("year")) if tap.entered("year").isdecimal() else None
-    search = Search(body=tap.value, words=tap.entered("words"), outcome=outcome, year=year)
-    return {"response_action": "update", "view": _keep_close_button(tap, await render_log(desk, tap, search))}
+async def submit_search(context: HandlerContext, interaction: Interaction) -> Answer:
+    outcome = next((outcome for outcome in LogOutcome if outcome == interaction.entered("outcome")), None)
+    year = int(interaction.entered("year")) if interaction.entered("year").isdecimal() else None
+    search = Search(body=interaction.value, words=interaction.entered("words"), outcome=outcome, year=year)
+    return {
+        "response_action": "update",
+        "view": _keep_close_button(interaction, await render_log(context, interaction, search)),
+    }
 
 
-def _keep_close_button(tap: Interaction, view: Block) -> Block:
+def _keep_close_button(interaction: Interaction, view: Block) -> Block:
     """Keep the open log's label, which is Back if a committee's page is beneath it."""
-    return {**view, "close": tap.view.get("close") or view["close"]}
+    return {**view, "close": interaction.view.get("close") or view["close"]}
 
 
 ACTIONS = {

@@ -17,33 +17,39 @@ from bot.services.bodies.practice import (
 from bot.services.participants.body_roles import TermsQuery, terms_here
 
 
-async def begin(desk: HandlerContext, tap: Interaction) -> Answer:
+async def begin(context: HandlerContext, interaction: Interaction) -> Answer:
     """Start a practice vote, from `/quorate practice` or the button on the committee's welcome message."""
-    command = BeginPractice(act=tap.act, channel=tap.channel, body=tap.value)
-    return await _show_refusal(desk, tap, await desk.run(begin_practice, command))
+    command = BeginPractice(act=interaction.act, channel=interaction.channel, body=interaction.value)
+    return await _show_refusal(context, interaction, await context.run(begin_practice, command))
 
 
-async def vote(desk: HandlerContext, tap: Interaction) -> Answer:
-    choice = Choice(tap.name.rpartition(".")[2])
+async def vote(context: HandlerContext, interaction: Interaction) -> Answer:
+    choice = Choice(interaction.name.rpartition(".")[2])
     return await _show_refusal(
-        desk, tap, await desk.run(try_vote, TryVote(act=tap.act, practice=tap.value, choice=choice))
+        context,
+        interaction,
+        await context.run(try_vote, TryVote(act=interaction.act, practice=interaction.value, choice=choice)),
     )
 
 
-async def end(desk: HandlerContext, tap: Interaction) -> Answer:
-    return await _show_refusal(desk, tap, await desk.run(end_practice, EndPractice(act=tap.act, practice=tap.value)))
+async def end(context: HandlerContext, interaction: Interaction) -> Answer:
+    return await _show_refusal(
+        context,
+        interaction,
+        await context.run(end_practice, EndPractice(act=interaction.act, practice=interaction.value)),
+    )
 
 
-async def _show_refusal(desk: HandlerContext, tap: Interaction, result: object) -> Answer:
+async def _show_refusal(context: HandlerContext, interaction: Interaction, result: object) -> Answer:
     """Show a refusal privately at once. A success needs no response, because the service posts a message."""
     if not isinstance(result, Refusal):
         return None
-    words = await desk.words(tap)
-    terms = await desk.read(terms_here, TermsQuery(act=tap.act, channel=tap.channel))
+    words = await context.words(interaction)
+    terms = await context.read(terms_here, TermsQuery(act=interaction.act, channel=interaction.channel))
     reason = words.reason(result.finding, terms[0] if len(terms) == 1 else None)
-    if tap.act.via == "command":
+    if interaction.act.via == "command":
         return reason
-    await desk.send_ephemeral(tap, reason)
+    await context.send_ephemeral(interaction, reason)
     return None
 
 

@@ -70,62 +70,69 @@ WAIT_SECONDS = 2.0
 Files = tuple[CheckedFile, ...]
 
 
-async def read_paper_options(desk: HandlerContext, tap: Interaction, earlier: str = "") -> PaperOptions:
+async def read_paper_options(context: HandlerContext, interaction: Interaction, earlier: str = "") -> PaperOptions:
     """Return what a form offers. `earlier` is the vote or proposal that it was filled in from."""
-    vote = await desk.read(read_vote_papers, VotePapersQuery(act=tap.act, subject=earlier)) if earlier else None
+    vote = (
+        await context.read(read_vote_papers, VotePapersQuery(act=interaction.act, subject=earlier)) if earlier else None
+    )
     uploads = tuple(paper.upload for paper in vote.papers) if vote else ()
-    return PaperOptions(takes_files=desk.reads_files and not tap.act.browser, earlier=uploads)
+    return PaperOptions(takes_files=context.reads_files and not interaction.act.browser, earlier=uploads)
 
 
-def list_dropped(tap: Interaction) -> tuple[str, ...]:
+def list_dropped(interaction: Interaction) -> tuple[str, ...]:
     """Return the IDs of the earlier papers that the user has unticked."""
-    fields = (block["element"] for block in tap.view.get("blocks", ()) if block.get("block_id") == KEPT)
+    fields = (block["element"] for block in interaction.view.get("blocks", ()) if block.get("block_id") == KEPT)
     offered = (option["value"] for field in fields for option in field["options"])
-    return tuple(paper for paper in offered if paper not in tap.entered(KEPT).split(","))
+    return tuple(paper for paper in offered if paper not in interaction.entered(KEPT).split(","))
 
 
 async def submit_with_files(
-    desk: HandlerContext,
-    tap: Interaction,
+    context: HandlerContext,
+    interaction: Interaction,
     submit: Callable[[HandlerContext, Interaction, Files], Awaitable[Answer]],
 ) -> Answer:
     """Check a form's files, then pass them to `submit`. If one is unfit, nothing is saved and the form is kept."""
-    if not (files := list_uploaded_files(tap)):
-        return await submit(desk, tap, ())
-    words = await desk.words(tap)
+    if not (files := list_uploaded_files(interaction)):
+        return await submit(context, interaction, ())
+    words = await context.words(interaction)
 
     async def check_and_submit() -> Answer:
         checked = []
         for file in files:
-            if isinstance(paper := await read_paper(desk, file, words), str):
+            if isinstance(paper := await read_paper(context, file, words), str):
                 error = words.say("vote-file-unfit", fix=paper, name=own(str(file.get("name", "")), LABEL))
                 return {"response_action": "errors", "errors": {FILE: plainly(error)}}
             checked.append(paper)
-        desk.restart_deadline()
-        return await submit(desk, tap, tuple(checked))
+        context.restart_deadline()
+        return await submit(context, interaction, tuple(checked))
 
     def render(errors: list[str]) -> Mapping[str, Any]:
         return pages.receipt(" ".join(errors) or words.say("vote-files-done"), words)
 
-    waiting = render_waiting(tap.view, words)
+    waiting = render_waiting(interaction.view, words)
     return await answer_in_time(
-        desk, tap, check_and_submit(), seconds=WAIT_SECONDS, waiting=waiting, render=render, keeps_form=True
+        context, interaction, check_and_submit(), seconds=WAIT_SECONDS, waiting=waiting, render=render, keeps_form=True
     )
 
 
-async def keep_waiting(desk: HandlerContext, tap: Interaction) -> Answer:
+async def keep_waiting(context: HandlerContext, interaction: Interaction) -> Answer:
     """Answer a form that is sent again while its files are being checked."""
-    return {"response_action": "errors", "errors": {FILE: plainly((await desk.words(tap)).say("upload-working"))}}
+    return {
+        "response_action": "errors",
+        "errors": {FILE: plainly((await context.words(interaction)).say("upload-working"))},
+    }
 
 
-async def show(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.open_modal(tap, await _render(desk, tap))
+async def show(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.open_modal(interaction, await _render(context, interaction))
     return None
 
 
-async def _render(desk: HandlerContext, tap: Interaction, result: object = None, done: str = "") -> Block:
-    words = await desk.words(tap)
-    vote = await desk.read(read_vote_papers, VotePapersQuery(act=tap.act, subject=tap.value.partition(" ")[0]))
+async def _render(context: HandlerContext, interaction: Interaction, result: object = None, done: str = "") -> Block:
+    words = await context.words(interaction)
+    vote = await context.read(
+        read_vote_papers, VotePapersQuery(act=interaction.act, subject=interaction.value.partition(" ")[0])
+    )
     if vote is None:
         return pages.page(words, "refusal", [words.say("vote-papers-not-for-you")])
     if isinstance(result, Refusal):
@@ -133,110 +140,133 @@ async def _render(desk: HandlerContext, tap: Interaction, result: object = None,
     return render_vote_papers(vote, words, words.say(done) if done else "")
 
 
-async def download(desk: HandlerContext, tap: Interaction) -> Answer:
+async def download(context: HandlerContext, interaction: Interaction) -> Answer:
     """Request a paper. It arrives as a message."""
-    query = DocumentQuery(act=tap.act, document=Document.PAPER, about=tap.value)
-    result = await desk.run(ask_file, AskFile(act=tap.act, query=query, forms=(ORIGINAL,)))
-    await desk.update_modal(tap, await _render(desk, tap, result, "file-comes"))
+    query = DocumentQuery(act=interaction.act, document=Document.PAPER, about=interaction.value)
+    result = await context.run(ask_file, AskFile(act=interaction.act, query=query, forms=(ORIGINAL,)))
+    await context.update_modal(interaction, await _render(context, interaction, result, "file-comes"))
     return None
 
 
-async def remove(desk: HandlerContext, tap: Interaction) -> Answer:
-    subject, _, paper = tap.value.partition(" ")
-    result = await desk.run(remove_vote_paper, RemoveVotePaper(act=tap.act_on_page, subject=subject, paper=paper))
-    await desk.update_modal(tap, await _render(desk, tap, result, "upload-removed"))
+async def remove(context: HandlerContext, interaction: Interaction) -> Answer:
+    subject, _, paper = interaction.value.partition(" ")
+    result = await context.run(
+        remove_vote_paper, RemoveVotePaper(act=interaction.act_on_page, subject=subject, paper=paper)
+    )
+    await context.update_modal(interaction, await _render(context, interaction, result, "upload-removed"))
     return None
 
 
-async def ask_change(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask_change(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form with the title as it was typed, even for a reader who is shown its translation."""
-    decision = await desk.read(brief, BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False))
-    options = await desk.read(read_change_options, ChangeQuery(act=tap.act, decision=tap.value, channel=tap.channel))
-    words, is_extending = await desk.words(tap), tap.name not in ("decision.change", "decision.title")
+    decision = await context.read(
+        brief, BriefQuery(act=interaction.act, decision=interaction.value, channel=interaction.channel, outlook=False)
+    )
+    options = await context.read(
+        read_change_options, ChangeQuery(act=interaction.act, decision=interaction.value, channel=interaction.channel)
+    )
+    words, is_extending = (
+        await context.words(interaction),
+        interaction.name not in ("decision.change", "decision.title"),
+    )
     if decision is None or options is None:
-        await desk.open_modal(tap, pages.not_found(words))
+        await context.open_modal(interaction, pages.not_found(words))
         return None
     has_other_fields = isinstance(options.latest, datetime) or options.adds_papers
     bar = options.latest if is_extending else None if has_other_fields else options.title_bar
     if isinstance(bar, Finding):
-        await desk.open_modal(tap, await render_refusal_page(desk, tap, bar))
+        await context.open_modal(interaction, await render_refusal_page(context, interaction, bar))
     else:
-        papers = await read_paper_options(desk, tap)
-        await desk.open_modal(tap, render_change_form(decision, options, words, papers, is_extending=is_extending))
+        papers = await read_paper_options(context, interaction)
+        await context.open_modal(
+            interaction, render_change_form(decision, options, words, papers, is_extending=is_extending)
+        )
     return None
 
 
-async def save_change(desk: HandlerContext, tap: Interaction) -> Answer:
-    return await submit_with_files(desk, tap, _save)
+async def save_change(context: HandlerContext, interaction: Interaction) -> Answer:
+    return await submit_with_files(context, interaction, _save)
 
 
-async def _save(desk: HandlerContext, tap: Interaction, files: Files) -> Answer:
-    entered = tap.all_entered
+async def _save(context: HandlerContext, interaction: Interaction, files: Files) -> Answer:
+    entered = interaction.all_entered
     command = ChangeVote(
-        act=tap.act,
-        decision=tap.value,
+        act=interaction.act,
+        decision=interaction.value,
         title=entered.get("title"),
-        deadline=(entered["date"], tap.entered("time")) if "date" in entered else None,
+        deadline=(entered["date"], interaction.entered("time")) if "date" in entered else None,
         files=files,
-        note=tap.entered("note"),
+        note=interaction.entered("note"),
     )
-    result = await desk.run(change_vote, command)
+    result = await context.run(change_vote, command)
     if isinstance(result, VoteChanged):
-        return await desk.confirm(tap, confirm_change(result, await desk.words(tap)))
-    return await respond_to_form(desk, tap, result, "")
+        return await context.confirm(interaction, confirm_change(result, await context.words(interaction)))
+    return await respond_to_form(context, interaction, result, "")
 
 
-async def send(desk: HandlerContext, tap: Interaction) -> Answer:
+async def send(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record a proposal from the submitted form, or add the questions that its vote would need answered."""
-    return await submit_with_files(desk, tap, _send)
+    return await submit_with_files(context, interaction, _send)
 
 
-async def _send(desk: HandlerContext, tap: Interaction, files: Files) -> Answer:
-    facts = {name: tap.entered(name) for name in ("title", "text", "amount", "budget", "date", "time")}
-    is_urgent, tap = tap.value.endswith(URGENT_SUFFIX), replace(tap, value=tap.value.removesuffix(URGENT_SUFFIX))
-    answers = {name: tap.entered(name) for name in ANSWERS}
-    result = await desk.run(
-        propose, Propose(act=tap.act, body=tap.value, is_urgent=is_urgent, answers=answers, files=files, **facts)
+async def _send(context: HandlerContext, interaction: Interaction, files: Files) -> Answer:
+    facts = {name: interaction.entered(name) for name in ("title", "text", "amount", "budget", "date", "time")}
+    is_urgent, interaction = (
+        interaction.value.endswith(URGENT_SUFFIX),
+        replace(interaction, value=interaction.value.removesuffix(URGENT_SUFFIX)),
+    )
+    answers = {name: interaction.entered(name) for name in ANSWERS}
+    result = await context.run(
+        propose,
+        Propose(
+            act=interaction.act, body=interaction.value, is_urgent=is_urgent, answers=answers, files=files, **facts
+        ),
     )
     if isinstance(result, Refusal):
-        return await keep_refused_form(desk, tap, result)
+        return await keep_refused_form(context, interaction, result)
     if isinstance(result, Proposed):
-        return await confirm_sent(desk, tap, result, "proposed-done")
-    if needed := result.errors.keys() & {*ANSWERS} - {MONEY, *tap.all_entered}:
-        (opening,) = await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, body=tap.value))
-        words, papers = await desk.words(tap), await read_paper_options(desk, tap)
-        form = proposals.proposing(opening, words, tap.all_entered, is_urgent=is_urgent, needed=needed, papers=papers)
+        return await confirm_sent(context, interaction, result, "proposed-done")
+    if needed := result.errors.keys() & {*ANSWERS} - {MONEY, *interaction.all_entered}:
+        (opening,) = await context.read(bodies_to_open_in, BodiesQuery(act=interaction.act, body=interaction.value))
+        words, papers = await context.words(interaction), await read_paper_options(context, interaction)
+        form = proposals.proposing(
+            opening, words, interaction.all_entered, is_urgent=is_urgent, needed=needed, papers=papers
+        )
         return {"response_action": "update", "view": form}
-    return await ask_about_spending(desk, tap, result) or await respond_to_form(desk, tap, result, "proposed-done")
+    return await ask_about_spending(context, interaction, result) or await respond_to_form(
+        context, interaction, result, "proposed-done"
+    )
 
 
-async def take(desk: HandlerContext, tap: Interaction) -> Answer:
+async def take(context: HandlerContext, interaction: Interaction) -> Answer:
     """Start the vote as it was proposed or, if that is no longer possible, open its form and say why."""
-    result = await desk.run(start_proposal, ProposalQuery(act=replace(tap.act, on_page=True), proposal=tap.value))
+    result = await context.run(
+        start_proposal, ProposalQuery(act=replace(interaction.act, on_page=True), proposal=interaction.value)
+    )
     if isinstance(result, FieldErrors):
-        await desk.open_modal(tap, await _render_opening(desk, tap, result.errors))
-    elif isinstance(result, Opened) and (warning := await read_warning(desk, tap, result.decision)):
-        words = await desk.words(tap)
-        show = desk.update_modal if tap.view.get("type") == "modal" else desk.open_modal
-        await show(tap, pages.page(words, "draft-answered", [words.say("decision-opened-done"), warning]))
+        await context.open_modal(interaction, await _render_opening(context, interaction, result.errors))
+    elif isinstance(result, Opened) and (warning := await read_warning(context, interaction, result.decision)):
+        words = await context.words(interaction)
+        show = context.update_modal if interaction.view.get("type") == "modal" else context.open_modal
+        await show(interaction, pages.page(words, "draft-answered", [words.say("decision-opened-done"), warning]))
     else:
         done = "petition-vote-done" if isinstance(result, ToBeSeconded) else "decision-opened-done"
-        await show_outcome(desk, tap, result, done)
+        await show_outcome(context, interaction, result, done)
     return None
 
 
-async def edit(desk: HandlerContext, tap: Interaction) -> Answer:
+async def edit(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form that starts a vote, filled in from a proposal."""
-    await desk.open_modal(tap, await _render_opening(desk, tap, {}))
+    await context.open_modal(interaction, await _render_opening(context, interaction, {}))
     return None
 
 
-async def _render_opening(desk: HandlerContext, tap: Interaction, errors: Mapping[str, Finding]) -> Block:
-    proposal = await desk.read(proposal_to_open, ProposalQuery(act=tap.act, proposal=tap.value))
-    words = await desk.words(tap)
+async def _render_opening(context: HandlerContext, interaction: Interaction, errors: Mapping[str, Finding]) -> Block:
+    proposal = await context.read(proposal_to_open, ProposalQuery(act=interaction.act, proposal=interaction.value))
+    words = await context.words(interaction)
     if proposal is None:
         return pages.page(words, "not-found", [words.say("proposal-over")])
-    bodies = await desk.read(bodies_to_open_in, BodiesQuery(act=tap.act, body=proposal.body))
+    bodies = await context.read(bodies_to_open_in, BodiesQuery(act=interaction.act, body=proposal.body))
     entered = {"title": proposal.title, "text": proposal.text, "amount": proposal.amount}
     entered |= {name: proposal.get_answer(name) for name in ANSWERS if proposal.get_answer(name)}
     entered |= {"budget": proposal.budget} if proposal.budget else {}
@@ -246,7 +276,7 @@ async def _render_opening(desk: HandlerContext, tap: Interaction, errors: Mappin
         entered |= opening.preset_urgent_close(bodies[0])
         errors = {name: finding for name, finding in errors.items() if name != "date"}  # The form asks for it.
     by_field = {name: finding for name, finding in errors.items() if name != "date"}
-    papers = await read_paper_options(desk, tap, proposal.id)
+    papers = await read_paper_options(context, interaction, proposal.id)
     form = opening.opening(bodies, words, entered, by_field, proposal=proposal.id, papers=papers)
     if not errors:
         return form
@@ -260,21 +290,21 @@ async def _render_opening(desk: HandlerContext, tap: Interaction, errors: Mappin
     return proposals.add_lead(form, words.say("proposal-not-started"), why, questions=questions)
 
 
-async def withdraw(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.run(withdraw_proposal, ProposalQuery(act=tap.act, proposal=tap.value))
+async def withdraw(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.run(withdraw_proposal, ProposalQuery(act=interaction.act, proposal=interaction.value))
     return None
 
 
-async def ask_why(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask_why(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form that asks why a proposal is being declined."""
-    await desk.open_modal(tap, proposals.declining(tap.value, await desk.words(tap)))
+    await context.open_modal(interaction, proposals.declining(interaction.value, await context.words(interaction)))
     return None
 
 
-async def refuse(desk: HandlerContext, tap: Interaction) -> Answer:
+async def refuse(context: HandlerContext, interaction: Interaction) -> Answer:
     """Decline a member's proposal, with the reason from the form."""
-    command = DeclineProposal(act=tap.act, proposal=tap.value, reason=tap.entered("reason"))
-    return await respond_to_form(desk, tap, await desk.run(decline, command), "proposal-declined-done")
+    command = DeclineProposal(act=interaction.act, proposal=interaction.value, reason=interaction.entered("reason"))
+    return await respond_to_form(context, interaction, await context.run(decline, command), "proposal-declined-done")
 
 
 ACTIONS = {

@@ -35,33 +35,39 @@ from storage.facts.stating import Verdict
 _CHOICES = {f"casting.{choice.value}": choice for choice in (Choice.FOR, Choice.AGAINST)}
 
 
-async def give_casting(desk: HandlerContext, tap: Interaction) -> Answer:
+async def give_casting(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record the casting vote, for or against."""
-    command = GiveCastingVote(act=tap.act, decision=tap.value, choice=_CHOICES[tap.name])
-    await desk.run(give_casting_vote, command)
+    command = GiveCastingVote(act=interaction.act, decision=interaction.value, choice=_CHOICES[interaction.name])
+    await context.run(give_casting_vote, command)
     return None
 
 
-async def decline_casting(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.run(decline_casting_vote, DeclineCastingVote(act=tap.act, decision=tap.value))
+async def decline_casting(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.run(decline_casting_vote, DeclineCastingVote(act=interaction.act, decision=interaction.value))
     return None
 
 
-async def confirm_vote(desk: HandlerContext, tap: Interaction) -> Answer:
+async def confirm_vote(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record the Chair's confirmation that a vote was properly taken."""
-    command = ConfirmResult(act=tap.act, decision=tap.value, note=tap.entered("note"))
-    return await respond_to_form(desk, tap, await desk.run(confirm_result, command), "confirmation-settled")
+    command = ConfirmResult(act=interaction.act, decision=interaction.value, note=interaction.entered("note"))
+    return await respond_to_form(
+        context, interaction, await context.run(confirm_result, command), "confirmation-settled"
+    )
 
 
-async def answer_entry(desk: HandlerContext, tap: Interaction) -> Answer:
+async def answer_entry(context: HandlerContext, interaction: Interaction) -> Answer:
     """Confirm the results that a request showed, or refuse or withdraw one."""
-    command = AnswerEntries(act=tap.act, decisions=tuple(tap.value.split()), is_correct=tap.name == "entry.confirm")
-    result = await desk.run(confirm_and_store, command)
-    if tap.view.get("callback_id") == RUN_MEETING:
-        await desk.update_modal(tap, await render_current(desk, tap, result))
-    elif tap.view.get("callback_id") == "page.explanation":  # Only messages follow a decision by themselves.
-        shown = await render_decision_modal(desk, tap, str(tap.view["private_metadata"]), explanation)
-        await desk.update_modal(tap, shown)
+    command = AnswerEntries(
+        act=interaction.act, decisions=tuple(interaction.value.split()), is_correct=interaction.name == "entry.confirm"
+    )
+    result = await context.run(confirm_and_store, command)
+    if interaction.view.get("callback_id") == RUN_MEETING:
+        await context.update_modal(interaction, await render_current(context, interaction, result))
+    elif interaction.view.get("callback_id") == "page.explanation":  # Only messages follow a decision by themselves.
+        shown = await render_decision_modal(
+            context, interaction, str(interaction.view["private_metadata"]), explanation
+        )
+        await context.update_modal(interaction, shown)
     return None
 
 
@@ -71,12 +77,16 @@ def _make_chair_command(kind: StepKind, handler: Handler) -> Handler:
     Anyone else is told why they cannot take it, or that it is not needed.
     """
 
-    async def verb(desk: HandlerContext, tap: Interaction) -> Answer:
-        refusal = await desk.read(not_asked, PresiderQuery(act=tap.act, decision=tap.value, kind=kind))
+    async def verb(context: HandlerContext, interaction: Interaction) -> Answer:
+        refusal = await context.read(
+            not_asked, PresiderQuery(act=interaction.act, decision=interaction.value, kind=kind)
+        )
         if refusal is None:
-            return await handler(desk, tap)
-        subject = await read_refusal_context(desk, tap)
-        return knowing(await desk.words(tap), subject).reason(refusal.finding, subject.terms if subject else None)
+            return await handler(context, interaction)
+        subject = await read_refusal_context(context, interaction)
+        return knowing(await context.words(interaction), subject).reason(
+            refusal.finding, subject.terms if subject else None
+        )
 
     return make_decision_command(verb, ended=True, waits=Waiting.CASTING_VOTE if kind is StepKind.CASTING else None)
 
@@ -84,41 +94,43 @@ def _make_chair_command(kind: StepKind, handler: Handler) -> Handler:
 ask_confirmation = make_modal_handler(forms.confirm_result)
 
 
-async def give_signature(desk: HandlerContext, tap: Interaction) -> Answer:
+async def give_signature(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record the signatory's signature on a decision."""
-    await desk.run(sign, Sign(act=tap.act, decision=tap.value, signed=True))
+    await context.run(sign, Sign(act=interaction.act, decision=interaction.value, signed=True))
     return None
 
 
-async def refuse_signature(desk: HandlerContext, tap: Interaction) -> Answer:
-    command = Sign(act=tap.act, decision=tap.value, signed=False, reason=tap.entered("reason"))
-    return await respond_to_form(desk, tap, await desk.run(sign, command), "signature-declined-done")
+async def refuse_signature(context: HandlerContext, interaction: Interaction) -> Answer:
+    command = Sign(act=interaction.act, decision=interaction.value, signed=False, reason=interaction.entered("reason"))
+    return await respond_to_form(context, interaction, await context.run(sign, command), "signature-declined-done")
 
 
-async def confirm_rule(desk: HandlerContext, tap: Interaction) -> Answer:
-    verdict = Verdict.MET if tap.name == confirming.MET else Verdict.NOT_APPLICABLE
-    about, part = confirming.read_part(tap.value)
-    await desk.run(answer_rules, AnswerRules(act=tap.act, decisions=tuple(about.split()), verdict=verdict, part=part))
+async def confirm_rule(context: HandlerContext, interaction: Interaction) -> Answer:
+    verdict = Verdict.MET if interaction.name == confirming.MET else Verdict.NOT_APPLICABLE
+    about, part = confirming.read_part(interaction.value)
+    await context.run(
+        answer_rules, AnswerRules(act=interaction.act, decisions=tuple(about.split()), verdict=verdict, part=part)
+    )
     return None
 
 
-async def ask_reason(desk: HandlerContext, tap: Interaction) -> Answer:
-    about, part = confirming.read_part(tap.value)
-    query = BriefQuery(act=tap.act, decision=about, reader=tap.act.person, outlook=False)
-    vote, words = await desk.read(brief, query), await desk.words(tap)
+async def ask_reason(context: HandlerContext, interaction: Interaction) -> Answer:
+    about, part = confirming.read_part(interaction.value)
+    query = BriefQuery(act=interaction.act, decision=about, reader=interaction.act.person, outlook=False)
+    vote, words = await context.read(brief, query), await context.words(interaction)
     held = [row for row in vote.unchecked.to_confirm if row.decision.id == vote.decision.id] if vote else []
     if vote is not None and held and select_part(held[0].rules, part):
-        await desk.open_modal(tap, confirming.render_reason_form(vote, held[0].rules, words, part))
+        await context.open_modal(interaction, confirming.render_reason_form(vote, held[0].rules, words, part))
     else:
-        await desk.open_modal(tap, pages.refusal(refuse_unknown("nothing-to-confirm").finding, None, words))
+        await context.open_modal(interaction, pages.refusal(refuse_unknown("nothing-to-confirm").finding, None, words))
     return None
 
 
-async def refuse(desk: HandlerContext, tap: Interaction) -> Answer:
-    about, part = confirming.read_part(tap.value)
-    answer = {"part": part, "rule": tap.entered("rule"), "reason": tap.entered("reason")}
-    command = AnswerRules(act=tap.act, decisions=(about,), verdict=Verdict.NOT_MET, **answer)
-    return await respond_to_form(desk, tap, await desk.run(answer_rules, command), "rule-not-met-done")
+async def refuse(context: HandlerContext, interaction: Interaction) -> Answer:
+    about, part = confirming.read_part(interaction.value)
+    answer = {"part": part, "rule": interaction.entered("rule"), "reason": interaction.entered("reason")}
+    command = AnswerRules(act=interaction.act, decisions=(about,), verdict=Verdict.NOT_MET, **answer)
+    return await respond_to_form(context, interaction, await context.run(answer_rules, command), "rule-not-met-done")
 
 
 ACTIONS = {

@@ -50,185 +50,215 @@ _ON_TOP = "^"
 """Starts the way back if the log is still open beneath the form. Otherwise the form has replaced it."""
 
 
-async def show_log(desk: HandlerContext, tap: Interaction) -> Answer:
+async def show_log(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the log (`/quorate actions`), or turn to another page of it."""
-    view = await render_action_log(desk, tap, Position.parse(tap.value))
-    await (desk.update_modal if _is_on_log(tap) else desk.open_modal)(tap, view)
+    view = await render_action_log(context, interaction, Position.parse(interaction.value))
+    await (context.update_modal if _is_on_log(interaction) else context.open_modal)(interaction, view)
     return None
 
 
-async def finish(desk: HandlerContext, tap: Interaction) -> Answer:
+async def finish(context: HandlerContext, interaction: Interaction) -> Answer:
     """Mark an action as done, from the log, a message or a task."""
-    act = tap.act_on_page if _is_on_log(tap) else tap.act
-    result = await desk.run(finish_action, FinishAction(act=act, action=tap.value))
-    if _is_on_log(tap):
-        await _refresh_log(desk, tap, result, "action-finished-done")
+    act = interaction.act_on_page if _is_on_log(interaction) else interaction.act
+    result = await context.run(finish_action, FinishAction(act=act, action=interaction.value))
+    if _is_on_log(interaction):
+        await _refresh_log(context, interaction, result, "action-finished-done")
     elif not isinstance(result, Refusal):
-        await desk.send_ephemeral(tap, (await desk.words(tap)).say("action-finished-done"))
+        await context.send_ephemeral(interaction, (await context.words(interaction)).say("action-finished-done"))
     return None
 
 
-async def close_at_meeting(desk: HandlerContext, tap: Interaction) -> Answer:
-    command = TickActions(act=tap.act_on_page, meeting=Position.parse(_get_metadata(tap)).meeting, closed=(tap.value,))
-    await _refresh_log(desk, tap, await desk.run(tick_actions_and_store, command), "action-closed-done")
+async def close_at_meeting(context: HandlerContext, interaction: Interaction) -> Answer:
+    command = TickActions(
+        act=interaction.act_on_page,
+        meeting=Position.parse(_get_metadata(interaction)).meeting,
+        closed=(interaction.value,),
+    )
+    await _refresh_log(context, interaction, await context.run(tick_actions_and_store, command), "action-closed-done")
     return None
 
 
-async def reopen(desk: HandlerContext, tap: Interaction) -> Answer:
-    result = await desk.run(reopen_action_and_store, ReopenAction(act=tap.act_on_page, action=tap.value))
-    await _refresh_log(desk, tap, result, "action-reopened-done")
+async def reopen(context: HandlerContext, interaction: Interaction) -> Answer:
+    result = await context.run(
+        reopen_action_and_store, ReopenAction(act=interaction.act_on_page, action=interaction.value)
+    )
+    await _refresh_log(context, interaction, result, "action-reopened-done")
     return None
 
 
-async def ask_to_add(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask_to_add(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form for a new action. The button's value is the meeting's ID, and perhaps an item's."""
-    meeting, _, item = tap.value.partition(" ")
-    back = _describe_way_back(tap)
+    meeting, _, item = interaction.value.partition(" ")
+    back = _describe_way_back(interaction)
     await open_meeting_modal(
-        desk,
-        replace(tap, value=meeting),
+        context,
+        replace(interaction, value=meeting),
         lambda brief, words: actions.render_add(brief, words, item, back=back),
         "action",
     )
     return None
 
 
-async def add(desk: HandlerContext, tap: Interaction) -> Answer:
-    if error := await _check_one_owner(desk, tap):
+async def add(context: HandlerContext, interaction: Interaction) -> Answer:
+    if error := await _check_one_owner(context, interaction):
         return error
-    meeting, field = tap.value.partition(" ")[0], next(iter(tap.view["state"]["values"].get("words", ())), "")
+    meeting, field = (
+        interaction.value.partition(" ")[0],
+        next(iter(interaction.view["state"]["values"].get("words", ())), ""),
+    )
     command = AddAction(
-        act=tap.act,
+        act=interaction.act,
         meeting=meeting,
-        item=tap.entered("item") or field.partition("~")[2],
-        words=tap.entered("words"),
-        owner=_read_owner(tap),
-        due=tap.entered("due"),
-        keeps=tap.entered("keeps") == "yes",
+        item=interaction.entered("item") or field.partition("~")[2],
+        words=interaction.entered("words"),
+        owner=_read_owner(interaction),
+        due=interaction.entered("due"),
+        keeps=interaction.entered("keeps") == "yes",
     )
     done = "action-everyone.done" if command.owner == EVERYONE else "action-added-done"
-    return await _respond(desk, tap, await desk.run(add_action_and_store, command), done, meeting)
+    return await _respond(context, interaction, await context.run(add_action_and_store, command), done, meeting)
 
 
-async def ask_about_action(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask_about_action(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form that changes or removes an action."""
-    action, words = await desk.read(find_kept_action, ItemQuery(act=tap.act, about=tap.value)), await desk.words(tap)
-    brief = await read_meeting_brief(desk, tap, action.meeting) if action else None
+    action, words = (
+        await context.read(find_kept_action, ItemQuery(act=interaction.act, about=interaction.value)),
+        await context.words(interaction),
+    )
+    brief = await read_meeting_brief(context, interaction, action.meeting) if action else None
     if action is None or brief is None:
-        await _refresh_log(desk, tap, None, "action-unavailable")
+        await _refresh_log(context, interaction, None, "action-unavailable")
         return None
-    render = actions.render_remove if tap.name == "action.remove" else actions.render_change
-    has_moved_on = await desk.read(is_draft_left_alone, ItemQuery(act=tap.act, about=action.id))
-    await desk.open_modal(tap, render(brief, action, words, _describe_way_back(tap), has_moved_on=has_moved_on))
+    render = actions.render_remove if interaction.name == "action.remove" else actions.render_change
+    has_moved_on = await context.read(is_draft_left_alone, ItemQuery(act=interaction.act, about=action.id))
+    await context.open_modal(
+        interaction, render(brief, action, words, _describe_way_back(interaction), has_moved_on=has_moved_on)
+    )
     return None
 
 
-async def change(desk: HandlerContext, tap: Interaction) -> Answer:
-    if error := await _check_one_owner(desk, tap):
+async def change(context: HandlerContext, interaction: Interaction) -> Answer:
+    if error := await _check_one_owner(context, interaction):
         return error
     command = ChangeAction(
-        act=tap.act,
-        action=tap.value.partition(" ")[0],
-        words=tap.entered("words"),
-        owner=_read_owner(tap),
-        due=tap.entered("due"),
-        keeps=tap.entered("keeps") == "yes",
+        act=interaction.act,
+        action=interaction.value.partition(" ")[0],
+        words=interaction.entered("words"),
+        owner=_read_owner(interaction),
+        due=interaction.entered("due"),
+        keeps=interaction.entered("keeps") == "yes",
     )
-    action = await desk.read(find_kept_action, ItemQuery(act=tap.act, about=command.action))
-    result = await desk.run(change_action_and_store, command)
-    return await _respond(desk, tap, result, "action-changed-done", action.meeting if action else "")
+    action = await context.read(find_kept_action, ItemQuery(act=interaction.act, about=command.action))
+    result = await context.run(change_action_and_store, command)
+    return await _respond(context, interaction, result, "action-changed-done", action.meeting if action else "")
 
 
-async def remove(desk: HandlerContext, tap: Interaction) -> Answer:
-    result = await desk.run(remove_action_and_store, RemoveAction(act=tap.act, action=tap.value.partition(" ")[0]))
-    return await _respond(desk, tap, result, "action-removed-done", "")
+async def remove(context: HandlerContext, interaction: Interaction) -> Answer:
+    result = await context.run(
+        remove_action_and_store, RemoveAction(act=interaction.act, action=interaction.value.partition(" ")[0])
+    )
+    return await _respond(context, interaction, result, "action-removed-done", "")
 
 
-async def ask_about_arising(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask_about_arising(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form with a tick box for each earlier action."""
-    earlier, back = await desk.read(read_arising, MeetingQuery(act=tap.act, meeting=tap.value)), _describe_way_back(tap)
+    earlier, back = (
+        await context.read(read_arising, MeetingQuery(act=interaction.act, meeting=interaction.value)),
+        _describe_way_back(interaction),
+    )
     await open_meeting_modal(
-        desk, tap, lambda brief, words: actions.render_form(brief, earlier, words, back=back), "action"
+        context, interaction, lambda brief, words: actions.render_form(brief, earlier, words, back=back), "action"
     )
     return None
 
 
-async def redraw_arising(desk: HandlerContext, tap: Interaction) -> Answer:
+async def redraw_arising(context: HandlerContext, interaction: Interaction) -> Answer:
     """Tick every box on the page, or save the page and turn to another. The button's value is the page to show."""
-    (meeting, _, back), words = _get_metadata(tap).partition(" "), await desk.words(tap)
-    is_turning = tap.name == "action.turn"
-    result = await desk.run(tick_actions_and_store, _read_ticks(tap, meeting)) if is_turning else None
-    earlier = await desk.read(read_arising, MeetingQuery(act=tap.act, meeting=meeting))
-    brief = await read_meeting_brief(desk, tap, meeting)
+    (meeting, _, back), words = _get_metadata(interaction).partition(" "), await context.words(interaction)
+    is_turning = interaction.name == "action.turn"
+    result = await context.run(tick_actions_and_store, _read_ticks(interaction, meeting)) if is_turning else None
+    earlier = await context.read(read_arising, MeetingQuery(act=interaction.act, meeting=meeting))
+    brief = await read_meeting_brief(context, interaction, meeting)
     if isinstance(result, Refusal):
         view = pages.refusal(result.finding, brief.terms if brief else None, words)
     elif brief is None:
         view = pages.not_found(words)
     else:
-        page, token = int(tap.value) if tap.value.isdecimal() else 0, "" if is_turning else tap.act.request[:8]
+        page, token = (
+            int(interaction.value) if interaction.value.isdecimal() else 0,
+            "" if is_turning else interaction.act.request[:8],
+        )
         view = actions.render_form(brief, earlier, words, page=page, back=back, tick_all=token)
-    await desk.update_modal(tap, view)
+    await context.update_modal(interaction, view)
     return None
 
 
-async def save_arising(desk: HandlerContext, tap: Interaction) -> Answer:
-    meeting = tap.value.partition(" ")[0]
-    result = await desk.run(tick_actions_and_store, _read_ticks(tap, meeting))
-    return await _respond(desk, tap, result, "arising-saved-done", meeting)
+async def save_arising(context: HandlerContext, interaction: Interaction) -> Answer:
+    meeting = interaction.value.partition(" ")[0]
+    result = await context.run(tick_actions_and_store, _read_ticks(interaction, meeting))
+    return await _respond(context, interaction, result, "arising-saved-done", meeting)
 
 
-async def save_inline_ticks(desk: HandlerContext, tap: Interaction) -> None:
+async def save_inline_ticks(context: HandlerContext, interaction: Interaction) -> None:
     """Save whatever has been ticked or unticked on "Run meeting". The web page sends it only with the next press."""
-    command = _read_ticks(tap, _get_metadata(tap))
+    command = _read_ticks(interaction, _get_metadata(interaction))
     if command.closed or command.reopened:
-        act = replace(tap.act, request=f"{tap.act.request}:ticks", on_page=False)
-        await desk.store.run(tick_actions_and_store, replace(command, act=act))
+        act = replace(interaction.act, request=f"{interaction.act.request}:ticks", on_page=False)
+        await context.store.run(tick_actions_and_store, replace(command, act=act))
 
 
-def _read_ticks(tap: Interaction, meeting: str) -> TickActions:
-    closed, reopened = actions.read_ticks(tap.view)
-    return TickActions(act=tap.act_on_page, meeting=meeting, closed=closed, reopened=reopened)
+def _read_ticks(interaction: Interaction, meeting: str) -> TickActions:
+    closed, reopened = actions.read_ticks(interaction.view)
+    return TickActions(act=interaction.act_on_page, meeting=meeting, closed=closed, reopened=reopened)
 
 
-def _read_owner(tap: Interaction) -> str:
-    return EVERYONE if tap.entered("everyone") else tap.entered("owner")
+def _read_owner(interaction: Interaction) -> str:
+    return EVERYONE if interaction.entered("everyone") else interaction.entered("owner")
 
 
-async def _check_one_owner(desk: HandlerContext, tap: Interaction) -> Answer:
-    if tap.entered("everyone") and tap.entered("owner"):
-        return {"response_action": "errors", "errors": {"owner": (await desk.words(tap)).say("action-everyone.both")}}
+async def _check_one_owner(context: HandlerContext, interaction: Interaction) -> Answer:
+    if interaction.entered("everyone") and interaction.entered("owner"):
+        return {
+            "response_action": "errors",
+            "errors": {"owner": (await context.words(interaction)).say("action-everyone.both")},
+        }
     return None
 
 
-def _get_metadata(tap: Interaction) -> str:
-    return str(tap.view.get("private_metadata", ""))
+def _get_metadata(interaction: Interaction) -> str:
+    return str(interaction.view.get("private_metadata", ""))
 
 
-def _is_on_log(tap: Interaction) -> bool:
-    return tap.view.get("callback_id") == LOG
+def _is_on_log(interaction: Interaction) -> bool:
+    return interaction.view.get("callback_id") == LOG
 
 
-def _describe_way_back(tap: Interaction) -> str:
-    return f"{_ON_TOP if can_push(tap) else ''}{_get_metadata(tap)}" if _is_on_log(tap) else ""
+def _describe_way_back(interaction: Interaction) -> str:
+    return f"{_ON_TOP if can_push(interaction) else ''}{_get_metadata(interaction)}" if _is_on_log(interaction) else ""
 
 
-async def render_action_log(desk: HandlerContext, tap: Interaction, position: Position, notice: str = "") -> Block:
+async def render_action_log(
+    context: HandlerContext, interaction: Interaction, position: Position, notice: str = ""
+) -> Block:
     query = ActionsQuery(
-        act=tap.act,
-        channel=find_origin(tap),
+        act=interaction.act,
+        channel=find_origin(interaction),
         meeting=position.meeting,
         is_done=position.is_done,
         page=position.page,
         body=position.body,
     )
-    return render_log(await desk.read(read_action_log, query), position, await desk.words(tap), notice)
+    return render_log(await context.read(read_action_log, query), position, await context.words(interaction), notice)
 
 
-async def _refresh_log(desk: HandlerContext, tap: Interaction, result: object, key: str) -> None:
+async def _refresh_log(context: HandlerContext, interaction: Interaction, result: object, key: str) -> None:
     """Show the outcome of a button in the log above its rows."""
-    if _is_on_log(tap):
-        notice = _describe_outcome(result, key, await desk.words(tap))
-        await desk.update_modal(tap, await render_action_log(desk, tap, Position.parse(_get_metadata(tap)), notice))
+    if _is_on_log(interaction):
+        notice = _describe_outcome(result, key, await context.words(interaction))
+        await context.update_modal(
+            interaction,
+            await render_action_log(context, interaction, Position.parse(_get_metadata(interaction)), notice),
+        )
 
 
 def _describe_outcome(result: object, key: str, words: Words) -> str:
@@ -242,21 +272,23 @@ def _describe_outcome(result: object, key: str, words: Words) -> str:
     return " ".join(map(words.say, keys))
 
 
-async def _respond(desk: HandlerContext, tap: Interaction, result: object, key: str, meeting: str) -> Answer:
+async def _respond(context: HandlerContext, interaction: Interaction, result: object, key: str, meeting: str) -> Answer:
     """Answer a form, and lead back to the log if it was opened from there."""
-    back = tap.value.partition(" ")[2]
+    back = interaction.value.partition(" ")[2]
     if not isinstance(result, ActionAdded | ActionsChanged):
-        return await respond_to_meeting_form(desk, tap, result, key, meeting)
-    notice = _describe_outcome(result, key, await desk.words(tap))
+        return await respond_to_meeting_form(context, interaction, result, key, meeting)
+    notice = _describe_outcome(result, key, await context.words(interaction))
     if not back:
-        return await respond_to_meeting_form(desk, tap, result, "action-outcome", meeting, outcome=notice)
-    view = await render_action_log(desk, tap, Position.parse(back.removeprefix(_ON_TOP)), notice)
-    if back.startswith(_ON_TOP) and (log := tap.view.get("previous_view_id")):
+        return await respond_to_meeting_form(context, interaction, result, "action-outcome", meeting, outcome=notice)
+    view = await render_action_log(context, interaction, Position.parse(back.removeprefix(_ON_TOP)), notice)
+    if back.startswith(_ON_TOP) and (log := interaction.view.get("previous_view_id")):
         with suppress(SlackApiError, TimeoutError):
-            await desk.call_with_deadline(desk.client.views_update(view_id=str(log), view=mark_origin(tap, view)))
+            await context.call_with_deadline(
+                context.client.views_update(view_id=str(log), view=mark_origin(interaction, view))
+            )
         return None
-    if below := get_meeting_below(tap):
-        await refresh_parent_modal(desk, tap, "", below)
+    if below := get_meeting_below(interaction):
+        await refresh_parent_modal(context, interaction, "", below)
     return {"response_action": "update", "view": view}
 
 

@@ -54,30 +54,32 @@ def _make_people_form_opener(render: Callable[[NamedMeeting, Words], Mapping[str
     `to` names the action that the user needs permission for.
     """
 
-    async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
-        meeting = await desk.read(named_meeting, MeetingQuery(act=tap.act, meeting=tap.value, reader=tap.act.person))
-        words = await desk.words(tap)
+    async def ask(context: HandlerContext, interaction: Interaction) -> Answer:
+        meeting = await context.read(
+            named_meeting, MeetingQuery(act=interaction.act, meeting=interaction.value, reader=interaction.act.person)
+        )
+        words = await context.words(interaction)
         if meeting is None:
-            await desk.open_modal(tap, pages.not_found(words))
-        elif not await refuse_if_forbidden(desk, tap, meeting.brief, to):
-            await desk.open_modal(tap, render(meeting, words))
+            await context.open_modal(interaction, pages.not_found(words))
+        elif not await refuse_if_forbidden(context, interaction, meeting.brief, to):
+            await context.open_modal(interaction, render(meeting, words))
         return None
 
     return ask
 
 
-def _add_other_capacities(meeting: NamedMeeting, tap: Interaction, removed: set[str]) -> set[str]:
+def _add_other_capacities(meeting: NamedMeeting, interaction: Interaction, removed: set[str]) -> set[str]:
     """Return the unticked options, with each capacity of the same people that has no line of its own."""
     attenders = attendance.map_attenders(meeting)
     people = {attenders[value][1] for value in removed if value in attenders}
     there = {(row.seat, row.person) for row in meeting.brief.presences if row.state in attendance.THERE}
-    shown = {option["value"] for option in _find_element(tap, HERE).get("options", ())}
+    shown = {option["value"] for option in _find_element(interaction, HERE).get("options", ())}
     return removed | (
         {value for value, (seat, who) in attenders.items() if who in people and (seat, who) in there} - shown
     )
 
 
-def _add_cover(meeting: NamedMeeting, tap: Interaction, added: set[str]) -> tuple[set[str], list[str]]:
+def _add_cover(meeting: NamedMeeting, interaction: Interaction, added: set[str]) -> tuple[set[str], list[str]]:
     """Return the new ticks with the seat that each deputy covers, and the fields that still need an answer."""
     attenders, ticks, unanswered = attendance.map_attenders(meeting), set(added), []
     for value in sorted(added & attenders.keys()):
@@ -85,8 +87,8 @@ def _add_cover(meeting: NamedMeeting, tap: Interaction, added: set[str]) -> tupl
         taken = {attenders[other][0] for other in ticks - {value} if other in attenders}
         covers = [cover for cover in meeting.covers if cover.person == who and cover.seat not in taken]
         plain = find_plain_cover(covers, has_own_role=has_own_role)
-        seat = tap.entered(COVER + who) or (plain.seat if plain else "")
-        if covers and not seat and _find_element(tap, COVER + who):
+        seat = interaction.entered(COVER + who) or (plain.seat if plain else "")
+        if covers and not seat and _find_element(interaction, COVER + who):
             unanswered.append(COVER + who)
         if not (covers or has_own_role) and attenders[value][0] in ticks:  # Their member has come too.
             ticks = (ticks - {value}) | {guest_key(who)}
@@ -105,33 +107,39 @@ def _map_staying_deputies(meeting: NamedMeeting, present: set[str], added: set[s
     return {seat: who for seat, who in acting.items() if who not in others}
 
 
-async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
+async def note_attendance(context: HandlerContext, interaction: Interaction) -> Answer:
     """Save only the attendance that was changed in the form, because someone else may have changed the rest."""
-    if any(block["block_id"].startswith(DEPARTURE) for block in tap.view["blocks"]):
-        return await _settle_departures(desk, tap)
-    if _find_element(tap, FROM_START) or _find_element(tap, NEVER_THERE):  # Their ticks would be lost.
-        return await answer_out_of_date(desk, tap)
-    (was_present, present), (was_away, away) = (_read_ticked(tap, name) for name in (HERE, APOLOGIES))
+    if any(block["block_id"].startswith(DEPARTURE) for block in interaction.view["blocks"]):
+        return await _settle_departures(context, interaction)
+    if _find_element(interaction, FROM_START) or _find_element(interaction, NEVER_THERE):  # Their ticks would be lost.
+        return await answer_out_of_date(context, interaction)
+    (was_present, present), (was_away, away) = (_read_ticked(interaction, name) for name in (HERE, APOLOGIES))
     present -= was_present & (away - was_away)
     gone = was_present - present
-    if errors := _check_changes(tap, (present - was_present) & (away - was_away), gone, await desk.words(tap)):
+    if errors := _check_changes(
+        interaction, (present - was_present) & (away - was_away), gone, await context.words(interaction)
+    ):
         return {"response_action": "errors", "errors": errors}
-    meeting = await desk.read(named_meeting, MeetingQuery(act=tap.act, meeting=tap.value, reader=tap.act.person))
+    meeting = await context.read(
+        named_meeting, MeetingQuery(act=interaction.act, meeting=interaction.value, reader=interaction.act.person)
+    )
     if meeting is None:
-        return await respond_to_meeting_form(desk, tap, refuse_unknown("no-such-meeting-here"), "attendance-done")
-    added, unanswered = _add_cover(meeting, tap, present - was_present)
+        return await respond_to_meeting_form(
+            context, interaction, refuse_unknown("no-such-meeting-here"), "attendance-done"
+        )
+    added, unanswered = _add_cover(meeting, interaction, present - was_present)
     if unanswered:
-        text = (await desk.words(tap)).say("attendance-cover.needed")
+        text = (await context.words(interaction)).say("attendance-cover.needed")
         return {"response_action": "errors", "errors": dict.fromkeys(unanswered, text)}
     present = (present & was_present) | added
-    gone = _add_other_capacities(meeting, tap, gone)
+    gone = _add_other_capacities(meeting, interaction, gone)
     was_present |= gone
     staying = _map_staying_deputies(meeting, present, added)
-    if tap.entered(attendance.WHY) == attendance.WAS_WRONG:
+    if interaction.entered(attendance.WHY) == attendance.WAS_WRONG:
         states = dict.fromkeys((was_present - present) | (was_away - away), PresenceState.EXPECTED)
         states |= dict.fromkeys(away - was_away, PresenceState.APOLOGIES)
         states |= dict.fromkeys(present - was_present, PresenceState.PRESENT)
-        return await _correct_lists(desk, tap, meeting, states, staying.values())
+        return await _correct_lists(context, interaction, meeting, states, staying.values())
     members_left = gone.intersection(meeting.displaced)
     gone -= members_left
     seats = {seat.removeprefix(DEPUTY): "left" for seat in was_present - present - members_left}
@@ -141,51 +149,68 @@ async def note_attendance(desk: HandlerContext, tap: Interaction) -> Answer:
     seats |= dict.fromkeys(present - was_present - arriving, "present")
     seats |= {guest_key(who): "present" for seat, who in staying.items() if (seat, who) in meeting.ruled_deputies}
     departed = tuple(
-        seat.removeprefix(DEPUTY) for seat in sorted(gone) if tap.entered(attendance.WHY) == attendance.HAS_MOVED
+        seat.removeprefix(DEPUTY)
+        for seat in sorted(gone)
+        if interaction.entered(attendance.WHY) == attendance.HAS_MOVED
     )
     changes = NoteOthers(
-        act=tap.act, meeting=tap.value, seats=seats, departed=departed, members_left=tuple(sorted(members_left))
+        act=interaction.act,
+        meeting=interaction.value,
+        seats=seats,
+        departed=departed,
+        members_left=tuple(sorted(members_left)),
     )
-    return await _save_lists(desk, tap, changes, arriving)
+    return await _save_lists(context, interaction, changes, arriving)
 
 
-async def _save_lists(desk: HandlerContext, tap: Interaction, changes: NoteOthers, arriving: set[str]) -> Answer:
+async def _save_lists(
+    context: HandlerContext, interaction: Interaction, changes: NoteOthers, arriving: set[str]
+) -> Answer:
     """Save the changes, seat the deputies who are `arriving`, and ask about any departure that is unclear."""
-    present = _read_ticked(tap, HERE)[1]
-    result = await desk.run(save_attendance, changes)
+    present = _read_ticked(interaction, HERE)[1]
+    result = await context.run(save_attendance, changes)
     doubts = result.doubts if isinstance(result, Noted) and not changes.departed else ()
     for number, value in enumerate(sorted(arriving)):
         if not isinstance(result, Noted):
             break
         seat, _, person = value.removeprefix(ARRIVING).partition(":")
-        act = replace(tap.act, request=f"{tap.act.request}:{seat}")
-        result = await desk.run(note_acting, NoteActing(act=act, meeting=tap.value, seat=seat, person=person))
+        act = replace(interaction.act, request=f"{interaction.act.request}:{seat}")
+        result = await context.run(
+            note_acting, NoteActing(act=act, meeting=interaction.value, seat=seat, person=person)
+        )
         if isinstance(result, Refusal) and (changes.seats or changes.members_left or number):
-            text = await explain_partial_save(desk, tap, result, "attendance-done.partly")
-            await refresh_parent_modal(desk, tap, text)
-            return {"response_action": "update", "view": pages.page(await desk.words(tap), "attendance", [text])}
-    removed = (row for row in _find_element(tap, HERE).get("initial_options", ()) if row["value"] not in present)
+            text = await explain_partial_save(context, interaction, result, "attendance-done.partly")
+            await refresh_parent_modal(context, interaction, text)
+            return {
+                "response_action": "update",
+                "view": pages.page(await context.words(interaction), "attendance", [text]),
+            }
+    removed = (
+        row for row in _find_element(interaction, HERE).get("initial_options", ()) if row["value"] not in present
+    )
     unclear = {row["value"]: row["text"]["text"] for row in removed if row["value"].removeprefix(DEPUTY) in doubts}
     if unclear and isinstance(result, Noted):
-        words = await desk.words(tap)
-        await refresh_parent_modal(desk, tap, words.say("attendance-done"))
-        return {"response_action": "update", "view": attendance.ask_departures(tap.value, unclear, words)}
-    return await respond_to_meeting_form(desk, tap, result, "attendance-done")
+        words = await context.words(interaction)
+        await refresh_parent_modal(context, interaction, words.say("attendance-done"))
+        return {"response_action": "update", "view": attendance.ask_departures(interaction.value, unclear, words)}
+    return await respond_to_meeting_form(context, interaction, result, "attendance-done")
 
 
-def _check_changes(tap: Interaction, both: set[str], gone: set[str], words: Words) -> dict[str, str]:
+def _check_changes(interaction: Interaction, both: set[str], gone: set[str], words: Words) -> dict[str, str]:
     """Return the form's errors. `both` were added to both lists, and `gone` were removed from Present."""
     if both:
-        names = [option["text"]["text"] for option in _find_element(tap, HERE)["options"] if option["value"] in both]
+        names = [
+            option["text"]["text"] for option in _find_element(interaction, HERE)["options"] if option["value"] in both
+        ]
         return {APOLOGIES: words.say("attendance-both", names=words.listing(names))}
-    if gone and _find_element(tap, attendance.WHY) and not tap.entered(attendance.WHY):
+    if gone and _find_element(interaction, attendance.WHY) and not interaction.entered(attendance.WHY):
         return {attendance.WHY: words.say("attendance-why-needed")}
     return {}
 
 
 async def _correct_lists(
-    desk: HandlerContext,
-    tap: Interaction,
+    context: HandlerContext,
+    interaction: Interaction,
     meeting: NamedMeeting,
     states: Mapping[str, PresenceState],
     staying: Collection[str],
@@ -196,83 +221,98 @@ async def _correct_lists(
     attenders = deputies | attenders
     states = {**states, **dict.fromkeys(map(guest_key, staying), PresenceState.PRESENT)}
     if not states.keys() <= attenders.keys():
-        return await respond_to_draft(desk, tap, refuse_unknown("step-changed"), tap.value)
+        return await respond_to_draft(context, interaction, refuse_unknown("step-changed"), interaction.value)
     ticks = tuple((*attenders[value], state) for value, state in sorted(states.items()))
-    result = await desk.run(correct_ticks, CorrectTicks(act=tap.act, meeting=tap.value, ticks=ticks))
-    return await respond_to_draft(desk, tap, result, tap.value)
+    result = await context.run(correct_ticks, CorrectTicks(act=interaction.act, meeting=interaction.value, ticks=ticks))
+    return await respond_to_draft(context, interaction, result, interaction.value)
 
 
-async def open_correction(desk: HandlerContext, tap: Interaction) -> Answer:
+async def open_correction(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the correction of the attendance of the person who was just chosen."""
-    return await open_entry(desk, replace(tap, value=tap.entered("mistake"))) if tap.entered("mistake") else None
+    return (
+        await open_entry(context, replace(interaction, value=interaction.entered("mistake")))
+        if interaction.entered("mistake")
+        else None
+    )
 
 
-async def _settle_departures(desk: HandlerContext, tap: Interaction) -> Answer:
+async def _settle_departures(context: HandlerContext, interaction: Interaction) -> Answer:
     """Save who really left. A deputy who was never there is already left out, and their member's entry must stay."""
-    fields = (block["block_id"] for block in tap.view["blocks"] if block["block_id"].startswith(DEPARTURE))
-    answers = {name.removeprefix(DEPARTURE): tap.entered(name) for name in fields}
+    fields = (block["block_id"] for block in interaction.view["blocks"] if block["block_id"].startswith(DEPARTURE))
+    answers = {name.removeprefix(DEPARTURE): interaction.entered(name) for name in fields}
     departed = tuple(value.removeprefix(DEPUTY) for value, answer in answers.items() if answer == "left")
     never_there = (value for value, answer in answers.items() if answer == NEVER_THERE)
     seats = {value: "expected" for value in never_there if not value.startswith(DEPUTY)}
-    result = await desk.run(save_attendance, NoteOthers(act=tap.act, meeting=tap.value, seats=seats, departed=departed))
-    return await respond_to_meeting_form(desk, tap, result, "attendance-done")
+    result = await context.run(
+        save_attendance, NoteOthers(act=interaction.act, meeting=interaction.value, seats=seats, departed=departed)
+    )
+    return await respond_to_meeting_form(context, interaction, result, "attendance-done")
 
 
-def _read_ticked(tap: Interaction, name: str) -> tuple[set[str], set[str]]:
+def _read_ticked(interaction: Interaction, name: str) -> tuple[set[str], set[str]]:
     """Return the options that were ticked in a checkbox field when the form opened, and those ticked now."""
-    first = {option["value"] for option in _find_element(tap, name).get("initial_options", ())}
-    return first, {value for value in tap.entered(name).split(",") if value}
+    first = {option["value"] for option in _find_element(interaction, name).get("initial_options", ())}
+    return first, {value for value in interaction.entered(name).split(",") if value}
 
 
-def _find_element(tap: Interaction, name: str) -> Payload:
-    return next((block["element"] for block in tap.view["blocks"] if block["block_id"] == name), {})
+def _find_element(interaction: Interaction, name: str) -> Payload:
+    return next((block["element"] for block in interaction.view["blocks"] if block["block_id"] == name), {})
 
 
-async def acting(desk: HandlerContext, tap: Interaction) -> Answer:
+async def acting(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record that someone is deputising for a member at a meeting."""
-    command = NoteActing(act=tap.act, meeting=tap.value, seat=tap.entered("seat"), person=tap.entered("person"))
-    result = await run_for_person(desk, tap, note_acting, command)
-    if address := describe_typed_address(tap, await desk.words(tap)):
-        return await respond_to_meeting_form(desk, tap, result, "acting-done.by-email", address=address)
-    return await respond_to_meeting_form(desk, tap, result, "acting-done")
+    command = NoteActing(
+        act=interaction.act,
+        meeting=interaction.value,
+        seat=interaction.entered("seat"),
+        person=interaction.entered("person"),
+    )
+    result = await run_for_person(context, interaction, note_acting, command)
+    if address := describe_typed_address(interaction, await context.words(interaction)):
+        return await respond_to_meeting_form(context, interaction, result, "acting-done.by-email", address=address)
+    return await respond_to_meeting_form(context, interaction, result, "acting-done")
 
 
-async def chair(desk: HandlerContext, tap: Interaction) -> Answer:
+async def chair(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record who is in the chair at a meeting."""
-    result = await desk.run(preside, Preside(act=tap.act, meeting=tap.value, seat=tap.entered("seat")))
-    query = MeetingQuery(act=tap.act, meeting=tap.value, channel=tap.channel)
-    console = await desk.read(read_console, query) if isinstance(result, Noted) else None
+    result = await context.run(
+        preside, Preside(act=interaction.act, meeting=interaction.value, seat=interaction.entered("seat"))
+    )
+    query = MeetingQuery(act=interaction.act, meeting=interaction.value, channel=interaction.channel)
+    console = await context.read(read_console, query) if isinstance(result, Noted) else None
     seated = {entry.seat: entry.person for entry in console.meeting.presences} if console else {}
-    if console and console.step.stage is Stage.TIE and seated.get(tap.entered("seat")) != console.step.actor:
-        who = name_person(console, console.step.actor, await desk.words(tap))
-        return await respond_to_meeting_form(desk, tap, result, "preside-done.tied", who=who)
-    return await respond_to_meeting_form(desk, tap, result, "preside-done")
+    if console and console.step.stage is Stage.TIE and seated.get(interaction.entered("seat")) != console.step.actor:
+        who = name_person(console, console.step.actor, await context.words(interaction))
+        return await respond_to_meeting_form(context, interaction, result, "preside-done.tied", who=who)
+    return await respond_to_meeting_form(context, interaction, result, "preside-done")
 
 
-async def on_nomination(desk: HandlerContext, tap: Interaction) -> Answer:
+async def on_nomination(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record that the Chair nominated the member who is in the chair."""
-    meeting, _, seat = tap.value.partition(" ")
-    result = await desk.run(record_nomination, RecordNomination(act=tap.act_on_page, meeting=meeting, seat=seat))
-    await refresh_run_modal(desk, replace(tap, value=meeting), result, "nomination-done")
+    meeting, _, seat = interaction.value.partition(" ")
+    result = await context.run(
+        record_nomination, RecordNomination(act=interaction.act_on_page, meeting=meeting, seat=seat)
+    )
+    await refresh_run_modal(context, replace(interaction, value=meeting), result, "nomination-done")
     return None
 
 
-async def nothing(desk: HandlerContext, tap: Interaction) -> Answer:
+async def nothing(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record that the user has no interest to declare for a meeting, and confirm it privately."""
-    result = await desk.run(declare_nothing, DeclareNothing(act=tap.act_on_page, meeting=tap.value))
+    result = await context.run(declare_nothing, DeclareNothing(act=interaction.act_on_page, meeting=interaction.value))
     if not isinstance(result, Refusal):
-        await desk.send_ephemeral(tap, (await desk.words(tap)).say("nothing-to-declare-done"))
-    await show_result_page(desk, tap, result, "nothing-to-declare-done")
+        await context.send_ephemeral(interaction, (await context.words(interaction)).say("nothing-to-declare-done"))
+    await show_result_page(context, interaction, result, "nothing-to-declare-done")
     return None
 
 
-async def type_nothing(desk: HandlerContext, tap: Interaction) -> Answer:
+async def type_nothing(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record that the user has nothing to declare for the current or next meeting (`/quorate nothing`)."""
-    brief = await resolve_meeting(desk, tap, "meeting.nothing-to-declare")
+    brief = await resolve_meeting(context, interaction, "meeting.nothing-to-declare")
     if not isinstance(brief, MeetingBrief):
         return brief
-    words = await desk.words(tap)
-    result = await desk.run(declare_nothing, DeclareNothing(act=tap.act, meeting=brief.meeting.id))
+    words = await context.words(interaction)
+    result = await context.run(declare_nothing, DeclareNothing(act=interaction.act, meeting=brief.meeting.id))
     return (
         None if isinstance(result, Refusal) else append_meeting_name(brief, words.say("nothing-to-declare-done"), words)
     )

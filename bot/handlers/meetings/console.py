@@ -136,430 +136,465 @@ _ABOUT_CURRENT_ITEM = frozenset({"meeting.settle", "meeting.action", "meeting.pr
 
 
 async def _show(
-    desk: HandlerContext,
-    tap: Interaction,
+    context: HandlerContext,
+    interaction: Interaction,
     position: Position,
     result: object = None,
     preset: Mapping[str, str] | None = None,
 ) -> None:
-    await desk.update_modal(tap, await render_current(desk, tap, result, position=position, preset=preset))
+    await context.update_modal(
+        interaction, await render_current(context, interaction, result, position=position, preset=preset)
+    )
 
 
-async def show_agenda(desk: HandlerContext, tap: Interaction) -> Answer:
+async def show_agenda(context: HandlerContext, interaction: Interaction) -> Answer:
     """Show the page of the agenda that has the button's item."""
-    await _show(desk, tap, Position(Mode.AGENDA, tap.value))
+    await _show(context, interaction, Position(Mode.AGENDA, interaction.value))
     return None
 
 
-async def show_steps(desk: HandlerContext, tap: Interaction) -> Answer:
-    await _show(desk, tap, Position())
+async def show_steps(context: HandlerContext, interaction: Interaction) -> Answer:
+    await _show(context, interaction, Position())
     return None
 
 
-async def open_row(desk: HandlerContext, tap: Interaction) -> Answer:
+async def open_row(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open an item's own screen: as it stands, for a decision, or with its deferral chosen."""
-    command = OpenItem(act=tap.act_on_page, item=tap.value, to_decide=tap.name != "console.open")
-    result = await desk.run(open_item, command)
-    position = Position(Mode.AGENDA if isinstance(result, Refusal) else Mode.ITEM, tap.value)
-    await _show(desk, tap, position, result, {"next": DEFER} if tap.name == "console.put-off" else None)
+    command = OpenItem(
+        act=interaction.act_on_page, item=interaction.value, to_decide=interaction.name != "console.open"
+    )
+    result = await context.run(open_item, command)
+    position = Position(Mode.AGENDA if isinstance(result, Refusal) else Mode.ITEM, interaction.value)
+    await _show(
+        context, interaction, position, result, {"next": DEFER} if interaction.name == "console.put-off" else None
+    )
     return None
 
 
-async def declare_none(desk: HandlerContext, tap: Interaction) -> Answer:
-    result = await desk.run(declare_no_interests, OpenItem(act=tap.act_on_page, item=tap.value))
-    await _show(desk, tap, Position(Mode.AGENDA, tap.value), result)
+async def declare_none(context: HandlerContext, interaction: Interaction) -> Answer:
+    result = await context.run(declare_no_interests, OpenItem(act=interaction.act_on_page, item=interaction.value))
+    await _show(context, interaction, Position(Mode.AGENDA, interaction.value), result)
     return None
 
 
-async def undefer(desk: HandlerContext, tap: Interaction) -> Answer:
-    result = await desk.run(undo_deferral, OpenItem(act=tap.act_on_page, item=tap.value))
-    await _show(desk, tap, Position(Mode.AGENDA, tap.value), result)
+async def undefer(context: HandlerContext, interaction: Interaction) -> Answer:
+    result = await context.run(undo_deferral, OpenItem(act=interaction.act_on_page, item=interaction.value))
+    await _show(context, interaction, Position(Mode.AGENDA, interaction.value), result)
     return None
 
 
-async def _open_form_for_row(desk: HandlerContext, tap: Interaction, draw: Draw, permission: str) -> None:
+async def _open_form_for_row(context: HandlerContext, interaction: Interaction, draw: Draw, permission: str) -> None:
     """Open a form of "Run meeting" as if the row's item were the current one."""
 
     def at_row(brief: MeetingBrief) -> MeetingBrief:
-        return replace(brief, sitting=replace(brief.sitting, item=tap.value))
+        return replace(brief, sitting=replace(brief.sitting, item=interaction.value))
 
-    on_meeting = replace(tap, value=str(tap.view.get("private_metadata", "")))
-    await open_meeting_modal(desk, on_meeting, lambda brief, words: draw(at_row(brief), words), permission)
+    on_meeting = replace(interaction, value=str(interaction.view.get("private_metadata", "")))
+    await open_meeting_modal(context, on_meeting, lambda brief, words: draw(at_row(brief), words), permission)
 
 
-async def ask_action(desk: HandlerContext, tap: Interaction) -> Answer:
-    await _open_form_for_row(desk, tap, render_add, "action")
+async def ask_action(context: HandlerContext, interaction: Interaction) -> Answer:
+    await _open_form_for_row(context, interaction, render_add, "action")
     return None
 
 
-async def ask_interest(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask_interest(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form for an interest. A completed item is reopened first, because only an open one can take it."""
-    item, _, conflict = tap.value.partition(" ")
-    tap = replace(tap, value=item)
-    located = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
+    item, _, conflict = interaction.value.partition(" ")
+    interaction = replace(interaction, value=item)
+    located = await context.read(meeting_of_item, ItemQuery(act=interaction.act, about=interaction.value))
     if located and located[1].item.kind is ItemKind.MATTER and located[1].item.state is not ItemState.ACCEPTED:
-        result = await desk.run(open_item, OpenItem(act=tap.act_on_page, item=tap.value))
+        result = await context.run(open_item, OpenItem(act=interaction.act_on_page, item=interaction.value))
         if isinstance(result, Refusal):
-            await _show(desk, tap, Position(Mode.AGENDA, tap.value), result)
+            await _show(context, interaction, Position(Mode.AGENDA, interaction.value), result)
             return None
-    await _open_form_for_row(desk, tap, partial(render_declarer, conflict=conflict), "item")
+    await _open_form_for_row(context, interaction, partial(render_declarer, conflict=conflict), "item")
     return None
 
 
-async def ask_sub_item(desk: HandlerContext, tap: Interaction) -> Answer:
-    await _open_form_for_row(desk, tap, render_sub_item, "item")
+async def ask_sub_item(context: HandlerContext, interaction: Interaction) -> Answer:
+    await _open_form_for_row(context, interaction, render_sub_item, "item")
     return None
 
 
-async def ask_minutes_date(desk: HandlerContext, tap: Interaction) -> Answer:
-    await _open_form_for_row(desk, tap, render_minutes_date, "item")
+async def ask_minutes_date(context: HandlerContext, interaction: Interaction) -> Answer:
+    await _open_form_for_row(context, interaction, render_minutes_date, "item")
     return None
 
 
-async def save_minutes_date(desk: HandlerContext, tap: Interaction) -> Answer:
+async def save_minutes_date(context: HandlerContext, interaction: Interaction) -> Answer:
     """Lead on to the step that records whether the minutes were approved."""
-    result = await desk.run(date_minutes, DateMinutes(act=tap.act, item=tap.value, day=tap.entered("day")))
-    meeting = get_meeting_below(tap)
+    result = await context.run(
+        date_minutes, DateMinutes(act=interaction.act, item=interaction.value, day=interaction.entered("day"))
+    )
+    meeting = get_meeting_below(interaction)
     if isinstance(result, ItemTaken) and await refresh_parent_modal(
-        desk, tap, "", meeting, Position(Mode.ITEM, result.item)
+        context, interaction, "", meeting, Position(Mode.ITEM, result.item)
     ):
         return None
-    return await respond_to_meeting_form(desk, tap, result, "item-taken-done", meeting)
+    return await respond_to_meeting_form(context, interaction, result, "item-taken-done", meeting)
 
 
-async def add_item(desk: HandlerContext, tap: Interaction) -> Answer:
-    is_sub_item = tap.name == "console.sub-item"
+async def add_item(context: HandlerContext, interaction: Interaction) -> Answer:
+    is_sub_item = interaction.name == "console.sub-item"
     command = AddMissingItem(
-        act=tap.act,
-        after=tap.value if is_sub_item else tap.entered("after"),
-        title=tap.entered("title"),
+        act=interaction.act,
+        after=interaction.value if is_sub_item else interaction.entered("after"),
+        title=interaction.entered("title"),
         is_sub_item=is_sub_item,
-        confidential=tap.entered("confidential"),
+        confidential=interaction.entered("confidential"),
     )
-    result = await desk.run(add_missing_item, command)
-    return await respond_to_meeting_form(desk, tap, result, "item-added-done", get_meeting_below(tap))
+    result = await context.run(add_missing_item, command)
+    return await respond_to_meeting_form(
+        context, interaction, result, "item-added-done", get_meeting_below(interaction)
+    )
 
 
-async def _render_closing(desk: HandlerContext, tap: Interaction) -> Block | None:
-    closing = await desk.read(read_closing, MeetingQuery(act=tap.act, meeting=tap.value))
-    return None if closing is None else render_closing(*closing, await desk.words(tap))
+async def _render_closing(context: HandlerContext, interaction: Interaction) -> Block | None:
+    closing = await context.read(read_closing, MeetingQuery(act=interaction.act, meeting=interaction.value))
+    return None if closing is None else render_closing(*closing, await context.words(interaction))
 
 
-async def ask_to_close(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask_to_close(context: HandlerContext, interaction: Interaction) -> Answer:
     """Answer the agenda's submit button with the closing form, unless the meeting has since moved on."""
-    if (view := await _render_closing(desk, tap)) is None:
-        return {"response_action": "update", "view": await render_current(desk, tap)}
-    return {"response_action": "push", "view": mark_origin(tap, view)}
+    if (view := await _render_closing(context, interaction)) is None:
+        return {"response_action": "update", "view": await render_current(context, interaction)}
+    return {"response_action": "push", "view": mark_origin(interaction, view)}
 
 
-async def close(desk: HandlerContext, tap: Interaction) -> Answer:
-    return await submit_closing(desk, tap, _render_closing, is_item_by_item=False)
+async def close(context: HandlerContext, interaction: Interaction) -> Answer:
+    return await submit_closing(context, interaction, _render_closing, is_item_by_item=False)
 
 
-def wrap_handler(tap: Interaction, handler: Handler | None) -> Handler | None:
+def wrap_handler(interaction: Interaction, handler: Handler | None) -> Handler | None:
     """Wrap a handler so that it saves the notes and refreshes the "Run meeting" screen.
 
     This applies only to requests from that screen, or from a form on top of it.
     """
-    if handler is None or tap.name in (TYPING, MOTION_TYPING):
+    if handler is None or interaction.name in (TYPING, MOTION_TYPING):
         return handler
-    if tap.act.via == "button" and read_step(tap.view)[0]:
-        return lambda desk, tap: _press_on_console(desk, tap, handler)
-    if get_meeting_below(tap):
-        return lambda desk, tap: _return_to_console(desk, tap, handler)
+    if interaction.act.via == "button" and read_step(interaction.view)[0]:
+        return lambda context, interaction: _press_on_console(context, interaction, handler)
+    if get_meeting_below(interaction):
+        return lambda context, interaction: _return_to_console(context, interaction, handler)
     return handler
 
 
-async def _press_on_console(desk: HandlerContext, tap: Interaction, handler: Handler) -> Answer:
+async def _press_on_console(context: HandlerContext, interaction: Interaction, handler: Handler) -> Answer:
     """Save the notes, run the button's own handler, and redraw the screen if that has left it out of date."""
-    saved = await _save_notes(desk, tap)
+    saved = await _save_notes(context, interaction)
     if isinstance(saved, FieldErrors):
-        amended = form.amend(tap.view, await _describe_notes_error(desk, tap, saved))
-        await desk.update_modal(tap, restore_boxes(amended, tap.view["blocks"]))
+        amended = form.amend(interaction.view, await _describe_notes_error(context, interaction, saved))
+        await context.update_modal(interaction, restore_boxes(amended, interaction.view["blocks"]))
         return None
-    tap = await _warn_if_joined(desk, tap, saved)
-    if tap.name in _ABOUT_CURRENT_ITEM and await _has_moved_on(desk, tap):
-        await redraw_console(desk, tap, refuse_unknown("step-changed"))
+    interaction = await _warn_if_joined(context, interaction, saved)
+    if interaction.name in _ABOUT_CURRENT_ITEM and await _has_moved_on(context, interaction):
+        await redraw_console(context, interaction, refuse_unknown("step-changed"))
         return None
-    answer = await handler(desk, tap)
-    needs_redraw = saved is not None or has_long_menu(tap.view)
-    if desk.modal_is_stale(tap) or (needs_redraw and not desk.has_updated_modal(tap)):
-        await redraw_console(desk, tap)
+    answer = await handler(context, interaction)
+    needs_redraw = saved is not None or has_long_menu(interaction.view)
+    if context.modal_is_stale(interaction) or (needs_redraw and not context.has_updated_modal(interaction)):
+        await redraw_console(context, interaction)
     return answer
 
 
-async def _has_moved_on(desk: HandlerContext, tap: Interaction) -> bool:
-    meeting, notes = await read_meeting_brief(desk, tap, _get_meeting(tap)), _find_notes(tap)
+async def _has_moved_on(context: HandlerContext, interaction: Interaction) -> bool:
+    meeting, notes = await read_meeting_brief(context, interaction, _get_meeting(interaction)), _find_notes(interaction)
     return meeting is not None and notes is not None and notes["block_id"] != f"{NOTES}{meeting.sitting.item}"
 
 
-async def _return_to_console(desk: HandlerContext, tap: Interaction, handler: Handler) -> Answer:
+async def _return_to_console(context: HandlerContext, interaction: Interaction, handler: Handler) -> Answer:
     """Run a request from a form on top of the screen. Where it would close every modal, close only that form."""
-    await _save_drafts(desk, tap)  # Words can be typed while the form is on its way.
-    answer = await handler(desk, tap)
+    await _save_drafts(context, interaction)  # Words can be typed while the form is on its way.
+    answer = await handler(context, interaction)
     is_clearing = answer == {"response_action": "clear"}
-    if is_clearing or (tap.act.via == "button" and desk.recorded()):
-        is_shown = await refresh_parent_modal(desk, tap, "", get_meeting_below(tap))
+    if is_clearing or (interaction.act.via == "button" and context.recorded()):
+        is_shown = await refresh_parent_modal(context, interaction, "", get_meeting_below(interaction))
         return None if is_shown and is_clearing else answer
     return answer
 
 
-def _get_meeting(tap: Interaction) -> str:
-    return str(tap.view.get("private_metadata", ""))
+def _get_meeting(interaction: Interaction) -> str:
+    return str(interaction.view.get("private_metadata", ""))
 
 
-def _find_notes(tap: Interaction) -> Payload | None:
-    return next((block for block in tap.view["blocks"] if block.get("block_id", "").startswith(NOTES)), None)
+def _find_notes(interaction: Interaction) -> Payload | None:
+    return next((block for block in interaction.view["blocks"] if block.get("block_id", "").startswith(NOTES)), None)
 
 
-def _read_draft(tap: Interaction) -> KeepDraft | None:
+def _read_draft(interaction: Interaction) -> KeepDraft | None:
     """Return the notes on the screen, or None if it has none or Slack did not send them."""
-    name = (_find_notes(tap) or {}).get("block_id", WELCOME)
-    if name not in tap.all_entered:
+    name = (_find_notes(interaction) or {}).get("block_id", WELCOME)
+    if name not in interaction.all_entered:
         return None
-    item, shown = ("", "") if name == WELCOME else (name.removeprefix(NOTES), tap.prefilled[name])
-    act = replace(tap.act_on_page, request="")
+    item, shown = ("", "") if name == WELCOME else (name.removeprefix(NOTES), interaction.prefilled[name])
+    act = replace(interaction.act_on_page, request="")
     return KeepDraft(
         act=act,
-        meeting=_get_meeting(tap),
+        meeting=_get_meeting(interaction),
         item=item,
         shown=shown,
-        typed=tap.entered(name),
-        motion=_read_motion(tap),
-        hands=_read_hands(tap),
+        typed=interaction.entered(name),
+        motion=_read_motion(interaction),
+        hands=_read_hands(interaction),
     )
 
 
-def _read_motion(tap: Interaction) -> TypedMotion | None:
-    if not tap.all_entered.keys() >= {"next", "text", "amount"}:
+def _read_motion(interaction: Interaction) -> TypedMotion | None:
+    if not interaction.all_entered.keys() >= {"next", "text", "amount"}:
         return None
-    text, cost, before = tap.entered("text"), tap.entered("amount"), tap.prefilled
+    text, cost, before = interaction.entered("text"), interaction.entered("amount"), interaction.prefilled
     is_edited = (text, cost) != (before["text"], before["amount"])
-    return TypedMotion(step=read_step(tap.view)[0], text=text, cost=cost, is_edited=is_edited)
+    return TypedMotion(step=read_step(interaction.view)[0], text=text, cost=cost, is_edited=is_edited)
 
 
-def _read_hands(tap: Interaction) -> TypedHands | None:
-    numbers = {name: value for name, value in tap.all_entered.items() if name.startswith(COUNT_FIELD)}
-    names = read_entered(tap).hands
+def _read_hands(interaction: Interaction) -> TypedHands | None:
+    numbers = {name: value for name, value in interaction.all_entered.items() if name.startswith(COUNT_FIELD)}
+    names = read_entered(interaction).hands
     return (
-        TypedHands(step=read_step(tap.view)[0], numbers=numbers, names=names) if numbers or names.fingerprint else None
+        TypedHands(step=read_step(interaction.view)[0], numbers=numbers, names=names)
+        if numbers or names.fingerprint
+        else None
     )
 
 
-async def _save_notes(desk: HandlerContext, tap: Interaction) -> object:
+async def _save_notes(context: HandlerContext, interaction: Interaction) -> object:
     """Save the notes if the reader has changed them, and return the result. Otherwise return None.
 
     Before the start there may be no item, so they stay a draft. Notes that are refused are sent back.
     """
-    await save_inline_ticks(desk, tap)
-    draft = _read_draft(tap)
+    await save_inline_ticks(context, interaction)
+    draft = _read_draft(interaction)
     if draft is None:
         return None
     if not draft.item and (error := check_notes(draft.typed)) is not None:
         return FieldErrors(errors={"note": error})
     if not draft.item or draft.typed == draft.shown:
-        await desk.store.run(keep_draft, draft)
-        await _save_drafts(desk, tap)
+        await context.store.run(keep_draft, draft)
+        await _save_drafts(context, interaction)
         return None
-    act = replace(tap.act_on_page, request=f"{tap.act.request}:notes")
-    saved = await desk.store.run(save_notes, SaveNotes(act=act, item=draft.item, shown=draft.shown, typed=draft.typed))
+    act = replace(interaction.act_on_page, request=f"{interaction.act.request}:notes")
+    saved = await context.store.run(
+        save_notes, SaveNotes(act=act, item=draft.item, shown=draft.shown, typed=draft.typed)
+    )
     if isinstance(saved, Refusal):
-        await desk.store.run(keep_draft, draft)
-        await _save_drafts(desk, tap)
+        await context.store.run(keep_draft, draft)
+        await _save_drafts(context, interaction)
     elif (draft.motion or draft.hands) and not isinstance(saved, FieldErrors):
-        await desk.store.run(keep_draft, replace(draft, typed=draft.shown))
+        await context.store.run(keep_draft, replace(draft, typed=draft.shown))
     return saved
 
 
-async def _save_drafts(desk: HandlerContext, tap: Interaction) -> None:
+async def _save_drafts(context: HandlerContext, interaction: Interaction) -> None:
     """Save whatever the reader has typed and not yet saved, and tell them if it was joined or refused."""
-    command = SaveDrafts(act=replace(tap.act, request="", on_page=True))
-    if await desk.read(has_drafts, command):
-        saved = await desk.store.run(save_drafts, command)
-        await return_notes(desk, tap, saved.refused)
+    command = SaveDrafts(act=replace(interaction.act, request="", on_page=True))
+    if await context.read(has_drafts, command):
+        saved = await context.store.run(save_drafts, command)
+        await return_notes(context, interaction, saved.refused)
         if saved.has_joined_notes:
-            screen = tap.view if read_step(tap.view)[0] else {"blocks": []}
-            await _say_notes_were_joined(desk, tap, screen)
+            screen = interaction.view if read_step(interaction.view)[0] else {"blocks": []}
+            await _say_notes_were_joined(context, interaction, screen)
 
 
-async def change_notes(desk: HandlerContext, tap: Interaction) -> Answer:
+async def change_notes(context: HandlerContext, interaction: Interaction) -> Answer:
     """Handle typing in a motion, a count or notes, or the choice of an item whose notes did not fit in the form."""
-    words = await desk.words(tap)
-    if item := tap.entered(OTHER_ITEM):
-        if brief := await read_meeting_brief(desk, tap, _get_meeting(tap).partition(" ")[0]):
-            await desk.update_modal(tap, show_other_item(tap.view, brief, words, item))
+    words = await context.words(interaction)
+    if item := interaction.entered(OTHER_ITEM):
+        if brief := await read_meeting_brief(context, interaction, _get_meeting(interaction).partition(" ")[0]):
+            await context.update_modal(interaction, show_other_item(interaction.view, brief, words, item))
         return None
-    if read_step(tap.view)[0] and (draft := _read_draft(tap)):
-        await desk.store.run(keep_draft, draft)
-        if desk.is_modal_closed(tap):  # The last words can arrive after the screen was hidden.
-            await _save_drafts(desk, tap)
-    if view := add_spare_boxes(tap.view, words):
-        await desk.update_unchanged_modal(tap, view)
+    if read_step(interaction.view)[0] and (draft := _read_draft(interaction)):
+        await context.store.run(keep_draft, draft)
+        if context.is_modal_closed(interaction):  # The last words can arrive after the screen was hidden.
+            await _save_drafts(context, interaction)
+    if view := add_spare_boxes(interaction.view, words):
+        await context.update_unchanged_modal(interaction, view)
     return None
 
 
-async def _warn_if_joined(desk: HandlerContext, tap: Interaction, saved: object) -> Interaction:
+async def _warn_if_joined(context: HandlerContext, interaction: Interaction, saved: object) -> Interaction:
     """If two people's notes were joined, return the request with a warning for the screen.
 
     The warning is also sent privately, because the screen may be closed, or covered by a form.
     """
     if not has_joined_notes(saved):
-        return tap
-    words = await desk.words(tap)
-    await _say_notes_were_joined(desk, tap, tap.view)
-    return replace(tap, warning=words.say("notes-joined"))
+        return interaction
+    words = await context.words(interaction)
+    await _say_notes_were_joined(context, interaction, interaction.view)
+    return replace(interaction, warning=words.say("notes-joined"))
 
 
-async def _say_notes_were_joined(desk: HandlerContext, tap: Interaction, screen: Mapping[str, Any]) -> None:
-    outcome = forms.render_joined_notes(screen, await desk.words(tap))
-    await confirm_about(desk, tap, outcome, list_form_subjects(tap), outcome.text)
+async def _say_notes_were_joined(context: HandlerContext, interaction: Interaction, screen: Mapping[str, Any]) -> None:
+    outcome = forms.render_joined_notes(screen, await context.words(interaction))
+    await confirm_about(context, interaction, outcome, list_form_subjects(interaction), outcome.text)
 
 
-async def _describe_notes_error(desk: HandlerContext, tap: Interaction, result: FieldErrors) -> dict[str, str]:
-    words, block = await desk.words(tap), _find_notes(tap) or {"block_id": WELCOME}
+async def _describe_notes_error(
+    context: HandlerContext, interaction: Interaction, result: FieldErrors
+) -> dict[str, str]:
+    words, block = await context.words(interaction), _find_notes(interaction) or {"block_id": WELCOME}
     return {block["block_id"]: " ".join(words.field_error(finding, None) for finding in result.errors.values())}
 
 
-async def submit(desk: HandlerContext, tap: Interaction) -> Answer:
+async def submit(context: HandlerContext, interaction: Interaction) -> Answer:
     """Save the notes, then take the step that "Run meeting" is showing."""
-    if is_agenda(tap.view):
-        return await ask_to_close(desk, tap)
-    saved = await _save_notes(desk, tap)
+    if is_agenda(interaction.view):
+        return await ask_to_close(context, interaction)
+    saved = await _save_notes(context, interaction)
     if isinstance(saved, FieldErrors):
-        return {"response_action": "errors", "errors": await _describe_notes_error(desk, tap, saved)}
+        return {"response_action": "errors", "errors": await _describe_notes_error(context, interaction, saved)}
     if isinstance(saved, Refusal):
-        return {"response_action": "update", "view": await render_current(desk, tap, saved)}
-    tap = await _warn_if_joined(desk, tap, saved)
-    if tap.warning and not await _has_moved_on(desk, tap):  # The step could take the notes off the screen.
-        return {"response_action": "update", "view": await render_current(desk, tap)}
-    answer = await submit_step(desk, tap, has_saved_notes=saved is not None)
-    if WELCOME in tap.all_entered:
-        await _save_drafts(desk, tap)
+        return {"response_action": "update", "view": await render_current(context, interaction, saved)}
+    interaction = await _warn_if_joined(context, interaction, saved)
+    if interaction.warning and not await _has_moved_on(
+        context, interaction
+    ):  # The step could take the notes off the screen.
+        return {"response_action": "update", "view": await render_current(context, interaction)}
+    answer = await submit_step(context, interaction, has_saved_notes=saved is not None)
+    if WELCOME in interaction.all_entered:
+        await _save_drafts(context, interaction)
     return answer
 
 
-async def save_on_close(desk: HandlerContext, tap: Interaction) -> Answer:
+async def save_on_close(context: HandlerContext, interaction: Interaction) -> Answer:
     """Save the notes when the screen is hidden. Slack does not send them, so they come from the draft.
 
     The web page does send them, and stays open if they are in error.
     """
-    desk.note_closed(tap)
-    saved = await _save_notes(desk, tap)
-    if isinstance(saved, FieldErrors) and tap.act.browser:
-        return {"response_action": "errors", "errors": await _describe_notes_error(desk, tap, saved)}
-    await _warn_if_joined(desk, tap, saved)
-    await _save_drafts(desk, tap)
+    context.note_closed(interaction)
+    saved = await _save_notes(context, interaction)
+    if isinstance(saved, FieldErrors) and interaction.act.browser:
+        return {"response_action": "errors", "errors": await _describe_notes_error(context, interaction, saved)}
+    await _warn_if_joined(context, interaction, saved)
+    await _save_drafts(context, interaction)
     return None
 
 
-async def open_console(desk: HandlerContext, tap: Interaction) -> Answer:
+async def open_console(context: HandlerContext, interaction: Interaction) -> Answer:
     """Show the screen, or the agenda to someone who does not run the meeting.
 
     It replaces any modal that it is opened from, because Slack stacks only three and it opens forms of its own.
     """
-    await _save_drafts(desk, tap)
-    view = await render_current(desk, tap, meeting=tap.value)
-    await (desk.update_modal if tap.view.get("type") == "modal" else desk.open_modal)(tap, view)
+    await _save_drafts(context, interaction)
+    view = await render_current(context, interaction, meeting=interaction.value)
+    await (context.update_modal if interaction.view.get("type") == "modal" else context.open_modal)(interaction, view)
     return None
 
 
-async def on_run_command(desk: HandlerContext, tap: Interaction) -> Answer:
-    meetings = await desk.read(find_meetings_to_run, MeetingsQuery(act=tap.act, channel=tap.channel))
+async def on_run_command(context: HandlerContext, interaction: Interaction) -> Answer:
+    meetings = await context.read(find_meetings_to_run, MeetingsQuery(act=interaction.act, channel=interaction.channel))
     if len(meetings.meant) != 1:
-        return await ask_which_meeting(desk, tap, (*meetings.meant, *meetings.others), CALLBACK)
-    await open_console(desk, replace(tap, value=meetings.meant[0].meeting.id))
+        return await ask_which_meeting(context, interaction, (*meetings.meant, *meetings.others), CALLBACK)
+    await open_console(context, replace(interaction, value=meetings.meant[0].meeting.id))
     if not meetings.others:
         return None
-    message = page_views.meant(meetings.others, CALLBACK, await desk.words(tap), "meetings-to-write-up")
+    message = page_views.meant(meetings.others, CALLBACK, await context.words(interaction), "meetings-to-write-up")
     return build_ephemeral(message.text, message.blocks)
 
 
-async def redraw(desk: HandlerContext, tap: Interaction) -> Answer:
-    await redraw_console(desk, tap)
+async def redraw(context: HandlerContext, interaction: Interaction) -> Answer:
+    await redraw_console(context, interaction)
     return None
 
 
-async def tick_everyone(desk: HandlerContext, tap: Interaction) -> Answer:
+async def tick_everyone(context: HandlerContext, interaction: Interaction) -> Answer:
     """Tick everyone who is not known to be away. Nothing is recorded until the meeting is started."""
-    console = await desk.read(read_console, MeetingQuery(act=tap.act, meeting=tap.value))
+    console = await context.read(read_console, MeetingQuery(act=interaction.act, meeting=interaction.value))
     listed = console.expected if console else ()
     expected = [entry for entry in listed if not (entry.is_away or entry.is_on_leave or entry.is_only_named)]
-    keys = [entry.key for entry in expected if entry.key not in list_apologies(read_entered(tap))]
-    others = {name: value for name, value in tap.all_entered.items() if not name.startswith(f"{PRESENT}.")}
-    await _redraw_with(desk, tap, {**others, f"{PRESENT}.0": ",".join(keys)})
+    keys = [entry.key for entry in expected if entry.key not in list_apologies(read_entered(interaction))]
+    others = {name: value for name, value in interaction.all_entered.items() if not name.startswith(f"{PRESENT}.")}
+    await _redraw_with(context, interaction, {**others, f"{PRESENT}.0": ",".join(keys)})
     return None
 
 
-async def ask_about_others(desk: HandlerContext, tap: Interaction) -> Answer:
-    await _redraw_with(desk, tap, {"deputy": "", **tap.all_entered})
+async def ask_about_others(context: HandlerContext, interaction: Interaction) -> Answer:
+    await _redraw_with(context, interaction, {"deputy": "", **interaction.all_entered})
     return None
 
 
-async def ask_about_supporters(desk: HandlerContext, tap: Interaction) -> Answer:
-    await _add_fields(desk, tap, "proposed_by")
+async def ask_about_supporters(context: HandlerContext, interaction: Interaction) -> Answer:
+    await _add_fields(context, interaction, "proposed_by")
     return None
 
 
-async def ask_about_details(desk: HandlerContext, tap: Interaction) -> Answer:
-    await _add_fields(desk, tap, DETAILS)
+async def ask_about_details(context: HandlerContext, interaction: Interaction) -> Answer:
+    await _add_fields(context, interaction, DETAILS)
     return None
 
 
-async def _add_fields(desk: HandlerContext, tap: Interaction, name: str) -> None:
+async def _add_fields(context: HandlerContext, interaction: Interaction, name: str) -> None:
     """Redraw the step with the fields that `name` asks for. The nonce stays, so Slack keeps every other answer."""
-    entered = replace(read_entered(tap), values={name: "", **tap.all_entered})
-    await desk.update_modal(tap, await render_current(desk, tap, entered=entered))
+    entered = replace(read_entered(interaction), values={name: "", **interaction.all_entered})
+    await context.update_modal(interaction, await render_current(context, interaction, entered=entered))
 
 
-async def switch_hands_form(desk: HandlerContext, tap: Interaction) -> Answer:
-    await _redraw_with(desk, tap, {**tap.all_entered, HANDS_FORM: NAMES if tap.name == "console.names" else NUMBERS})
+async def switch_hands_form(context: HandlerContext, interaction: Interaction) -> Answer:
+    await _redraw_with(
+        context,
+        interaction,
+        {**interaction.all_entered, HANDS_FORM: NAMES if interaction.name == "console.names" else NUMBERS},
+    )
     return None
 
 
-async def _redraw_with(desk: HandlerContext, tap: Interaction, values: Mapping[str, str]) -> None:
-    entered = replace(read_entered(tap), values=values, nonce="")
-    await desk.update_modal(tap, await render_current(desk, tap, entered=entered))
+async def _redraw_with(context: HandlerContext, interaction: Interaction, values: Mapping[str, str]) -> None:
+    entered = replace(read_entered(interaction), values=values, nonce="")
+    await context.update_modal(interaction, await render_current(context, interaction, entered=entered))
 
 
-async def change_stage(desk: HandlerContext, tap: Interaction) -> Answer:
+async def change_stage(context: HandlerContext, interaction: Interaction) -> Answer:
     """Go back to discussion, or switch between a show of hands and a vote in Slack."""
-    act, notes = tap.act_on_page, _find_notes(tap) or {}
-    command = SetProgress(act=act, item=notes.get("block_id", "").removeprefix(NOTES), stage=_STAGE_BY_ACTION[tap.name])
-    step = TakeStep(act=act, meeting=_get_meeting(tap), shown=tap.value, service=change_progress, command=command)
-    await redraw_console(desk, tap, await desk.run(take_step, step))
+    act, notes = interaction.act_on_page, _find_notes(interaction) or {}
+    command = SetProgress(
+        act=act, item=notes.get("block_id", "").removeprefix(NOTES), stage=_STAGE_BY_ACTION[interaction.name]
+    )
+    step = TakeStep(
+        act=act, meeting=_get_meeting(interaction), shown=interaction.value, service=change_progress, command=command
+    )
+    await redraw_console(context, interaction, await context.run(take_step, step))
     return None
 
 
-async def enter_count_again(desk: HandlerContext, tap: Interaction) -> Answer:
-    await redraw_console(desk, tap, await desk.run(clear_hands, ClearHands(act=tap.act_on_page, decision=tap.value)))
+async def enter_count_again(context: HandlerContext, interaction: Interaction) -> Answer:
+    await redraw_console(
+        context,
+        interaction,
+        await context.run(clear_hands, ClearHands(act=interaction.act_on_page, decision=interaction.value)),
+    )
     return None
 
 
-async def say_if_summoned(desk: HandlerContext, tap: Interaction) -> Answer:
-    was_listed, is_for_all = tap.name != "summons.no", tap.name == "summons.all"
-    command = AnswerSummons(act=tap.act_on_page, item=tap.value, was_listed=was_listed, is_for_all=is_for_all)
-    await redraw_console(desk, tap, await desk.run(answer_summons, command))
+async def say_if_summoned(context: HandlerContext, interaction: Interaction) -> Answer:
+    was_listed, is_for_all = interaction.name != "summons.no", interaction.name == "summons.all"
+    command = AnswerSummons(
+        act=interaction.act_on_page, item=interaction.value, was_listed=was_listed, is_for_all=is_for_all
+    )
+    await redraw_console(context, interaction, await context.run(answer_summons, command))
     return None
 
 
-async def go_to_item(desk: HandlerContext, tap: Interaction) -> Answer:
-    item = tap.entered("go_to").removeprefix(forms.UNDEFER)
-    if item != tap.entered("go_to"):  # If it stays deferred, going to it is refused below.
-        await desk.run(
-            undo_deferral, OpenItem(act=replace(tap.act_on_page, request=f"{tap.act.request}:undo"), item=item)
+async def go_to_item(context: HandlerContext, interaction: Interaction) -> Answer:
+    item = interaction.entered("go_to").removeprefix(forms.UNDEFER)
+    if item != interaction.entered("go_to"):  # If it stays deferred, going to it is refused below.
+        await context.run(
+            undo_deferral,
+            OpenItem(act=replace(interaction.act_on_page, request=f"{interaction.act.request}:undo"), item=item),
         )
-    result = await desk.run(take_item, TakeItem(act=tap.act, item=item, reopen=True))
-    return await respond_to_meeting_form(desk, tap, result, "item-taken-done")
+    result = await context.run(take_item, TakeItem(act=interaction.act, item=item, reopen=True))
+    return await respond_to_meeting_form(context, interaction, result, "item-taken-done")
 
 
-async def _read(desk: HandlerContext, tap: Interaction) -> tuple[list[EnteredMotion], MeetingBrief | None]:
-    entries = await desk.read(list_entered, ItemQuery(act=tap.act, about=tap.value))
-    return entries, await read_meeting_brief(desk, tap, entries[0].meeting) if entries else None
+async def _read(context: HandlerContext, interaction: Interaction) -> tuple[list[EnteredMotion], MeetingBrief | None]:
+    entries = await context.read(list_entered, ItemQuery(act=interaction.act, about=interaction.value))
+    return entries, await read_meeting_brief(context, interaction, entries[0].meeting) if entries else None
 
 
-async def _render(desk: HandlerContext, tap: Interaction, questions: Sequence[Block] = ()) -> Mapping[str, Any]:
-    entries, brief = await _read(desk, tap)
-    words = await desk.words(tap)
+async def _render(
+    context: HandlerContext, interaction: Interaction, questions: Sequence[Block] = ()
+) -> Mapping[str, Any]:
+    entries, brief = await _read(context, interaction)
+    words = await context.words(interaction)
     return (
         render_change_decision(entries, brief, words, questions)
         if brief
@@ -567,151 +602,156 @@ async def _render(desk: HandlerContext, tap: Interaction, questions: Sequence[Bl
     )
 
 
-async def open_form(desk: HandlerContext, tap: Interaction) -> Answer:
+async def open_form(context: HandlerContext, interaction: Interaction) -> Answer:
     """The button names a motion, an item or the whole meeting."""
-    if tap.value == tap.view.get("private_metadata"):
-        await open_meeting_modal(desk, tap, render_earlier_decisions, "item")
+    if interaction.value == interaction.view.get("private_metadata"):
+        await open_meeting_modal(context, interaction, render_earlier_decisions, "item")
     else:
-        await desk.open_modal(tap, await _render(desk, tap))
+        await context.open_modal(interaction, await _render(context, interaction))
     return None
 
 
-async def save(desk: HandlerContext, tap: Interaction) -> Answer:
-    entries, brief = await _read(desk, tap)
-    words = await desk.words(tap)
+async def save(context: HandlerContext, interaction: Interaction) -> Answer:
+    entries, brief = await _read(context, interaction)
+    words = await context.words(interaction)
     result: object
     if brief is not None and entries[0].can_enter_again:
         words = words.in_currency(brief.terms.currency)
-        result = await desk.run(enter_again, _read_command(tap, entries[0], brief))
+        result = await context.run(enter_again, _read_command(interaction, entries[0], brief))
     else:  # It may have been announced while the form was open.
-        result = await desk.run(refuse_stale, RemoveMotion(act=tap.act, decision=tap.value))
+        result = await context.run(refuse_stale, RemoveMotion(act=interaction.act, decision=interaction.value))
     if isinstance(result, Refusal) and result.finding.code == "step-changed":
-        return {"response_action": "update", "view": await _render(desk, tap)}
-    if isinstance(result, FieldErrors) and (questions := _list_questions(tap, result, words)):
-        return {"response_action": "update", "view": await _render(desk, tap, questions)}
+        return {"response_action": "update", "view": await _render(context, interaction)}
+    if isinstance(result, FieldErrors) and (questions := _list_questions(interaction, result, words)):
+        return {"response_action": "update", "view": await _render(context, interaction, questions)}
     key = "slip-changed" if isinstance(result, DecisionPut) and result.result else "slip-finish"
-    meeting = get_meeting_below(tap)
-    position = Position(Mode.ITEM, tap.entered("item")) if get_position_below(tap).mode else Position()
+    meeting = get_meeting_below(interaction)
+    position = Position(Mode.ITEM, interaction.entered("item")) if get_position_below(interaction).mode else Position()
     if isinstance(result, Refusal | FieldErrors):
-        return await respond_to_meeting_form(desk, tap, result, key, meeting)
+        return await respond_to_meeting_form(context, interaction, result, key, meeting)
     motion = result.decision if isinstance(result, DecisionPut) else ""
-    return await confirm_meeting_form(desk, tap, words.say(key), meeting, position, motion=motion)
+    return await confirm_meeting_form(context, interaction, words.say(key), meeting, position, motion=motion)
 
 
-def _read_command(tap: Interaction, entry: EnteredMotion, brief: MeetingBrief) -> EnterAgain:
+def _read_command(interaction: Interaction, entry: EnteredMotion, brief: MeetingBrief) -> EnterAgain:
     """A motion that gains or loses its cost takes the type that fits. If there is a choice, its own step asks."""
-    amount, money = tap.entered("amount").strip(), tap.entered(MONEY)
+    amount, money = interaction.entered("amount").strip(), interaction.entered(MONEY)
     kind = entry.form.decision_class
     if bool(amount) != entry.decision.names_spending and len(brief.terms.classes) > 1:
         kind = suggest_class(brief.terms, has_cost=bool(amount))
-    item = next((row.item for row in brief.items if row.item.id == tap.entered("item")), None)
+    item = next((row.item for row in brief.items if row.item.id == interaction.entered("item")), None)
     motion = replace(
         move_form(entry.form, item) if item else entry.form,
-        text=tap.entered("text"),
+        text=interaction.entered("text"),
         amount=amount,
         money=money,
         decision_class=kind and fit_type_to_cost(brief.terms, Channel.MEETING, kind, amount, money),
-        same_matter=read_matter_answers(tap),
+        same_matter=read_matter_answers(interaction),
     )
-    chosen = choose_service(brief.terms, motion, tap.entered("how")) if kind else None
+    chosen = choose_service(brief.terms, motion, interaction.entered("how")) if kind else None
     service, motion = chosen or (None, motion)
-    return EnterAgain(act=tap.act, decision=entry.decision.id, service=service, motion=motion)
+    return EnterAgain(act=interaction.act, decision=entry.decision.id, service=service, motion=motion)
 
 
-def _list_questions(tap: Interaction, result: FieldErrors, words: Words) -> list[Block]:
+def _list_questions(interaction: Interaction, result: FieldErrors, words: Words) -> list[Block]:
     """Return any new questions, followed by those that the form already has above its wording."""
-    shown = [block.get("block_id") for block in tap.view["blocks"]]
+    shown = [block.get("block_id") for block in interaction.view["blocks"]]
     new: list[Block] = []
     for name, finding in result.errors.items():
         if name == MONEY and name not in shown:
             new.append(commits(finding, words))
         elif name.startswith(FIELD_PREFIX) and name not in shown:
             new += render_question(name, finding, words)
-    return [*new, *tap.view["blocks"][: shown.index("text")]] if new else []
+    return [*new, *interaction.view["blocks"][: shown.index("text")]] if new else []
 
 
-async def remove(desk: HandlerContext, tap: Interaction) -> Answer:
-    result = await desk.run(remove_motion, RemoveMotion(act=tap.act_on_page, decision=tap.value))
+async def remove(context: HandlerContext, interaction: Interaction) -> Answer:
+    result = await context.run(remove_motion, RemoveMotion(act=interaction.act_on_page, decision=interaction.value))
     if isinstance(result, Refusal):
-        await desk.update_modal(tap, await _render(desk, tap))
+        await context.update_modal(interaction, await _render(context, interaction))
         return None
-    words = await desk.words(tap)
-    await refresh_parent_modal(desk, tap, words.say("slip-removed"), get_meeting_below(tap))
-    await desk.update_modal(tap, pages.receipt(words.say("slip-removed"), words))
+    words = await context.words(interaction)
+    await refresh_parent_modal(context, interaction, words.say("slip-removed"), get_meeting_below(interaction))
+    await context.update_modal(interaction, pages.receipt(words.say("slip-removed"), words))
     return None
 
 
-async def leave_hands(desk: HandlerContext, tap: Interaction) -> Answer:
-    brief = await read_meeting_brief(desk, tap, str(tap.view.get("private_metadata", "")))
-    words = await desk.words(tap)
+async def leave_hands(context: HandlerContext, interaction: Interaction) -> Answer:
+    brief = await read_meeting_brief(context, interaction, str(interaction.view.get("private_metadata", "")))
+    words = await context.words(interaction)
     notice = ""
-    if brief is not None and brief.open_votes and (motion := brief.open_votes[0].decision).id == tap.value:
-        command = RemoveMotion(act=tap.act_on_page, decision=motion.id, cost=write_cost(motion, brief, words))
-        if isinstance(await desk.run(go_back_to_motion, command), Refusal):
+    if brief is not None and brief.open_votes and (motion := brief.open_votes[0].decision).id == interaction.value:
+        command = RemoveMotion(act=interaction.act_on_page, decision=motion.id, cost=write_cost(motion, brief, words))
+        if isinstance(await context.run(go_back_to_motion, command), Refusal):
             notice = words.say("slip-back-refused")
-    await redraw_console(desk, tap, done=notice)
+    await redraw_console(context, interaction, done=notice)
     return None
 
 
-async def submit_interest(desk: HandlerContext, tap: Interaction) -> Answer:
-    if WHEN in tap.all_entered:
-        return await _submit_when(desk, tap)
-    if "kind" not in tap.all_entered:  # The form once only named a member.
-        return await answer_out_of_date(desk, tap)
+async def submit_interest(context: HandlerContext, interaction: Interaction) -> Answer:
+    if WHEN in interaction.all_entered:
+        return await _submit_when(context, interaction)
+    if "kind" not in interaction.all_entered:  # The form once only named a member.
+        return await answer_out_of_date(context, interaction)
     command = RecordInterest(
-        act=tap.act,
-        item=tap.entered("item"),
-        person=tap.entered("member"),
-        kind=tap.entered("kind"),
-        nature=tap.entered("nature"),
-        ruling=Ruling(tap.entered("ruling")) if tap.entered("ruling") else None,
+        act=interaction.act,
+        item=interaction.entered("item"),
+        person=interaction.entered("member"),
+        kind=interaction.entered("kind"),
+        nature=interaction.entered("nature"),
+        ruling=Ruling(interaction.entered("ruling")) if interaction.entered("ruling") else None,
     )
-    result = await desk.run(record_interest, command)
+    result = await context.run(record_interest, command)
     if not isinstance(result, InterestRecorded):
-        return await respond_to_meeting_form(desk, tap, result, "")
+        return await respond_to_meeting_form(context, interaction, result, "")
     if result.is_after_decision:
-        words = await desk.words(tap)
-        await refresh_parent_modal(desk, tap, words.say("console-interest-done.late"))
-        return {"response_action": "update", "view": render_when(tap.value, command.item, command.person, words)}
-    key = _choose_confirmation(result, tap.act.person)
-    return await respond_to_meeting_form(desk, tap, result, key, who=person(result.asked or command.person))
+        words = await context.words(interaction)
+        await refresh_parent_modal(context, interaction, words.say("console-interest-done.late"))
+        return {
+            "response_action": "update",
+            "view": render_when(interaction.value, command.item, command.person, words),
+        }
+    key = _choose_confirmation(result, interaction.act.person)
+    return await respond_to_meeting_form(context, interaction, result, key, who=person(result.asked or command.person))
 
 
-async def _submit_when(desk: HandlerContext, tap: Interaction) -> Answer:
+async def _submit_when(context: HandlerContext, interaction: Interaction) -> Answer:
     """Count the item again if the member stood back before its decision."""
-    when, _, about = tap.entered(WHEN).partition(" ")
+    when, _, about = interaction.entered(WHEN).partition(" ")
     item, _, member = about.partition(" ")
     if when != BEFORE:
-        await desk.run(confirm_late_interest, ConfirmLateInterest(act=tap.act, item=item, person=member))
-        return await respond_to_meeting_form(desk, tap, None, "console-interest-done.late")
-    reason = (await desk.words(tap)).say("console-when-before.reason")
-    command = BackdateInterest(act=tap.act, item=item, person=member, reason=reason)
-    result = await desk.run(backdate_interest_and_store, command)
+        await context.run(confirm_late_interest, ConfirmLateInterest(act=interaction.act, item=item, person=member))
+        return await respond_to_meeting_form(context, interaction, None, "console-interest-done.late")
+    reason = (await context.words(interaction)).say("console-when-before.reason")
+    command = BackdateInterest(act=interaction.act, item=item, person=member, reason=reason)
+    result = await context.run(backdate_interest_and_store, command)
     if isinstance(result, Drafted):
-        return await respond_to_draft(desk, tap, result, result.meeting)
+        return await respond_to_draft(context, interaction, result, result.meeting)
     is_waiting = isinstance(result, CorrectionsSaved) and result.is_waiting
     key = "console-interest-done.to-confirm" if is_waiting else "console-interest-done.recounted"
-    return await respond_to_meeting_form(desk, tap, result, key, who=person(member))
+    return await respond_to_meeting_form(context, interaction, result, key, who=person(member))
 
 
-async def open_change(desk: HandlerContext, tap: Interaction) -> Answer:
-    meeting, _, conflict = tap.value.partition(" ")
-    await open_meeting_modal(desk, replace(tap, value=meeting), partial(render_change, conflict=conflict), "item")
+async def open_change(context: HandlerContext, interaction: Interaction) -> Answer:
+    meeting, _, conflict = interaction.value.partition(" ")
+    await open_meeting_modal(
+        context, replace(interaction, value=meeting), partial(render_change, conflict=conflict), "item"
+    )
     return None
 
 
-async def submit_change(desk: HandlerContext, tap: Interaction) -> Answer:
-    meeting, _, conflict = tap.value.partition(" ")
+async def submit_change(context: HandlerContext, interaction: Interaction) -> Answer:
+    meeting, _, conflict = interaction.value.partition(" ")
     command = ChangeRecordedInterest(
-        act=tap.act,
+        act=interaction.act,
         conflict=conflict,
-        item=tap.entered("item"),
-        person=tap.entered("member"),
-        kind=tap.entered("kind"),
-        nature=tap.entered("nature"),
-        ruling=None if tap.entered("ruling") == NONE else Ruling(tap.entered("ruling")),
+        item=interaction.entered("item"),
+        person=interaction.entered("member"),
+        kind=interaction.entered("kind"),
+        nature=interaction.entered("nature"),
+        ruling=None if interaction.entered("ruling") == NONE else Ruling(interaction.entered("ruling")),
     )
-    return await respond_to_draft(desk, tap, await desk.run(change_recorded_interest, command), meeting)
+    return await respond_to_draft(context, interaction, await context.run(change_recorded_interest, command), meeting)
 
 
 def _choose_confirmation(result: InterestRecorded, recorder: str) -> str:

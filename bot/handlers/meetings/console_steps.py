@@ -153,92 +153,103 @@ Plan = Call | Mistake | None
 """None means that there is nothing to record, and the screen is only redrawn."""
 
 
-async def submit_step(desk: HandlerContext, tap: Interaction, *, has_saved_notes: bool) -> Answer:
+async def submit_step(context: HandlerContext, interaction: Interaction, *, has_saved_notes: bool) -> Answer:
     """Take the step that the screen showed, if it is still the current one, and show the next."""
-    console, words = await desk.read(read_console, MeetingQuery(act=tap.act, meeting=tap.value)), await desk.words(tap)
-    shown = read_step(tap.view)[0]
-    if console is None or is_only_saving(tap.view):
+    console, words = (
+        await context.read(read_console, MeetingQuery(act=interaction.act, meeting=interaction.value)),
+        await context.words(interaction),
+    )
+    shown = read_step(interaction.view)[0]
+    if console is None or is_only_saving(interaction.view):
         return _update(
-            await render_current(desk, tap, done=words.say("console-notes-saved") if has_saved_notes else "")
+            await render_current(context, interaction, done=words.say("console-notes-saved") if has_saved_notes else "")
         )
-    plan: Plan = Call(refuse_stale, _build_query(tap))
+    plan: Plan = Call(refuse_stale, _build_query(interaction))
     if console.step.key == shown and is_readers_step(console) and console.step.stage in _PLANNERS:
-        if tap.entered("interests") == "yes":
-            return {"response_action": "push", "view": mark_origin(tap, render_declarer(console.meeting, words))}
-        plan = _PLANNERS[console.step.stage](console, tap, words)
+        if interaction.entered("interests") == "yes":
+            return {
+                "response_action": "push",
+                "view": mark_origin(interaction, render_declarer(console.meeting, words)),
+            }
+        plan = _PLANNERS[console.step.stage](console, interaction, words)
     if plan is None:
-        return _update(await render_current(desk, tap))
+        return _update(await render_current(context, interaction))
     if isinstance(plan, Mistake):
-        return await _show_mistake(desk, tap, plan, has_saved_notes=has_saved_notes)
-    typed = read_typed_person(tap, "deputy", note_acting, _read_deputy(tap))
-    if typed is not None and (errors := await desk.read(check_new_person, typed)) is not None:
-        return _show_field_errors(tap, console, errors, words, has_saved_notes=has_saved_notes)
+        return await _show_mistake(context, interaction, plan, has_saved_notes=has_saved_notes)
+    typed = read_typed_person(interaction, "deputy", note_acting, _read_deputy(interaction))
+    if typed is not None and (errors := await context.read(check_new_person, typed)) is not None:
+        return _show_field_errors(interaction, console, errors, words, has_saved_notes=has_saved_notes)
     step = TakeStep(
-        act=tap.act,
-        meeting=tap.value,
+        act=interaction.act,
+        meeting=interaction.value,
         shown=shown,
         service=plan.service,
         command=plan.command,
-        parts=tap.entered(PARTS),
+        parts=interaction.entered(PARTS),
     )
-    result = await desk.run(take_step, step)
+    result = await context.run(take_step, step)
     if isinstance(result, FieldErrors):
-        return _show_field_errors(tap, console, result, words, has_saved_notes=has_saved_notes)
+        return _show_field_errors(interaction, console, result, words, has_saved_notes=has_saved_notes)
     if plan.service is start_meeting:
-        return _update(await _finish_start(desk, tap, result))
-    if isinstance(result, ProgressSet) and tap.entered("next") in (motions.AGREED_CHOICE, motions.HANDS):
-        return await _put_at_once(desk, tap, result.item)
-    return _update(await _render_next(desk, tap, result))
+        return _update(await _finish_start(context, interaction, result))
+    if isinstance(result, ProgressSet) and interaction.entered("next") in (motions.AGREED_CHOICE, motions.HANDS):
+        return await _put_at_once(context, interaction, result.item)
+    return _update(await _render_next(context, interaction, result))
 
 
-async def _show_mistake(desk: HandlerContext, tap: Interaction, mistake: Mistake, *, has_saved_notes: bool) -> Answer:
+async def _show_mistake(
+    context: HandlerContext, interaction: Interaction, mistake: Mistake, *, has_saved_notes: bool
+) -> Answer:
     """Show the error on its field. A question about cover depends on the ticks, so the form is redrawn to ask it."""
     if mistake.field.startswith(COVER):
-        return _update(await render_current(desk, tap, done=mistake.text, entered=read_entered(tap)))
-    return _show_errors(tap, {mistake.field: mistake.text}, has_saved_notes=has_saved_notes)
+        return _update(await render_current(context, interaction, done=mistake.text, entered=read_entered(interaction)))
+    return _show_errors(interaction, {mistake.field: mistake.text}, has_saved_notes=has_saved_notes)
 
 
-async def _finish_start(desk: HandlerContext, tap: Interaction, result: object) -> Block:
+async def _finish_start(context: HandlerContext, interaction: Interaction, result: object) -> Block:
     """Add those who were typed in, and render the next step. A meeting starts even if a deputy is refused."""
     if isinstance(result, Refusal):
-        console = await desk.read(read_console, _build_query(tap))
+        console = await context.read(read_console, _build_query(interaction))
         if console is None or console.step.stage is Stage.START or result.finding.code == "step-changed":
-            return await _render_next(desk, tap, result)
-    added = await _add_others(desk, tap)
+            return await _render_next(context, interaction, result)
+    added = await _add_others(context, interaction)
     refusal = result if isinstance(result, Refusal) else added
     if not isinstance(refusal, Refusal):
-        return await _render_next(desk, tap, None)
+        return await _render_next(context, interaction, None)
     return await render_current(
-        desk, tap, done=await explain_partial_save(desk, tap, refusal, "console-started-partly")
+        context, interaction, done=await explain_partial_save(context, interaction, refusal, "console-started-partly")
     )
 
 
-async def _put_at_once(desk: HandlerContext, tap: Interaction, item: str) -> Answer:
+async def _put_at_once(context: HandlerContext, interaction: Interaction, item: str) -> Answer:
     """Put the motion that was just entered, or show its step if the rules need more answers."""
-    console, words = await desk.read(read_console, MeetingQuery(act=tap.act, meeting=tap.value)), await desk.words(tap)
+    console, words = (
+        await context.read(read_console, MeetingQuery(act=interaction.act, meeting=interaction.value)),
+        await context.words(interaction),
+    )
     if console is None or (console.step.stage, console.step.item) != (Stage.MOTION, item):
-        position = replace(read_position(tap.view), item=item, how=tap.entered("next"))
-        return _update(await render_current(desk, tap, position=position))
+        position = replace(read_position(interaction.view), item=item, how=interaction.entered("next"))
+        return _update(await render_current(context, interaction, position=position))
     saved, result = get_item(console).item, None
-    typed = (clean_text(tap.entered("text"), lines=True), clean_text(tap.entered("amount")))
+    typed = (clean_text(interaction.entered("text"), lines=True), clean_text(interaction.entered("amount")))
     if typed != (saved.motion_text, saved.motion_cost or ""):  # Someone else has changed it since.
-        return _update(await render_current(desk, tap))
-    if (answers := motions.find_default_answers(console, tap.entered("next"), words)) is not None:
-        act = replace(tap.act, request=f"{tap.act.request}:put")
+        return _update(await render_current(context, interaction))
+    if (answers := motions.find_default_answers(console, interaction.entered("next"), words)) is not None:
+        act = replace(interaction.act, request=f"{interaction.act.request}:put")
         plan = _plan_put(console, act, answers, words)
         if isinstance(plan, Call):
             step = TakeStep(
-                act=act, meeting=tap.value, shown=console.step.key, service=plan.service, command=plan.command
+                act=act, meeting=interaction.value, shown=console.step.key, service=plan.service, command=plan.command
             )
-            result = await desk.run(take_step, step)
+            result = await context.run(take_step, step)
     if result is None or isinstance(result, FieldErrors):
-        request = tap.act.request[:8]
+        request = interaction.act.request[:8]
         entered = Entered(
-            values={"how": tap.entered("next")},
+            values={"how": interaction.entered("next")},
             nonce=request,
             request=request,
-            boxes=read_boxes(tap.view),
-            position=read_position(tap.view),
+            boxes=read_boxes(interaction.view),
+            position=read_position(interaction.view),
         )
         view, errors = (
             render_console(console, words, entered),
@@ -247,41 +258,48 @@ async def _put_at_once(desk: HandlerContext, tap: Interaction, item: str) -> Ans
         shown = {block["block_id"] for block in view["blocks"] if block["type"] == "input"}
         lacking = {name: finding for name, finding in errors.items() if name not in shown}
         return _update(_add_above_notes(view, view["blocks"], list(motions.ask_further(console, lacking, words))))
-    return _update(await _render_next(desk, tap, result))
+    return _update(await _render_next(context, interaction, result))
 
 
-def _build_query(tap: Interaction) -> MeetingQuery:
-    return MeetingQuery(act=tap.act, meeting=tap.value, reader=tap.act.person)
+def _build_query(interaction: Interaction) -> MeetingQuery:
+    return MeetingQuery(act=interaction.act, meeting=interaction.value, reader=interaction.act.person)
 
 
 def _update(view: Block) -> Answer:
     return {"response_action": "update", "view": view}
 
 
-async def _render_next(desk: HandlerContext, tap: Interaction, result: object) -> Block:
-    words = await desk.words(tap)
-    if isinstance(result, MeetingClosed) and (closed := await desk.read(meeting_brief, _build_query(tap))) is not None:
+async def _render_next(context: HandlerContext, interaction: Interaction, result: object) -> Block:
+    words = await context.words(interaction)
+    if (
+        isinstance(result, MeetingClosed)
+        and (closed := await context.read(meeting_brief, _build_query(interaction))) is not None
+    ):
         return minutes.minutes(closed, words, words.say("meeting-closed-done"))
     if isinstance(result, Ratified | MinutesApproved) and result.is_unconfirmed:
         key = "deputy-held" if result.awaits_deputy else "write-up-unconfirmed-done"
-        return await render_current(desk, tap, done=words.say("nomination-held" if result.awaits_nomination else key))
+        return await render_current(
+            context, interaction, done=words.say("nomination-held" if result.awaits_nomination else key)
+        )
     if isinstance(result, Ratified):
         key = "ratification-waits-done" if result.waits else "ratification-recorded-done"
-        return await render_current(desk, tap, done=words.say(key, ratified="yes" if result.ratified else "no"))
-    if isinstance(result, DecisionPut) and result.result and (row := await _find_finished_row(desk, tap)):
-        recorded = f"{words.say('write-up-recorded')} {await read_warning(desk, tap, result.decision)}"
-        return await render_current(desk, tap, done=recorded.strip(), position=row)
+        return await render_current(
+            context, interaction, done=words.say(key, ratified="yes" if result.ratified else "no")
+        )
+    if isinstance(result, DecisionPut) and result.result and (row := await _find_finished_row(context, interaction)):
+        recorded = f"{words.say('write-up-recorded')} {await read_warning(context, interaction, result.decision)}"
+        return await render_current(context, interaction, done=recorded.strip(), position=row)
     if isinstance(result, MotionNoted):
-        return await render_current(desk, tap, done=words.say("overtaken-done", ref=result.replaced_by))
+        return await render_current(context, interaction, done=words.say("overtaken-done", ref=result.replaced_by))
     done = _NOTICES.get(type(result))
-    address = "" if isinstance(result, Refusal) else describe_typed_address(tap, words, "deputy")
-    return await render_current(desk, tap, result, done=words.say(done) if done else address)
+    address = "" if isinstance(result, Refusal) else describe_typed_address(interaction, words, "deputy")
+    return await render_current(context, interaction, result, done=words.say(done) if done else address)
 
 
-async def _find_finished_row(desk: HandlerContext, tap: Interaction) -> Position | None:
+async def _find_finished_row(context: HandlerContext, interaction: Interaction) -> Position | None:
     """Return the agenda row that an agreed motion came from, unless its result has more to ask of the reader."""
-    position = read_position(tap.view)
-    console = await desk.read(read_console, _build_query(tap)) if position.mode is Mode.ITEM else None
+    position = read_position(interaction.view)
+    console = await context.read(read_console, _build_query(interaction)) if position.mode is Mode.ITEM else None
     if console is None or console.item is None or not console.item.decided:
         return None
     outcome, stage = console.decision.outcome if console.decision else None, console.step.stage
@@ -293,30 +311,34 @@ async def _find_finished_row(desk: HandlerContext, tap: Interaction) -> Position
     return replace(position, mode=Mode.AGENDA) if is_finished else None
 
 
-def _show_errors(tap: Interaction, errors: Mapping[str, str], *, has_saved_notes: bool) -> Answer:
+def _show_errors(interaction: Interaction, errors: Mapping[str, str], *, has_saved_notes: bool) -> Answer:
     """Show errors on their fields.
 
     If the notes were saved, replace the view so that it starts from the stored notes.
     """
-    return _update(form.amend(tap.view, errors)) if has_saved_notes else {"response_action": "errors", "errors": errors}
+    return (
+        _update(form.amend(interaction.view, errors))
+        if has_saved_notes
+        else {"response_action": "errors", "errors": errors}
+    )
 
 
 def _show_field_errors(
-    tap: Interaction, console: Console, result: FieldErrors, words: Words, *, has_saved_notes: bool
+    interaction: Interaction, console: Console, result: FieldErrors, words: Words, *, has_saved_notes: bool
 ) -> Answer:
     """Show each error on its field. The step gains the fields that it lacks, above the notes."""
     words, terms = knowing(words, console.meeting), console.meeting.terms
-    lacking = {name: finding for name, finding in result.errors.items() if name not in tap.all_entered}
+    lacking = {name: finding for name, finding in result.errors.items() if name not in interaction.all_entered}
     added = list(motions.ask_further(console, lacking, words)) if console.step.stage is Stage.MOTION else []
     added += render_questions(lacking, words, is_ratification=console.step.stage is Stage.RATIFICATION)
     added += ask_about_missing(lacking, words)
-    added = [block for block in added if block.get("block_id") not in tap.all_entered]
+    added = [block for block in added if block.get("block_id") not in interaction.all_entered]
     names = {block.get("block_id") for block in added}
     others = {name: finding for name, finding in result.errors.items() if name not in names}
-    errors = field_errors(others, tap.view, words, terms, can_defer=True)
+    errors = field_errors(others, interaction.view, words, terms, can_defer=True)
     if not added:
-        return _show_errors(tap, errors, has_saved_notes=has_saved_notes)
-    view = form.amend(tap.view, errors)
+        return _show_errors(interaction, errors, has_saved_notes=has_saved_notes)
+    view = form.amend(interaction.view, errors)
     blocks = [block for block in view["blocks"] if not block.get("block_id", "").startswith((NOTICE, MISSING_FIELD))]
     return _update(_add_above_notes(view, blocks, added))
 
@@ -326,106 +348,116 @@ def _add_above_notes(view: Block, blocks: list[Block], added: list[Block]) -> Bl
     return {**view, "blocks": [*blocks[:at], *added, *blocks[at:]]}
 
 
-def _plan_start(console: Console, tap: Interaction, words: Words) -> Plan:
-    ticked, own_words = list_ticked(read_entered(tap)), body_words(console.meeting.terms)
+def _plan_start(console: Console, interaction: Interaction, words: Words) -> Plan:
+    ticked, own_words = list_ticked(read_entered(interaction)), body_words(console.meeting.terms)
     secretaries = {entry.key for entry in console.expected if entry.is_secretary}
     if secretaries.issuperset(ticked):
         return Mistake(f"{PRESENT}.0", words.say("console-tick-someone"))
-    if bool(tap.entered("deputy")) != bool(tap.entered("absent")):
-        field = "absent" if tap.entered("deputy") else "deputy"
+    if bool(interaction.entered("deputy")) != bool(interaction.entered("absent")):
+        field = "absent" if interaction.entered("deputy") else "deputy"
         return Mistake(field, words.say("console-deputy-and-member", **own_words))
-    if any(len(guest) > NAME_LIMIT for guest in _read_guests(tap)):
+    if any(len(guest) > NAME_LIMIT for guest in _read_guests(interaction)):
         return Mistake("guest", words.say("console-guest.long", limit=NAME_LIMIT))
     came = [entry for entry in console.expected if entry.key in ticked]
-    ticks = read_start_ticks(console, read_entered(tap))
-    if (mistake := _check_deputies(console, tap, ticks, words)) is not None:
+    ticks = read_start_ticks(console, read_entered(interaction))
+    if (mistake := _check_deputies(console, interaction, ticks, words)) is not None:
         return mistake
-    apologies = tuple(list_apologies(read_entered(tap)))
+    apologies = tuple(list_apologies(read_entered(interaction)))
     if names := [own(entry.name) for entry in came if entry.key in apologies]:
         return Mistake(APOLOGIES, plainly(words.say("attendance-both", names=words.listing(names))))
-    offered = {row["value"] for block in tap.view["blocks"] for row in block.get("element", {}).get("options", ())}
+    offered = {
+        row["value"] for block in interaction.view["blocks"] for row in block.get("element", {}).get("options", ())
+    }
     command = StartMeeting(
-        act=tap.act,
-        meeting=tap.value,
+        act=interaction.act,
+        meeting=interaction.value,
         present=tuple(ticked),
         apologies=apologies,
-        notes=tap.entered(WELCOME),
+        notes=interaction.entered(WELCOME),
         covers={entry.person: NO_ONE for entry in came if entry.covers} | ticks.seats,
         lists_secretaries=secretaries <= offered,
-        chair=tap.entered(CHAIR_FIELD),
-        can_ask=any(block.get("block_id") == CHAIR_FIELD for block in tap.view.get("blocks", ())),
+        chair=interaction.entered(CHAIR_FIELD),
+        can_ask=any(block.get("block_id") == CHAIR_FIELD for block in interaction.view.get("blocks", ())),
     )
     return Call(start_meeting, command)
 
 
-def _check_deputies(console: Console, tap: Interaction, ticks: Ticks, words: Words) -> Mistake | None:
+def _check_deputies(console: Console, interaction: Interaction, ticks: Ticks, words: Words) -> Mistake | None:
     """Check that the absent member is not ticked, that no one covers two, and that each question is answered."""
-    groups = {name: value for name, value in tap.all_entered.items() if name.startswith(f"{PRESENT}.")}
+    groups = {name: value for name, value in interaction.all_entered.items() if name.startswith(f"{PRESENT}.")}
     fields = {key: name for name, value in groups.items() for key in value.split(",") if key}
     for entry in console.expected:
         facts = {"name": own(entry.name), **body_words(console.meeting.terms)}
-        if entry.key in fields and entry.key == tap.entered("absent"):
+        if entry.key in fields and entry.key == interaction.entered("absent"):
             return Mistake(fields[entry.key], plainly(words.say("console-member-and-deputy", **facts)))
         stated = [fields[cover.key] for cover in entry.covers if cover.key in fields]
-        if len(stated) > 1 or (stated and entry.person == tap.entered("deputy")):
+        if len(stated) > 1 or (stated and entry.person == interaction.entered("deputy")):
             return Mistake(stated[0], plainly(words.say("console-deputy-twice", name=own(entry.name))))
     for deputy in ticks.questions:
-        if deputy not in ticks.seats and tap.entered(COVER + deputy) != NO_ONE:
+        if deputy not in ticks.seats and interaction.entered(COVER + deputy) != NO_ONE:
             return Mistake(COVER + deputy, words.say("attendance-cover.needed"))
     return None
 
 
-def _read_guests(tap: Interaction) -> list[str]:
-    return list(dict.fromkeys(filter(None, map(str.strip, tap.entered("guest").splitlines()))))
+def _read_guests(interaction: Interaction) -> list[str]:
+    return list(dict.fromkeys(filter(None, map(str.strip, interaction.entered("guest").splitlines()))))
 
 
-def _read_deputy(tap: Interaction) -> NoteActing:
-    act = replace(tap.act, request=f"{tap.act.request}:deputy")
-    return NoteActing(act=act, meeting=tap.value, seat=tap.entered("absent"), person=tap.entered("deputy"))
+def _read_deputy(interaction: Interaction) -> NoteActing:
+    act = replace(interaction.act, request=f"{interaction.act.request}:deputy")
+    return NoteActing(
+        act=act, meeting=interaction.value, seat=interaction.entered("absent"), person=interaction.entered("deputy")
+    )
 
 
-async def _add_others(desk: HandlerContext, tap: Interaction) -> object:
+async def _add_others(context: HandlerContext, interaction: Interaction) -> object:
     """Add the deputy and the guests who were not on the list, now that the meeting has started. Return any refusal."""
     results: list[object] = []
-    if tap.entered("deputy"):
-        added = await run_for_person(desk, tap, note_acting, _read_deputy(tap), "deputy")
+    if interaction.entered("deputy"):
+        added = await run_for_person(context, interaction, note_acting, _read_deputy(interaction), "deputy")
         results.append(Refusal(finding=next(iter(added.errors.values()))) if isinstance(added, FieldErrors) else added)
-    for number, guest in enumerate(_read_guests(tap)):
-        act = replace(tap.act, request=f"{tap.act.request}:guest:{number}")
-        results.append(await desk.run(invite_guest, InviteGuest(act=act, meeting=tap.value, name=guest)))
+    for number, guest in enumerate(_read_guests(interaction)):
+        act = replace(interaction.act, request=f"{interaction.act.request}:guest:{number}")
+        results.append(await context.run(invite_guest, InviteGuest(act=act, meeting=interaction.value, name=guest)))
     return next((result for result in results if isinstance(result, Refusal)), None)
 
 
-def _plan_chair(console: Console, tap: Interaction, _words: Words) -> Plan:
-    seat, is_earlier = tap.entered("chair"), console.step.is_earlier_item
-    return Call(preside, Preside(act=tap.act, meeting=tap.value, seat=seat, is_for_earlier_item=is_earlier))
+def _plan_chair(console: Console, interaction: Interaction, _words: Words) -> Plan:
+    seat, is_earlier = interaction.entered("chair"), console.step.is_earlier_item
+    return Call(
+        preside, Preside(act=interaction.act, meeting=interaction.value, seat=seat, is_for_earlier_item=is_earlier)
+    )
 
 
-def _plan_list(console: Console, tap: Interaction, _words: Words) -> Plan:
-    return Call(choose_list, ChooseList(act=tap.act, item=console.step.item, key=tap.entered(steps.FIELD)))
+def _plan_list(console: Console, interaction: Interaction, _words: Words) -> Plan:
+    return Call(
+        choose_list, ChooseList(act=interaction.act, item=console.step.item, key=interaction.entered(steps.FIELD))
+    )
 
 
-def _plan_declarations(_console: Console, tap: Interaction, _words: Words) -> Plan:
-    is_answered = tap.entered("interests") == "none"
-    return Call(nobody_declares, NobodyDeclares(act=tap.act, meeting=tap.value)) if is_answered else None
+def _plan_declarations(_console: Console, interaction: Interaction, _words: Words) -> Plan:
+    is_answered = interaction.entered("interests") == "none"
+    return (
+        Call(nobody_declares, NobodyDeclares(act=interaction.act, meeting=interaction.value)) if is_answered else None
+    )
 
 
-def _plan_ruling(console: Console, tap: Interaction, _words: Words) -> Plan:
-    conflict, choice = console.step.conflict, tap.entered("ruling")
+def _plan_ruling(console: Console, interaction: Interaction, _words: Words) -> Plan:
+    conflict, choice = console.step.conflict, interaction.entered("ruling")
     if conflict is not None and choice in (InError.AGREED, InError.REFUSED):
-        answer = AnswerWithdrawal(act=tap.act, conflict=conflict.id, agree=choice == InError.AGREED)
+        answer = AnswerWithdrawal(act=interaction.act, conflict=conflict.id, agree=choice == InError.AGREED)
         return Call(answer_withdrawal, answer)
     if conflict is None or choice not in tuple(Ruling):
         return None
     if isinstance(conflict, Conflict):
-        command = RuleOnConflict(act=tap.act, conflict=conflict.id, ruling=Ruling(choice))
+        command = RuleOnConflict(act=interaction.act, conflict=conflict.id, ruling=Ruling(choice))
         return Call(rule_on_conflict, command)
-    return Call(rule_on_item, RuleOnItem(act=tap.act, conflict=conflict.id, ruling=Ruling(choice)))
+    return Call(rule_on_item, RuleOnItem(act=interaction.act, conflict=conflict.id, ruling=Ruling(choice)))
 
 
-def _finish(console: Console, tap: Interaction, *, is_deferred: bool = False) -> Plan:
+def _finish(console: Console, interaction: Interaction, *, is_deferred: bool = False) -> Plan:
     outcome = _choose_outcome(console, is_deferred=is_deferred)
-    return Call(finish_item, FinishItem(act=tap.act, item=console.step.item, outcome=outcome))
+    return Call(finish_item, FinishItem(act=interaction.act, item=console.step.item, outcome=outcome))
 
 
 def _choose_outcome(console: Console, *, is_deferred: bool) -> ItemState:
@@ -438,36 +470,36 @@ def _was_inquorate(console: Console) -> bool:
     return outcome is not None and outcome.result is Result.INQUORATE
 
 
-def _plan_noting(console: Console, tap: Interaction, _words: Words) -> Plan:
-    return _finish(console, tap, is_deferred=tap.entered("unfinished") == "deferred")
+def _plan_noting(console: Console, interaction: Interaction, _words: Words) -> Plan:
+    return _finish(console, interaction, is_deferred=interaction.entered("unfinished") == "deferred")
 
 
-def _plan_not_quorate(console: Console, tap: Interaction, _words: Words) -> Plan:
-    return _finish(console, tap, is_deferred=tap.entered("unfinished") != "done")
+def _plan_not_quorate(console: Console, interaction: Interaction, _words: Words) -> Plan:
+    return _finish(console, interaction, is_deferred=interaction.entered("unfinished") != "done")
 
 
-def _plan_result(console: Console, tap: Interaction, _words: Words) -> Plan:
-    return _finish(console, tap, is_deferred=_was_inquorate(console))
+def _plan_result(console: Console, interaction: Interaction, _words: Words) -> Plan:
+    return _finish(console, interaction, is_deferred=_was_inquorate(console))
 
 
-def _plan_minutes(console: Console, tap: Interaction, _words: Words) -> Plan:
+def _plan_minutes(console: Console, interaction: Interaction, _words: Words) -> Plan:
     earlier = get_item(console).item.decision
     return {
-        "approved": Call(approve_and_store, ApproveMinutes(act=tap.act, meeting=earlier)),
-        "outside": Call(approve_and_store, ApproveMinutes(act=tap.act, meeting=earlier, is_outside=True)),
-        "send": Call(send_and_store, SendMinutes(act=tap.act, meeting=earlier)),
-        "deferred": _finish(console, tap, is_deferred=True),
-    }.get(tap.entered("minutes"))
+        "approved": Call(approve_and_store, ApproveMinutes(act=interaction.act, meeting=earlier)),
+        "outside": Call(approve_and_store, ApproveMinutes(act=interaction.act, meeting=earlier, is_outside=True)),
+        "send": Call(send_and_store, SendMinutes(act=interaction.act, meeting=earlier)),
+        "deferred": _finish(console, interaction, is_deferred=True),
+    }.get(interaction.entered("minutes"))
 
 
-def _plan_ratification(console: Console, tap: Interaction, words: Words) -> Plan:
-    answer, asked = tap.entered("ratification"), console.ratification
+def _plan_ratification(console: Console, interaction: Interaction, words: Words) -> Plan:
+    answer, asked = interaction.entered("ratification"), console.ratification
     if answer not in ("consensus", "vote", "refused") or asked is None:
         return None
     if answer == "consensus" and needs_secret_vote(asked):
         return Mistake("ratification", words.say("ratify-proxy-secret"))
-    decision, entered = console.step.decision, read_entered(tap).hands
-    command = Ratify(act=tap.act, decision=decision, ratified=answer != "refused")
+    decision, entered = console.step.decision, read_entered(interaction).hands
+    command = Ratify(act=interaction.act, decision=decision, ratified=answer != "refused")
     if answer == "consensus" or (answer == "refused" and not entered.most):
         return Call(ratify, command)
     listed = list_hands(decision, asked)
@@ -475,33 +507,33 @@ def _plan_ratification(console: Console, tap: Interaction, words: Words) -> Plan
         return None  # It was submitted before the names on each side could be rendered.
     for field, finding in check_answers(listed, entered, resolve_answers(listed.hands, entered)).items():
         return Mistake(field, words.field_error(finding, asked.terms))
-    command = replace(command, consensus=read_reply(tap.entered(CONSENSUS_FIELD)))
-    command = replace(command, casting=read_casting_reply(tap.entered(CASTING_FIELD)))
+    command = replace(command, consensus=read_reply(interaction.entered(CONSENSUS_FIELD)))
+    command = replace(command, casting=read_casting_reply(interaction.entered(CASTING_FIELD)))
     return Call(ratify, add_hands(command, asked, entered))
 
 
-def _plan_discussion(console: Console, tap: Interaction, _words: Words) -> Plan:
-    if tap.entered("next") == motions.NOTE:
-        return _finish(console, tap)
-    if tap.entered("next") == motions.DEFER:
+def _plan_discussion(console: Console, interaction: Interaction, _words: Words) -> Plan:
+    if interaction.entered("next") == motions.NOTE:
+        return _finish(console, interaction)
+    if interaction.entered("next") == motions.DEFER:
         deferral = FinishItem(
-            act=tap.act,
+            act=interaction.act,
             item=console.step.item,
             outcome=ItemState.DEFERRED,
-            until=tap.entered("until"),
-            lacks_authority=tap.entered(LACKS_AUTHORITY),
+            until=interaction.entered("until"),
+            lacks_authority=interaction.entered(LACKS_AUTHORITY),
         )
         return Call(finish_item, deferral)
-    if "text" not in tap.all_entered:
+    if "text" not in interaction.all_entered:
         return None  # It was submitted before the motion's fields could be rendered.
-    text, cost = tap.entered("text"), tap.entered("amount")
+    text, cost = interaction.entered("text"), interaction.entered("amount")
     return Call(
-        set_progress, SetProgress(act=tap.act, item=console.step.item, stage=Stage.MOTION, text=text, cost=cost)
+        set_progress, SetProgress(act=interaction.act, item=console.step.item, stage=Stage.MOTION, text=text, cost=cost)
     )
 
 
-def _plan_motion(console: Console, tap: Interaction, words: Words) -> Plan:
-    return _plan_put(console, tap.act, tap.all_entered, words, read_matter_answers(tap))
+def _plan_motion(console: Console, interaction: Interaction, words: Words) -> Plan:
+    return _plan_put(console, interaction.act, interaction.all_entered, words, read_matter_answers(interaction))
 
 
 def _plan_put(
@@ -547,46 +579,53 @@ def _plan_put(
     return Call(put_or_note, PutOrNote(act=act, service=service, motion=motion, write_note=write_note))
 
 
-def _plan_hands(console: Console, tap: Interaction, _words: Words) -> Plan:
-    entered = read_entered(tap).hands
+def _plan_hands(console: Console, interaction: Interaction, _words: Words) -> Plan:
+    entered = read_entered(interaction).hands
     if entered.most and not entered.names_shown:
         return None  # It was submitted before the names on each side could be rendered.
-    reply, decision = read_reply(tap.entered(CONSENSUS_FIELD)), console.step.decision
-    if has_count_fields(values := tap.all_entered):
-        count = RecordCount(act=tap.act, decision=decision, entered=values, consensus=reply, closes_for_chair=True)
+    reply, decision = read_reply(interaction.entered(CONSENSUS_FIELD)), console.step.decision
+    if has_count_fields(values := interaction.all_entered):
+        count = RecordCount(
+            act=interaction.act, decision=decision, entered=values, consensus=reply, closes_for_chair=True
+        )
         return Call(commands.record_hands, count)
-    command = RecordHands(act=tap.act, decision=decision, entered=entered, consensus=reply, closes_for_chair=True)
+    command = RecordHands(
+        act=interaction.act, decision=decision, entered=entered, consensus=reply, closes_for_chair=True
+    )
     return Call(commands.record_hands, command)
 
 
-def _plan_vote(console: Console, tap: Interaction, _words: Words) -> Plan:
-    asked = any(block.get("block_id") == motions.WAITING_FOR for block in tap.view["blocks"])
+def _plan_vote(console: Console, interaction: Interaction, _words: Words) -> Plan:
+    asked = any(block.get("block_id") == motions.WAITING_FOR for block in interaction.view["blocks"])
     return Call(
-        close_vote, CloseVote(act=tap.act, decision=console.step.decision, asked=asked, money=tap.entered(MONEY))
+        close_vote,
+        CloseVote(act=interaction.act, decision=console.step.decision, asked=asked, money=interaction.entered(MONEY)),
     )
 
 
-def _plan_tie(console: Console, tap: Interaction, _words: Words) -> Plan:
-    choice, decision = tap.entered("casting"), console.step.decision
+def _plan_tie(console: Console, interaction: Interaction, _words: Words) -> Plan:
+    choice, decision = interaction.entered("casting"), console.step.decision
     if choice not in (Choice.FOR, Choice.AGAINST, motions.NO_CASTING_VOTE):
         return None
     vote = None if choice == motions.NO_CASTING_VOTE else Choice(choice)
     if console.records_casting:
-        return Call(record_casting_vote, RecordCastingVote(act=tap.act, decision=decision, choice=vote))
+        return Call(record_casting_vote, RecordCastingVote(act=interaction.act, decision=decision, choice=vote))
     if vote is None:
-        return Call(decline_casting_vote, DeclineCastingVote(act=tap.act, decision=decision))
-    return Call(give_casting_vote, GiveCastingVote(act=tap.act, decision=decision, choice=vote))
+        return Call(decline_casting_vote, DeclineCastingVote(act=interaction.act, decision=decision))
+    return Call(give_casting_vote, GiveCastingVote(act=interaction.act, decision=decision, choice=vote))
 
 
-def _plan_confirmation(console: Console, tap: Interaction, _words: Words) -> Plan:
+def _plan_confirmation(console: Console, interaction: Interaction, _words: Words) -> Plan:
     step, outcome = console.step, _choose_outcome(console, is_deferred=_was_inquorate(console))
-    command = commands.ConfirmAndFinish(act=tap.act, decision=step.decision, item=step.item, outcome=outcome)
+    command = commands.ConfirmAndFinish(act=interaction.act, decision=step.decision, item=step.item, outcome=outcome)
     return Call(commands.confirm_and_finish, command)
 
 
-def _plan_end(_console: Console, tap: Interaction, _words: Words) -> Plan:
-    confirmed, times = tap.entered("confirmed") == "yes", read_times(tap.all_entered)
-    command = CloseMeeting(act=tap.act, meeting=tap.value, confirmed=confirmed, log=tap.entered("log"), times=times)
+def _plan_end(_console: Console, interaction: Interaction, _words: Words) -> Plan:
+    confirmed, times = interaction.entered("confirmed") == "yes", read_times(interaction.all_entered)
+    command = CloseMeeting(
+        act=interaction.act, meeting=interaction.value, confirmed=confirmed, log=interaction.entered("log"), times=times
+    )
     return Call(close_meeting, command)
 
 

@@ -73,210 +73,227 @@ ELSEWHERE = re.compile(r"note-([a-z]+)\.(.+)")
 RenderForm = Callable[[MeetingBrief, Contents, Words], Block]
 
 
-def notes_entered(tap: Interaction) -> dict[str, str]:
+def notes_entered(interaction: Interaction) -> dict[str, str]:
     """Return the notes entered in the form, by agenda item ID."""
-    return {name.removeprefix(FIELD): text for name, text in tap.all_entered.items() if name.startswith(FIELD)}
+    return {name.removeprefix(FIELD): text for name, text in interaction.all_entered.items() if name.startswith(FIELD)}
 
 
-def notes_elsewhere(tap: Interaction) -> dict[str, dict[str, str]]:
+def notes_elsewhere(interaction: Interaction) -> dict[str, dict[str, str]]:
     """Return the notes entered in other languages, by agenda item ID and then by language."""
     by_item: dict[str, dict[str, str]] = {}
-    for name, text in tap.all_entered.items():
+    for name, text in interaction.all_entered.items():
         if match := ELSEWHERE.fullmatch(name):
             by_item.setdefault(match[2], {})[match[1]] = text
     return by_item
 
 
-async def amend(desk: HandlerContext, tap: Interaction) -> Answer:
+async def amend(context: HandlerContext, interaction: Interaction) -> Answer:
     """Save the amended notes and summary of a meeting's minutes."""
-    summary = tap.all_entered.get("summary")
+    summary = interaction.all_entered.get("summary")
     command = AmendNotes(
-        act=tap.act,
-        meeting=tap.value,
-        notes=notes_entered(tap),
-        elsewhere=notes_elsewhere(tap),
+        act=interaction.act,
+        meeting=interaction.value,
+        notes=notes_entered(interaction),
+        elsewhere=notes_elsewhere(interaction),
         summary=summary,
-        shown=tap.prefilled,
-        times=read_changed_times(tap.all_entered, tap.view),
-        place=read_changed_venue(tap.all_entered, tap.view),
+        shown=interaction.prefilled,
+        times=read_changed_times(interaction.all_entered, interaction.view),
+        place=read_changed_venue(interaction.all_entered, interaction.view),
     )
-    result = await desk.run(amend_and_store, command)
+    result = await context.run(amend_and_store, command)
     redrafted = (
         "notes-redrafted-done" if isinstance(result, NotesAmended) and result.changed else "notes-unchanged-done"
     )
-    return await respond_to_meeting_form(desk, tap, result, "notes-amended-done" if summary is None else redrafted)
+    return await respond_to_meeting_form(
+        context, interaction, result, "notes-amended-done" if summary is None else redrafted
+    )
 
 
 PUT_RIGHT = "right"
 
 
-async def ask_correction(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask_correction(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record a request to correct the minutes."""
-    result = await desk.run(correct, Correct(act=tap.act, meeting=tap.value, words=tap.entered("words")))
-    return await respond_to_meeting_form(desk, tap, result, "correction-done")
+    result = await context.run(
+        correct, Correct(act=interaction.act, meeting=interaction.value, words=interaction.entered("words"))
+    )
+    return await respond_to_meeting_form(context, interaction, result, "correction-done")
 
 
-async def open_answer(desk: HandlerContext, tap: Interaction) -> Answer:
+async def open_answer(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form that answers a requested correction to the minutes."""
-    meeting, _, correction = tap.value.partition(" ")
+    meeting, _, correction = interaction.value.partition(" ")
     await open_meeting_modal(
-        desk, replace(tap, value=meeting), partial(corrections.answering, asked=correction), "minutes-noting"
+        context, replace(interaction, value=meeting), partial(corrections.answering, asked=correction), "minutes-noting"
     )
     return None
 
 
-async def answer_asked(desk: HandlerContext, tap: Interaction) -> Answer:
+async def answer_asked(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record the answer to a requested correction, with any amended notes."""
-    meeting, _, correction = tap.value.partition(" ")
+    meeting, _, correction = interaction.value.partition(" ")
     command = AnswerCorrection(
-        act=tap.act,
+        act=interaction.act,
         meeting=meeting,
         correction=correction,
-        taken=tap.entered("became") == PUT_RIGHT,
-        words=tap.entered("words"),
-        notes=notes_entered(tap),
-        elsewhere=notes_elsewhere(tap),
-        shown=tap.prefilled,
-        times=read_changed_times(tap.all_entered, tap.view),
-        place=read_changed_venue(tap.all_entered, tap.view),
+        taken=interaction.entered("became") == PUT_RIGHT,
+        words=interaction.entered("words"),
+        notes=notes_entered(interaction),
+        elsewhere=notes_elsewhere(interaction),
+        shown=interaction.prefilled,
+        times=read_changed_times(interaction.all_entered, interaction.view),
+        place=read_changed_venue(interaction.all_entered, interaction.view),
         needs_change=True,
     )
     return await respond_to_meeting_form(
-        desk, tap, await desk.run(answer_and_store, command), "correction-answered-done", meeting
+        context, interaction, await context.run(answer_and_store, command), "correction-answered-done", meeting
     )
 
 
-async def ask_copies(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask_copies(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form for sending copies of the minutes, from the button below them or on Home."""
-    await _open_copies_form(desk, tap, tap.value)
+    await _open_copies_form(context, interaction, interaction.value)
     return None
 
 
-async def ask_copies_now(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask_copies_now(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form for sending copies of the minutes (`/quorate copies`)."""
-    briefs = await desk.read(list_minutes_to_copy, MeetingsQuery(act=tap.act, channel=tap.channel))
+    briefs = await context.read(list_minutes_to_copy, MeetingsQuery(act=interaction.act, channel=interaction.channel))
     if len(briefs) != 1:
-        return await ask_which_meeting(desk, tap, briefs, "minutes.copy", "minutes-nothing")
-    await _open_copies_form(desk, tap, briefs[0].meeting.id)
+        return await ask_which_meeting(context, interaction, briefs, "minutes.copy", "minutes-nothing")
+    await _open_copies_form(context, interaction, briefs[0].meeting.id)
     return None
 
 
-async def _open_copies_form(desk: HandlerContext, tap: Interaction, meeting: str) -> None:
+async def _open_copies_form(context: HandlerContext, interaction: Interaction, meeting: str) -> None:
     """Open the form for sending copies of the minutes. If no copies are outstanding, show their status instead."""
-    query = MeetingQuery(act=tap.act, meeting=meeting, reader=tap.act.person, channel=tap.channel)
-    named = await desk.read(named_meeting, query)
-    words = await desk.words(tap)
+    query = MeetingQuery(
+        act=interaction.act, meeting=meeting, reader=interaction.act.person, channel=interaction.channel
+    )
+    named = await context.read(named_meeting, query)
+    words = await context.words(interaction)
     copies = named.brief.around.copying if named is not None else None
     if named is None:
-        await desk.open_modal(tap, pages.not_found(words))
-    elif await refuse_if_forbidden(desk, tap, named.brief, "minutes-copying"):
+        await context.open_modal(interaction, pages.not_found(words))
+    elif await refuse_if_forbidden(context, interaction, named.brief, "minutes-copying"):
         return
     elif copies is None or not copies.missing or copies.due is None:
         over = named.brief.sitting.state is SittingState.CLOSED
         empty_text = words.say("copies-none-wanted" if over else "copies-not-closed")
         lines = copying_lines(named.brief, words) or [empty_text]
-        await desk.open_modal(tap, pages.page(words, "copy-minutes", [heading(named.brief, words), *lines]))
+        await context.open_modal(interaction, pages.page(words, "copy-minutes", [heading(named.brief, words), *lines]))
     else:
-        enclosed = await desk.read(document, build_copy_query(tap.act, named.brief.sitting))
+        enclosed = await context.read(document, build_copy_query(interaction.act, named.brief.sitting))
         if isinstance(enclosed, Refusal):
-            await desk.open_modal(tap, pages.refusal(enclosed.finding, None, words))
+            await context.open_modal(interaction, pages.refusal(enclosed.finding, None, words))
             return
         text = plain.write(cast("Paper", drawn(enclosed, get_words(words.language))))  # The same for every reader.
-        await desk.open_modal(tap, minutes.copying(named, words, mails=desk.mails, text=text))
+        await context.open_modal(interaction, minutes.copying(named, words, mails=context.mails, text=text))
 
 
-async def copied(desk: HandlerContext, tap: Interaction) -> Answer:
+async def copied(context: HandlerContext, interaction: Interaction) -> Answer:
     """Send copies of the minutes to the selected recipients, or record how they were given a copy."""
-    recipients = tuple(filter(None, tap.entered("recipients").split(",")))
-    command = CopyMinutes(act=tap.act, meeting=tap.value, recipients=recipients, way=tap.entered("way"))
+    recipients = tuple(filter(None, interaction.entered("recipients").split(",")))
+    command = CopyMinutes(
+        act=interaction.act, meeting=interaction.value, recipients=recipients, way=interaction.entered("way")
+    )
     key = "copies-going-done" if command.way == SEND else "minutes-copied-done"
-    return await respond_to_meeting_form(desk, tap, await desk.run(copy_minutes, command), key)
+    return await respond_to_meeting_form(context, interaction, await context.run(copy_minutes, command), key)
 
 
-async def release(desk: HandlerContext, tap: Interaction) -> Answer:
-    result = await desk.run(release_minutes, ReleaseMinutes(act=tap.act_on_page, meeting=tap.value))
-    await show_result_page(desk, tap, result, "minutes-released-done")
+async def release(context: HandlerContext, interaction: Interaction) -> Answer:
+    result = await context.run(release_minutes, ReleaseMinutes(act=interaction.act_on_page, meeting=interaction.value))
+    await show_result_page(context, interaction, result, "minutes-released-done")
     return None
 
 
-async def witness(desk: HandlerContext, tap: Interaction) -> Answer:
+async def witness(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record that the user has written down the meeting's verification code. The request message is then updated."""
-    result = await desk.run(witness_record, WitnessRecord(act=tap.act_on_page, meeting=tap.value))
+    result = await context.run(witness_record, WitnessRecord(act=interaction.act_on_page, meeting=interaction.value))
     if not isinstance(result, RecordWitnessed):
-        await show_result_page(desk, tap, result, "")
-    elif tap.act_on_page.on_page:
-        words = await desk.words(tap)
+        await show_result_page(context, interaction, result, "")
+    elif interaction.act_on_page.on_page:
+        words = await context.words(interaction)
         kept = words.say("check-noted", check=result.words)
-        await desk.update_modal(tap, pages.page(words, "verification-code", [kept]))
+        await context.update_modal(interaction, pages.page(words, "verification-code", [kept]))
     return None
 
 
-def _can_upload(desk: HandlerContext, tap: Interaction) -> bool:
-    return desk.reads_files and not tap.act.browser
+def _can_upload(context: HandlerContext, interaction: Interaction) -> bool:
+    return context.reads_files and not interaction.act.browser
 
 
-def _get_meeting(tap: Interaction) -> str:
-    return tap.value.partition(" ")[0]
+def _get_meeting(interaction: Interaction) -> str:
+    return interaction.value.partition(" ")[0]
 
 
-async def _read(desk: HandlerContext, tap: Interaction) -> tuple[MeetingBrief, Contents] | None:
-    query = MeetingQuery(act=tap.act, meeting=_get_meeting(tap), reader=tap.act.person, channel=tap.channel)
-    return await desk.read(read_contents, query)
+async def _read(context: HandlerContext, interaction: Interaction) -> tuple[MeetingBrief, Contents] | None:
+    query = MeetingQuery(
+        act=interaction.act,
+        meeting=_get_meeting(interaction),
+        reader=interaction.act.person,
+        channel=interaction.channel,
+    )
+    return await context.read(read_contents, query)
 
 
-async def _read_if_allowed(desk: HandlerContext, tap: Interaction, action: str) -> tuple[MeetingBrief, Contents] | None:
+async def _read_if_allowed(
+    context: HandlerContext, interaction: Interaction, action: str
+) -> tuple[MeetingBrief, Contents] | None:
     """Return the meeting, or show why the user may not perform `action` and return None."""
-    if (loaded := await _read(desk, tap)) is None:
-        await desk.open_modal(tap, pages.not_found(await desk.words(tap)))
+    if (loaded := await _read(context, interaction)) is None:
+        await context.open_modal(interaction, pages.not_found(await context.words(interaction)))
         return None
-    return None if await refuse_if_forbidden(desk, tap, loaded[0], action) else loaded
+    return None if await refuse_if_forbidden(context, interaction, loaded[0], action) else loaded
 
 
-async def open_upload(desk: HandlerContext, tap: Interaction) -> Answer:
-    if (loaded := await _read_if_allowed(desk, tap, "minutes-sending")) is None:
+async def open_upload(context: HandlerContext, interaction: Interaction) -> Answer:
+    if (loaded := await _read_if_allowed(context, interaction, "minutes-sending")) is None:
         return None
-    words = await desk.words(tap)
+    words = await context.words(interaction)
     if loaded[0].sitting.has_approved_minutes:
         view = answers.page(APPROVED_ALREADY, loaded[0], words)
-    elif _can_upload(desk, tap):
-        view = own_minutes.render_upload_form(*loaded, words, tap.value.partition(" ")[2])
+    elif _can_upload(context, interaction):
+        view = own_minutes.render_upload_form(*loaded, words, interaction.value.partition(" ")[2])
     else:
         view = own_minutes.render_no_uploads(words)
-    await desk.open_modal(tap, view)
+    await context.open_modal(interaction, view)
     return None
 
 
-async def upload(desk: HandlerContext, tap: Interaction) -> Answer:
-    return await _answer_upload(desk, tap, _upload(desk, tap), "own-minutes", "minutes-file-sent")
+async def upload(context: HandlerContext, interaction: Interaction) -> Answer:
+    return await _answer_upload(context, interaction, _upload(context, interaction), "own-minutes", "minutes-file-sent")
 
 
-async def _upload(desk: HandlerContext, tap: Interaction) -> Answer:
-    words, correction = await desk.words(tap), tap.value.partition(" ")[2]
-    file = await _read_file(desk, tap, ENDINGS, "minutes-file-type")
+async def _upload(context: HandlerContext, interaction: Interaction) -> Answer:
+    words, correction = await context.words(interaction), interaction.value.partition(" ")[2]
+    file = await _read_file(context, interaction, ENDINGS, "minutes-file-type")
     if file is None or isinstance(file, str):
         return _reject(file or words.say("finding-minutes-file-type"))
     command = UseOwnMinutes(
-        act=tap.act,
-        meeting=_get_meeting(tap),
+        act=interaction.act,
+        meeting=_get_meeting(interaction),
         file=file,
-        confirmed=tap.entered("confirmed"),
-        summary=tap.entered("summary").strip() or words.say("minutes-file-replaced"),
+        confirmed=interaction.entered("confirmed"),
+        summary=interaction.entered("summary").strip() or words.say("minutes-file-replaced"),
         correction=correction,
     )
     render = partial(own_minutes.render_upload_form, correction=correction)
-    return await _respond(desk, tap, await desk.run(use_own_and_store, command), "minutes-file-sent", render)
+    return await _respond(
+        context, interaction, await context.run(use_own_and_store, command), "minutes-file-sent", render
+    )
 
 
 async def _read_file(
-    desk: HandlerContext, tap: Interaction, endings: tuple[str, ...], wrong_type: str
+    context: HandlerContext, interaction: Interaction, endings: tuple[str, ...], wrong_type: str
 ) -> CheckedFile | str | None:
     """Return the form's file, or what is wrong with it, or None if there is none."""
-    words, file = await desk.words(tap), get_uploaded_file(tap)
+    words, file = await context.words(interaction), get_uploaded_file(interaction)
     if file is None:
         return None
     if str(file.get("name", "")).strip().rpartition(".")[2].lower() not in endings:
         return words.say(f"finding-{wrong_type}")
-    return await read_paper(desk, file, words)
+    return await read_paper(context, file, words)
 
 
 def _reject(message: str) -> Answer:
@@ -284,100 +301,117 @@ def _reject(message: str) -> Answer:
 
 
 async def _answer_upload(
-    desk: HandlerContext, tap: Interaction, work: Coroutine[Any, Any, Answer], title: str, done: str
+    context: HandlerContext, interaction: Interaction, work: Coroutine[Any, Any, Answer], title: str, done: str
 ) -> Answer:
-    words = await desk.words(tap)
+    words = await context.words(interaction)
 
     def render(_errors: list[str]) -> Mapping[str, Any]:
         return pages.page(words, title, [words.say(done)])
 
     waiting = pages.page(words, title, [words.say("upload-working")])
-    return await answer_in_time(desk, tap, work, seconds=WAIT_SECONDS, waiting=waiting, render=render, keeps_form=True)
+    return await answer_in_time(
+        context, interaction, work, seconds=WAIT_SECONDS, waiting=waiting, render=render, keeps_form=True
+    )
 
 
-async def _respond(desk: HandlerContext, tap: Interaction, result: object, done: str, render: RenderForm) -> Answer:
+async def _respond(
+    context: HandlerContext, interaction: Interaction, result: object, done: str, render: RenderForm
+) -> Answer:
     """Answer a form. If the list to confirm changed while it was open, show the form again with the new list."""
-    words = await desk.words(tap)
-    if isinstance(result, FieldErrors) and "confirmed" in result.errors and (loaded := await _read(desk, tap)):
+    words = await context.words(interaction)
+    if (
+        isinstance(result, FieldErrors)
+        and "confirmed" in result.errors
+        and (loaded := await _read(context, interaction))
+    ):
         view = render(*loaded, words)
         view["blocks"].insert(0, section(words.say("finding-minutes-file-unconfirmed")))
         return {"response_action": "update", "view": view}
-    running, below = get_meeting_below(tap), tap.view.get("previous_view_id")
+    running, below = get_meeting_below(interaction), interaction.view.get("previous_view_id")
     if isinstance(result, MinutesFileSaved) and below and running not in ("", result.meeting):
         # The form was opened from the meeting that is about to approve these minutes, so that meeting goes on.
-        screen = await render_current(desk, tap, done=words.say(done), meeting=running)
-        await desk.client.views_update(view_id=str(below), view=screen)
+        screen = await render_current(context, interaction, done=words.say(done), meeting=running)
+        await context.client.views_update(view_id=str(below), view=screen)
         return None
-    return await respond_to_meeting_form(desk, replace(tap, value=_get_meeting(tap)), result, done)
+    return await respond_to_meeting_form(context, replace(interaction, value=_get_meeting(interaction)), result, done)
 
 
-async def drop_file(desk: HandlerContext, tap: Interaction) -> Answer:
+async def drop_file(context: HandlerContext, interaction: Interaction) -> Answer:
     """Send Quorate's own text as the next draft."""
-    summary = (await desk.words(tap)).say("minutes-file-dropped")
-    command = UseOwnMinutes(act=tap.act_on_page, meeting=tap.value, file=None, summary=summary)
-    await show_result_page(desk, tap, await desk.run(use_own_and_store, command), "minutes-sent-done")
+    summary = (await context.words(interaction)).say("minutes-file-dropped")
+    command = UseOwnMinutes(act=interaction.act_on_page, meeting=interaction.value, file=None, summary=summary)
+    await show_result_page(context, interaction, await context.run(use_own_and_store, command), "minutes-sent-done")
     return None
 
 
-async def keep(desk: HandlerContext, tap: Interaction) -> Answer:
+async def keep(context: HandlerContext, interaction: Interaction) -> Answer:
     """Keep the file at once, unless the user must first confirm that it leaves out Part II."""
-    if (loaded := await _read_if_allowed(desk, tap, "minutes-sending")) is None:
+    if (loaded := await _read_if_allowed(context, interaction, "minutes-sending")) is None:
         return None
     if loaded[1].confidential:
-        await desk.open_modal(tap, own_minutes.render_keep_form(*loaded, await desk.words(tap)))
+        await context.open_modal(interaction, own_minutes.render_keep_form(*loaded, await context.words(interaction)))
         return None
-    result = await desk.run(keep_own_minutes, KeepOwnMinutes(act=tap.act_on_page, meeting=tap.value))
+    result = await context.run(keep_own_minutes, KeepOwnMinutes(act=interaction.act_on_page, meeting=interaction.value))
     if isinstance(result, FieldErrors):
-        return await keep(desk, tap)  # An item has just been made confidential.
-    await show_result_page(desk, tap, result, "minutes-file-kept")
+        return await keep(context, interaction)  # An item has just been made confidential.
+    await show_result_page(context, interaction, result, "minutes-file-kept")
     return None
 
 
-async def confirm_keeping(desk: HandlerContext, tap: Interaction) -> Answer:
-    command = KeepOwnMinutes(act=tap.act, meeting=tap.value, confirmed=tap.entered("confirmed"))
-    result = await desk.run(keep_own_minutes, command)
-    return await _respond(desk, tap, result, "minutes-file-kept", own_minutes.render_keep_form)
+async def confirm_keeping(context: HandlerContext, interaction: Interaction) -> Answer:
+    command = KeepOwnMinutes(act=interaction.act, meeting=interaction.value, confirmed=interaction.entered("confirmed"))
+    result = await context.run(keep_own_minutes, command)
+    return await _respond(context, interaction, result, "minutes-file-kept", own_minutes.render_keep_form)
 
 
-async def download(desk: HandlerContext, tap: Interaction) -> Answer:
+async def download(context: HandlerContext, interaction: Interaction) -> Answer:
     """Request the file and Quorate's note. They arrive together, as a message."""
-    loaded = await _read(desk, tap)
+    loaded = await _read(context, interaction)
     is_suspended = loaded is not None and loaded[0].file is not None and loaded[0].file.is_suspended
-    query = DocumentQuery(act=tap.act, document=Document.MINUTES, about=tap.value, part_two=is_suspended)
-    result = await desk.run(ask_file, AskFile(act=tap.act, query=query, forms=("pdf",), needs_original=True))
-    if tap.view.get("type") == "modal":
-        await show_result_page(desk, tap, result, "file-comes")
+    query = DocumentQuery(
+        act=interaction.act, document=Document.MINUTES, about=interaction.value, part_two=is_suspended
+    )
+    result = await context.run(ask_file, AskFile(act=interaction.act, query=query, forms=("pdf",), needs_original=True))
+    if interaction.view.get("type") == "modal":
+        await show_result_page(context, interaction, result, "file-comes")
     elif isinstance(result, Refusal):
-        await desk.open_modal(tap, pages.refusal(result.finding, None, await desk.words(tap)))
-    elif not tap.channel.startswith("D"):  # In a direct message, the file itself is the answer.
-        await desk.send_ephemeral(tap, (await desk.words(tap)).say("file-comes"))
+        await context.open_modal(interaction, pages.refusal(result.finding, None, await context.words(interaction)))
+    elif not interaction.channel.startswith("D"):  # In a direct message, the file itself is the answer.
+        await context.send_ephemeral(interaction, (await context.words(interaction)).say("file-comes"))
     return None
 
 
-async def open_public_copy(desk: HandlerContext, tap: Interaction) -> Answer:
-    if (loaded := await _read_if_allowed(desk, tap, "minutes-release")) is not None:
-        words = await desk.words(tap)
-        await desk.open_modal(
-            tap, own_minutes.render_public_copy_form(*loaded, words, reads_files=_can_upload(desk, tap))
+async def open_public_copy(context: HandlerContext, interaction: Interaction) -> Answer:
+    if (loaded := await _read_if_allowed(context, interaction, "minutes-release")) is not None:
+        words = await context.words(interaction)
+        await context.open_modal(
+            interaction,
+            own_minutes.render_public_copy_form(*loaded, words, reads_files=_can_upload(context, interaction)),
         )
     return None
 
 
-async def upload_public_copy(desk: HandlerContext, tap: Interaction) -> Answer:
-    return await _answer_upload(desk, tap, _upload_public_copy(desk, tap), "public-copy", "public-copy-done")
+async def upload_public_copy(context: HandlerContext, interaction: Interaction) -> Answer:
+    return await _answer_upload(
+        context, interaction, _upload_public_copy(context, interaction), "public-copy", "public-copy-done"
+    )
 
 
-async def _upload_public_copy(desk: HandlerContext, tap: Interaction) -> Answer:
-    if isinstance(file := await _read_file(desk, tap, ("pdf",), "public-copy-type"), str):
+async def _upload_public_copy(context: HandlerContext, interaction: Interaction) -> Answer:
+    if isinstance(file := await _read_file(context, interaction, ("pdf",), "public-copy-type"), str):
         return _reject(file)
-    command = AddPublicCopy(act=tap.act, meeting=tap.value, file=file, confirmed=tap.entered("confirmed"))
-    render = partial(own_minutes.render_public_copy_form, reads_files=_can_upload(desk, tap))
-    return await _respond(desk, tap, await desk.run(add_public_copy, command), "public-copy-done", render)
+    command = AddPublicCopy(
+        act=interaction.act, meeting=interaction.value, file=file, confirmed=interaction.entered("confirmed")
+    )
+    render = partial(own_minutes.render_public_copy_form, reads_files=_can_upload(context, interaction))
+    return await _respond(context, interaction, await context.run(add_public_copy, command), "public-copy-done", render)
 
 
-async def remove_copy(desk: HandlerContext, tap: Interaction) -> Answer:
-    result = await desk.run(remove_public_copy, RemovePublicCopy(act=tap.act_on_page, meeting=tap.value))
-    await show_result_page(desk, tap, result, "public-copy-removed")
+async def remove_copy(context: HandlerContext, interaction: Interaction) -> Answer:
+    result = await context.run(
+        remove_public_copy, RemovePublicCopy(act=interaction.act_on_page, meeting=interaction.value)
+    )
+    await show_result_page(context, interaction, result, "public-copy-removed")
     return None
 
 

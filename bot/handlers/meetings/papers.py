@@ -52,17 +52,17 @@ WAIT_SECONDS = 2.0
 """How long the acknowledgement waits for an upload to be checked and stored."""
 
 
-async def open_paper_form(desk: HandlerContext, tap: Interaction) -> Answer:
+async def open_paper_form(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form that adds a paper. Files can be uploaded only in Slack."""
-    render = partial(papers.adding, reads_files=desk.reads_files and not tap.act.browser)
-    await open_meeting_modal(desk, tap, render, "agenda-item")
+    render = partial(papers.adding, reads_files=context.reads_files and not interaction.act.browser)
+    await open_meeting_modal(context, interaction, render, "agenda-item")
     return None
 
 
-async def add(desk: HandlerContext, tap: Interaction) -> Answer:
-    facts = {name: tap.entered(name) for name in ("item", "title", "link")}
-    words, file = await desk.words(tap), get_uploaded_file(tap)
-    if "file" in tap.all_entered and (file is None) != bool(facts["link"].strip()):
+async def add(context: HandlerContext, interaction: Interaction) -> Answer:
+    facts = {name: interaction.entered(name) for name in ("item", "title", "link")}
+    words, file = await context.words(interaction), get_uploaded_file(interaction)
+    if "file" in interaction.all_entered and (file is None) != bool(facts["link"].strip()):
         return _reject(words.say("upload-missing" if file is None else "upload-both"))
     if file is not None:
 
@@ -70,179 +70,212 @@ async def add(desk: HandlerContext, tap: Interaction) -> Answer:
             lines = [words.say("upload-failed"), *errors] if errors else [words.say("paper-added-done")]
             return pages.page(words, "paper", lines)
 
-        work, waiting = _upload(desk, tap, file), pages.page(words, "paper", [words.say("upload-working")])
-        return await answer_in_time(desk, tap, work, seconds=WAIT_SECONDS, waiting=waiting, render=render)
+        work, waiting = _upload(context, interaction, file), pages.page(words, "paper", [words.say("upload-working")])
+        return await answer_in_time(context, interaction, work, seconds=WAIT_SECONDS, waiting=waiting, render=render)
     return await respond_to_meeting_form(
-        desk, tap, await desk.run(add_paper, AddPaper(act=tap.act, **facts)), "paper-added-done"
+        context, interaction, await context.run(add_paper, AddPaper(act=interaction.act, **facts)), "paper-added-done"
     )
 
 
-async def _upload(desk: HandlerContext, tap: Interaction, file: Mapping[str, Any]) -> Answer:
-    words = await desk.words(tap)
-    if isinstance(paper := await read_paper(desk, file, words), str):
+async def _upload(context: HandlerContext, interaction: Interaction, file: Mapping[str, Any]) -> Answer:
+    words = await context.words(interaction)
+    if isinstance(paper := await read_paper(context, file, words), str):
         return _reject(paper)
-    item, title = tap.entered("item"), tap.entered("title")
-    command = UploadPaper(act=tap.act, item=item, title=title, ending=paper.ending, data=paper.data, pages=paper.pages)
-    result = await desk.run(upload_paper, command)
+    item, title = interaction.entered("item"), interaction.entered("title")
+    command = UploadPaper(
+        act=interaction.act, item=item, title=title, ending=paper.ending, data=paper.data, pages=paper.pages
+    )
+    result = await context.run(upload_paper, command)
     if isinstance(result, PaperAdded) and result.left_out:
-        await refresh_parent_modal(desk, tap, words.say("paper-added-done"))
+        await refresh_parent_modal(context, interaction, words.say("paper-added-done"))
         lines = [words.say("upload-added-separately"), words.say(f"upload-{result.left_out}")]
         return {"response_action": "update", "view": pages.page(words, "paper", lines)}
-    return await respond_to_meeting_form(desk, tap, result, "paper-added-done")
+    return await respond_to_meeting_form(context, interaction, result, "paper-added-done")
 
 
 def _reject(message: str) -> Answer:
     return {"response_action": "errors", "errors": {"file": plainly(message)}}
 
 
-async def out(desk: HandlerContext, tap: Interaction) -> Answer:
+async def out(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record that a meeting's agenda and papers have been sent out."""
-    result = await desk.run(send_papers, SendPapers(act=tap.act_on_page, meeting=tap.value))
-    await show_result_page(desk, tap, result, "papers-out-done")
+    result = await context.run(send_papers, SendPapers(act=interaction.act_on_page, meeting=interaction.value))
+    await show_result_page(context, interaction, result, "papers-out-done")
     return None
 
 
-async def show(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.open_modal(tap, await _render(desk, tap))
+async def show(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.open_modal(interaction, await _render(context, interaction))
     return None
 
 
-async def show_next(desk: HandlerContext, tap: Interaction) -> Answer:
+async def show_next(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the papers of the user's next meeting, from Home."""
-    meeting = await resolve_meeting(desk, tap, "papers.show", ahead=True)
-    return await show(desk, replace(tap, value=meeting.meeting.id)) if isinstance(meeting, MeetingBrief) else meeting
+    meeting = await resolve_meeting(context, interaction, "papers.show", ahead=True)
+    return (
+        await show(context, replace(interaction, value=meeting.meeting.id))
+        if isinstance(meeting, MeetingBrief)
+        else meeting
+    )
 
 
-async def _render(desk: HandlerContext, tap: Interaction, result: object = None, done: str = "") -> Block:
+async def _render(context: HandlerContext, interaction: Interaction, result: object = None, done: str = "") -> Block:
     """Render the Papers page with the outcome of a button. Being in the channel gives no access to uploads."""
-    words = await desk.words(tap)
-    query = MeetingQuery(act=tap.act, meeting=tap.value.split()[0], reader=tap.act.person)
-    if (found := await desk.read(meeting_uploads, query)) is None:
+    words = await context.words(interaction)
+    query = MeetingQuery(act=interaction.act, meeting=interaction.value.split()[0], reader=interaction.act.person)
+    if (found := await context.read(meeting_uploads, query)) is None:
         return pages.page(words, "refusal", [words.say("uploads-not-for-you")])
     if isinstance(result, Refusal):
         return papers.render_papers(*found, words, words.reason(result.finding, found[0].terms, marked=True))
     return papers.render_papers(*found, words, words.say(done) if done else "")
 
 
-async def download(desk: HandlerContext, tap: Interaction) -> Answer:
+async def download(context: HandlerContext, interaction: Interaction) -> Answer:
     """Request one paper, or the pack as a PDF. It arrives as a message."""
-    is_paper = tap.name == "papers.get"
+    is_paper = interaction.name == "papers.get"
     kind, form = (Document.PAPER, ORIGINAL) if is_paper else (Document.PACK, "pdf")
-    query = DocumentQuery(act=tap.act, document=kind, about=tap.value, part_two=tap.name == "papers.pack-both")
-    result = await desk.run(ask_file, AskFile(act=tap.act, query=query, forms=(form,)))
-    await desk.update_modal(tap, await _render(desk, tap, result, "file-comes"))
+    query = DocumentQuery(
+        act=interaction.act, document=kind, about=interaction.value, part_two=interaction.name == "papers.pack-both"
+    )
+    result = await context.run(ask_file, AskFile(act=interaction.act, query=query, forms=(form,)))
+    await context.update_modal(interaction, await _render(context, interaction, result, "file-comes"))
     return None
 
 
-async def remove(desk: HandlerContext, tap: Interaction) -> Answer:
-    _, item, paper = tap.value.split()
-    result = await desk.run(remove_paper, RemovePaper(act=tap.act_on_page, item=item, paper=paper))
-    await desk.update_modal(tap, await _render(desk, tap, result, "upload-removed"))
+async def remove(context: HandlerContext, interaction: Interaction) -> Answer:
+    _, item, paper = interaction.value.split()
+    result = await context.run(remove_paper, RemovePaper(act=interaction.act_on_page, item=item, paper=paper))
+    await context.update_modal(interaction, await _render(context, interaction, result, "upload-removed"))
     return None
 
 
-async def choose_to_erase(desk: HandlerContext, tap: Interaction) -> Answer:
+async def choose_to_erase(context: HandlerContext, interaction: Interaction) -> Answer:
     """Replace the form that erases text with the one that erases a paper."""
-    body, _, skip = tap.value.partition(" ")
-    words, uploads = await desk.words(tap), await desk.read(list_erasable, ErasePaper(act=tap.act, body=body))
+    body, _, skip = interaction.value.partition(" ")
+    words, uploads = (
+        await context.words(interaction),
+        await context.read(list_erasable, ErasePaper(act=interaction.act, body=body)),
+    )
     if isinstance(uploads, Refusal):
-        await desk.update_modal(tap, await render_refusal_page(desk, tap, uploads.finding))
+        await context.update_modal(interaction, await render_refusal_page(context, interaction, uploads.finding))
     elif uploads[int(skip or 0) :]:
-        zone = (await desk.read(read_local_time, LocalTimeQuery(act=tap.act, body=body))).zone
-        await desk.update_modal(tap, papers.choose_to_erase(body, uploads, words, int(skip or 0), zone))
+        zone = (await context.read(read_local_time, LocalTimeQuery(act=interaction.act, body=body))).zone
+        await context.update_modal(interaction, papers.choose_to_erase(body, uploads, words, int(skip or 0), zone))
     else:
-        await desk.update_modal(tap, pages.page(words, "erase-paper", [words.say("uploads-none")]))
+        await context.update_modal(interaction, pages.page(words, "erase-paper", [words.say("uploads-none")]))
     return None
 
 
-async def preview_erasure(desk: HandlerContext, tap: Interaction) -> Answer:
-    uploads = await desk.read(list_erasable, ErasePaper(act=tap.act, body=tap.value))
+async def preview_erasure(context: HandlerContext, interaction: Interaction) -> Answer:
+    uploads = await context.read(list_erasable, ErasePaper(act=interaction.act, body=interaction.value))
     if isinstance(uploads, Refusal):
-        return await respond_to_form(desk, tap, uploads, "erase-done")
-    if (upload := next((upload for upload in uploads if upload.id == tap.entered("paper")), None)) is None:
-        return await respond_to_form(desk, tap, GONE, "erase-done")
-    zone = (await desk.read(read_local_time, LocalTimeQuery(act=tap.act, body=upload.body))).zone
-    return {"response_action": "update", "view": papers.preview_paper_erasure(upload, await desk.words(tap), zone)}
+        return await respond_to_form(context, interaction, uploads, "erase-done")
+    if (upload := next((upload for upload in uploads if upload.id == interaction.entered("paper")), None)) is None:
+        return await respond_to_form(context, interaction, GONE, "erase-done")
+    zone = (await context.read(read_local_time, LocalTimeQuery(act=interaction.act, body=upload.body))).zone
+    return {
+        "response_action": "update",
+        "view": papers.preview_paper_erasure(upload, await context.words(interaction), zone),
+    }
 
 
-async def erase(desk: HandlerContext, tap: Interaction) -> Answer:
-    body, paper = tap.value.split()
-    result = await desk.run(erase_paper, ErasePaper(act=tap.act, body=body, paper=paper, reason=tap.entered("reason")))
-    done = "upload-erased-not-cleared" if desk.store.keeps_erased_text else "erase-done"
-    return await respond_to_form(desk, replace(tap, value=body), result, done)
+async def erase(context: HandlerContext, interaction: Interaction) -> Answer:
+    body, paper = interaction.value.split()
+    result = await context.run(
+        erase_paper, ErasePaper(act=interaction.act, body=body, paper=paper, reason=interaction.entered("reason"))
+    )
+    done = "upload-erased-not-cleared" if context.store.keeps_erased_text else "erase-done"
+    return await respond_to_form(context, replace(interaction, value=body), result, done)
 
 
-async def open_download_form(desk: HandlerContext, tap: Interaction) -> Answer:
+async def open_download_form(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the download form, with the button's document selected."""
-    about = tap.value.partition(" ")[2]
-    await _open_form(desk, tap, OfferQuery(act=tap.act, about=about, channel=tap.channel), tap.value)
+    about = interaction.value.partition(" ")[2]
+    await _open_form(
+        context,
+        interaction,
+        OfferQuery(act=interaction.act, about=about, channel=interaction.channel),
+        interaction.value,
+    )
     return None
 
 
-async def typed(desk: HandlerContext, tap: Interaction) -> Answer:
+async def typed(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the download form with the typed document selected (`/quorate file minutes`).
 
     A decision's reference selects that decision's notice.
     """
-    first, _, rest = tap.text.strip().partition(" ")
+    first, _, rest = interaction.text.strip().partition(" ")
     wanted = next((kind.value for kind in Document if kind == first.lower()), "")
-    if wanted == Document.NOTICE or (not wanted and decision_typed(tap.text).refs):
-        return await _open_notice_form(desk, tap, rest.strip() if wanted else tap.text.strip())
-    await _open_form(desk, tap, OfferQuery(act=tap.act, channel=tap.channel), wanted)
+    if wanted == Document.NOTICE or (not wanted and decision_typed(interaction.text).refs):
+        return await _open_notice_form(context, interaction, rest.strip() if wanted else interaction.text.strip())
+    await _open_form(context, interaction, OfferQuery(act=interaction.act, channel=interaction.channel), wanted)
     return None
 
 
-async def _open_notice_form(desk: HandlerContext, tap: Interaction, reference: str) -> Answer:
+async def _open_notice_form(context: HandlerContext, interaction: Interaction, reference: str) -> Answer:
     """Open the download form for the notice of the named decision, or else of the last one that closed."""
-    query = DocumentQuery(act=tap.act, document=Document.NOTICE, about=reference, channel=tap.channel)
-    result = await desk.read(document, query)
+    query = DocumentQuery(act=interaction.act, document=Document.NOTICE, about=reference, channel=interaction.channel)
+    result = await context.read(document, query)
     if isinstance(result, Refusal):
-        await desk.open_modal(tap, await render_refusal_page(desk, tap, result.finding))
+        await context.open_modal(interaction, await render_refusal_page(context, interaction, result.finding))
     elif isinstance(result.about, NoticeBrief):
         about = result.about.decision.decision.id
-        await _open_form(desk, tap, OfferQuery(act=tap.act, about=about, channel=tap.channel), Document.NOTICE.value)
+        await _open_form(
+            context,
+            interaction,
+            OfferQuery(act=interaction.act, about=about, channel=interaction.channel),
+            Document.NOTICE.value,
+        )
     return None
 
 
-async def _open_form(desk: HandlerContext, tap: Interaction, query: OfferQuery, wanted: str) -> None:
-    words, offers = await desk.words(tap), await desk.read(offered, query)
+async def _open_form(context: HandlerContext, interaction: Interaction, query: OfferQuery, wanted: str) -> None:
+    words, offers = await context.words(interaction), await context.read(offered, query)
     if offers:
-        await desk.open_modal(tap, asking(offers, words, about=query.about, wanted=wanted))
+        await context.open_modal(interaction, asking(offers, words, about=query.about, wanted=wanted))
     else:
-        await desk.open_modal(tap, pages.page(words, "file", [words.say("file-none")]))
+        await context.open_modal(interaction, pages.page(words, "file", [words.say("file-none")]))
 
 
-async def changed(desk: HandlerContext, tap: Interaction) -> Answer:
+async def changed(context: HandlerContext, interaction: Interaction) -> Answer:
     """Render the download form again for the selected document, which may have other formats or a date range."""
-    about = str(tap.view.get("private_metadata", ""))
-    chosen = tap.all_entered.get("what", "").partition(" ")[2]
-    offers = await desk.read(offered, OfferQuery(act=tap.act, about=about, channel=tap.channel, chosen=chosen))
+    about = str(interaction.view.get("private_metadata", ""))
+    chosen = interaction.all_entered.get("what", "").partition(" ")[2]
+    offers = await context.read(
+        offered, OfferQuery(act=interaction.act, about=about, channel=interaction.channel, chosen=chosen)
+    )
     # An action in a form has no channel, so the query finds the documents of all the person's committees.
-    listed = list_choices(tap.view)
+    listed = list_choices(interaction.view)
     offers = tuple(offer for offer in offers if value_of(offer) in listed)
     if offers:
-        await desk.update_modal(tap, asking(offers, await desk.words(tap), about=about, entered=tap.all_entered))
+        await context.update_modal(
+            interaction, asking(offers, await context.words(interaction), about=about, entered=interaction.all_entered)
+        )
     return None
 
 
-async def send(desk: HandlerContext, tap: Interaction) -> Answer:
+async def send(context: HandlerContext, interaction: Interaction) -> Answer:
     """Request the selected document, which arrives as a message. Fields that the form lacks take their defaults."""
-    named, _, about = tap.entered("what").partition(" ")
+    named, _, about = interaction.entered("what").partition(" ")
     body = about[1:] if about.startswith("=") else ""
-    since = (_read_date(tap, "year") if named == Document.LOG else None) or _read_date(tap, "since")
+    since = (_read_date(interaction, "year") if named == Document.LOG else None) or _read_date(interaction, "since")
     query = DocumentQuery(
-        act=tap.act, document=Document(named), body=body, about="" if body else about, since=since,
-        until=_read_date(tap, "until"), part_two=tap.all_entered.get(PARTS) == BOTH_PARTS,
+        act=interaction.act, document=Document(named), body=body, about="" if body else about, since=since,
+        until=_read_date(interaction, "until"), part_two=interaction.all_entered.get(PARTS) == BOTH_PARTS,
     )  # fmt: skip
-    forms, chosen = DOCUMENTS[query.document].forms, {"form": "", "tongue": Tongue.MINE.value, **tap.all_entered}
+    forms, chosen = (
+        DOCUMENTS[query.document].forms,
+        {"form": "", "tongue": Tongue.MINE.value, **interaction.all_entered},
+    )
     if chosen["form"] not in forms:  # also if the form was submitted before it was updated for this document
         chosen["form"] = forms[0]
-    command = AskFile(act=tap.act, query=query, forms=(chosen["form"],), tongue=Tongue(chosen["tongue"]))
-    return await respond_to_form(desk, tap, await desk.run(ask_file, command), "file-comes")
+    command = AskFile(act=interaction.act, query=query, forms=(chosen["form"],), tongue=Tongue(chosen["tongue"]))
+    return await respond_to_form(context, interaction, await context.run(ask_file, command), "file-comes")
 
 
-def _read_date(tap: Interaction, name: str) -> date | None:
-    return date.fromisoformat(value) if (value := tap.all_entered.get(name, "")) else None
+def _read_date(interaction: Interaction, name: str) -> date | None:
+    return date.fromisoformat(value) if (value := interaction.all_entered.get(name, "")) else None
 
 
 ACTIONS = {

@@ -39,159 +39,178 @@ from bot.views.minutes import minutes
 from storage.facts import ItemState
 
 
-async def item(desk: HandlerContext, tap: Interaction) -> Answer:
+async def item(context: HandlerContext, interaction: Interaction) -> Answer:
     """Add an item to a meeting's agenda, from the submitted form."""
-    meeting, rescinds, preset, *_ = [*tap.value.split(" "), "", ""]
-    tap = replace(tap, value=meeting)
+    meeting, rescinds, preset, *_ = [*interaction.value.split(" "), "", ""]
+    interaction = replace(interaction, value=meeting)
     command = AddItem(
-        act=tap.act,
-        meeting=tap.value,
-        title=tap.entered("title"),
-        words=tap.entered("words"),
-        papers=tap.entered("papers"),
-        confidential=tap.entered("confidential"),
+        act=interaction.act,
+        meeting=interaction.value,
+        title=interaction.entered("title"),
+        words=interaction.entered("words"),
+        papers=interaction.entered("papers"),
+        confidential=interaction.entered("confidential"),
         is_reason_preset=bool(preset),
-        same_matter=read_matter_answers(tap) | ({RESCINDS: rescinds} if rescinds else {}),
+        same_matter=read_matter_answers(interaction) | ({RESCINDS: rescinds} if rescinds else {}),
     )
-    result = await desk.run(add_item, command)
-    return await ask_about_matters(desk, tap, result) or await respond_to_meeting_form(
-        desk, tap, result, "item-late-done" if getattr(result, "late", False) else "item-added-done"
+    result = await context.run(add_item, command)
+    return await ask_about_matters(context, interaction, result) or await respond_to_meeting_form(
+        context, interaction, result, "item-late-done" if getattr(result, "late", False) else "item-added-done"
     )
 
 
-async def mark(desk: HandlerContext, tap: Interaction) -> Answer:
+async def mark(context: HandlerContext, interaction: Interaction) -> Answer:
     """Mark an agenda item as confidential, or as no longer confidential."""
-    command = KeepConfidential(act=tap.act, item=tap.entered("item"), reason=tap.entered("reason"), is_marking=True)
-    result = await desk.run(keep_confidential, command)
-    key, facts = confidentiality.describe_marking(result, await desk.words(tap))
-    return await respond_to_meeting_form(desk, tap, result, key, **facts)
+    command = KeepConfidential(
+        act=interaction.act, item=interaction.entered("item"), reason=interaction.entered("reason"), is_marking=True
+    )
+    result = await context.run(keep_confidential, command)
+    key, facts = confidentiality.describe_marking(result, await context.words(interaction))
+    return await respond_to_meeting_form(context, interaction, result, key, **facts)
 
 
-async def _describe_opening_up(desk: HandlerContext, tap: Interaction) -> Check | None:
+async def _describe_opening_up(context: HandlerContext, interaction: Interaction) -> Check | None:
     """An empty reason ends an item's confidentiality, which is easily done by accident."""
-    brief = None if clean_text(tap.entered("reason")) else await read_meeting_brief(desk, tap)
-    return confidentiality.describe_check(brief, tap.entered("item"), await desk.words(tap)) if brief else None
+    brief = None if clean_text(interaction.entered("reason")) else await read_meeting_brief(context, interaction)
+    return (
+        confidentiality.describe_check(brief, interaction.entered("item"), await context.words(interaction))
+        if brief
+        else None
+    )
 
 
-async def agree(desk: HandlerContext, tap: Interaction) -> Answer:
+async def agree(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record the user's agreement to a meeting's agenda."""
-    result = await desk.run(agree_agenda, AgreeAgenda(act=tap.act_on_page, meeting=tap.value))
+    result = await context.run(agree_agenda, AgreeAgenda(act=interaction.act_on_page, meeting=interaction.value))
     key = "agenda-agreed-waits" if getattr(result, "missing", ()) else "agenda-agreed-done"
-    await refresh_current_modal(desk, tap, result, key)
+    await refresh_current_modal(context, interaction, result, key)
     return None
 
 
-async def leave(desk: HandlerContext, tap: Interaction) -> Answer:
+async def leave(context: HandlerContext, interaction: Interaction) -> Answer:
     """Leave an item off the agenda."""
-    result = await desk.run(leave_out, LeaveOut(act=tap.act_on_page, item=tap.value))
-    await refresh_current_modal(desk, tap, result, "item-left-out-done")
+    result = await context.run(leave_out, LeaveOut(act=interaction.act_on_page, item=interaction.value))
+    await refresh_current_modal(context, interaction, result, "item-left-out-done")
     return None
 
 
 # --- under an item ------------------------------------------------------------------------------------
 
 
-async def _find_meeting_id(desk: HandlerContext, tap: Interaction) -> str:
+async def _find_meeting_id(context: HandlerContext, interaction: Interaction) -> str:
     """Return the ID of the meeting that has the form's agenda item, or "" if there is none."""
-    located = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
+    located = await context.read(meeting_of_item, ItemQuery(act=interaction.act, about=interaction.value))
     return located[0].meeting.id if located else ""
 
 
-async def ask_settle(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask_settle(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form that finishes or defers an agenda item."""
-    located = await desk.read(meeting_of_item, ItemQuery(act=tap.act, about=tap.value))
-    words = await desk.words(tap)
+    located = await context.read(meeting_of_item, ItemQuery(act=interaction.act, about=interaction.value))
+    words = await context.words(interaction)
     if located is None:
-        await desk.open_modal(tap, pages.not_found(words))
-    elif not await refuse_if_forbidden(desk, tap, located[0], "item"):
-        await desk.open_modal(tap, forms.settle(*located, words, "deferred" if tap.name == "console.defer" else "done"))
+        await context.open_modal(interaction, pages.not_found(words))
+    elif not await refuse_if_forbidden(context, interaction, located[0], "item"):
+        await context.open_modal(
+            interaction, forms.settle(*located, words, "deferred" if interaction.name == "console.defer" else "done")
+        )
     return None
 
 
-async def settle(desk: HandlerContext, tap: Interaction) -> Answer:
+async def settle(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record an agenda item's outcome, such as done or deferred, with a note."""
-    outcome = ItemState(tap.entered("outcome") or ItemState.DONE)
+    outcome = ItemState(interaction.entered("outcome") or ItemState.DONE)
     command = SettleItem(
-        act=tap.act,
-        item=tap.value,
+        act=interaction.act,
+        item=interaction.value,
         outcome=outcome,
-        note=tap.entered("note"),
-        shown=tap.prefilled.get("note", ""),
-        lacks_authority=tap.all_entered.get(LACKS_AUTHORITY),
+        note=interaction.entered("note"),
+        shown=interaction.prefilled.get("note", ""),
+        lacks_authority=interaction.all_entered.get(LACKS_AUTHORITY),
     )
-    result = await desk.run(settle_item, command)
-    return await respond_to_meeting_form(desk, tap, result, "settled-done", await _find_meeting_id(desk, tap))
+    result = await context.run(settle_item, command)
+    return await respond_to_meeting_form(
+        context, interaction, result, "settled-done", await _find_meeting_id(context, interaction)
+    )
 
 
-async def end_vote(desk: HandlerContext, tap: Interaction) -> Answer:
+async def end_vote(context: HandlerContext, interaction: Interaction) -> Answer:
     """Close a vote at a meeting, or first open a form if the Chair must check something, such as missing votes."""
-    unheard = await desk.read(still_to_ask, ItemQuery(act=tap.act, about=tap.value))
-    meeting_id = await desk.read(meeting_of_decision, ItemQuery(act=tap.act, about=tap.value))
+    unheard = await context.read(still_to_ask, ItemQuery(act=interaction.act, about=interaction.value))
+    meeting_id = await context.read(meeting_of_decision, ItemQuery(act=interaction.act, about=interaction.value))
     if unheard is not None:
-        meeting, words = await read_meeting_brief(desk, tap, meeting_id or ""), await desk.words(tap)
-        await desk.open_modal(
-            tap, forms.unheard(unheard, tap.value, words if meeting is None else words.naming(meeting.held))
+        meeting, words = (
+            await read_meeting_brief(context, interaction, meeting_id or ""),
+            await context.words(interaction),
+        )
+        await context.open_modal(
+            interaction,
+            forms.unheard(unheard, interaction.value, words if meeting is None else words.naming(meeting.held)),
         )
         return None
-    result = await desk.run(close_vote, CloseVote(act=tap.act_on_page, decision=tap.value))
-    await refresh_run_modal(desk, tap, result, "vote-closed-done", meeting_id or "")
+    result = await context.run(close_vote, CloseVote(act=interaction.act_on_page, decision=interaction.value))
+    await refresh_run_modal(context, interaction, result, "vote-closed-done", meeting_id or "")
     return None
 
 
-async def end_asked(desk: HandlerContext, tap: Interaction) -> Answer:
+async def end_asked(context: HandlerContext, interaction: Interaction) -> Answer:
     """Close a vote at a meeting, once the user confirms that the remaining members were asked."""
-    result = await desk.run(
-        close_vote, CloseVote(act=tap.act, decision=tap.value, asked=True, money=tap.entered(MONEY))
+    result = await context.run(
+        close_vote,
+        CloseVote(act=interaction.act, decision=interaction.value, asked=True, money=interaction.entered(MONEY)),
     )
-    meeting_id = await desk.read(meeting_of_decision, ItemQuery(act=tap.act, about=tap.value))
-    return await respond_to_meeting_form(desk, tap, result, "vote-closed-done", meeting_id or "")
+    meeting_id = await context.read(meeting_of_decision, ItemQuery(act=interaction.act, about=interaction.value))
+    return await respond_to_meeting_form(context, interaction, result, "vote-closed-done", meeting_id or "")
 
 
 # --- the close and the minutes ------------------------------------------------------------------------
 
 
-async def _render_closing(desk: HandlerContext, tap: Interaction) -> Block:
-    console = await desk.read(read_early_closing, MeetingQuery(act=tap.act, meeting=tap.value, channel=tap.channel))
-    words = await desk.words(tap)
+async def _render_closing(context: HandlerContext, interaction: Interaction) -> Block:
+    console = await context.read(
+        read_early_closing, MeetingQuery(act=interaction.act, meeting=interaction.value, channel=interaction.channel)
+    )
+    words = await context.words(interaction)
     if console is None:
         return pages.not_found(words)
     unput, parts = console.unput_motions, console.untouched_parts
     return closing.closing(console.meeting, words, unput, console.moving, parts, others=console.unfinished)
 
 
-async def ask_to_close(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.open_modal(tap, await _render_closing(desk, tap))
+async def ask_to_close(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.open_modal(interaction, await _render_closing(context, interaction))
     return None
 
 
-async def close(desk: HandlerContext, tap: Interaction) -> Answer:
+async def close(context: HandlerContext, interaction: Interaction) -> Answer:
     """Close a meeting, from the form that an item's screen opens."""
-    return await submit_closing(desk, tap, _render_closing, is_item_by_item=True)
+    return await submit_closing(context, interaction, _render_closing, is_item_by_item=True)
 
 
-async def read_minutes(desk: HandlerContext, tap: Interaction) -> Answer:
+async def read_minutes(context: HandlerContext, interaction: Interaction) -> Answer:
     """Show the minutes of the last meeting (`/quorate minutes`)."""
-    briefs = await desk.read(minutes_meant, MeetingsQuery(act=tap.act, channel=tap.channel))
+    briefs = await context.read(minutes_meant, MeetingsQuery(act=interaction.act, channel=interaction.channel))
     if len(briefs) != 1:
-        return await ask_which_meeting(desk, tap, briefs, "minutes.show", "minutes-nothing")
-    await desk.open_modal(tap, minutes.minutes(briefs[0], await desk.words(tap)))
+        return await ask_which_meeting(context, interaction, briefs, "minutes.show", "minutes-nothing")
+    await context.open_modal(interaction, minutes.minutes(briefs[0], await context.words(interaction)))
     return None
 
 
-async def send(desk: HandlerContext, tap: Interaction) -> Answer:
+async def send(context: HandlerContext, interaction: Interaction) -> Answer:
     """Send a meeting's draft minutes, and store the version that was sent."""
-    result = await desk.run(send_and_store, SendMinutes(act=tap.act_on_page, meeting=tap.value))
-    await refresh_current_modal(desk, tap, result, "minutes-sent-done")
+    result = await context.run(send_and_store, SendMinutes(act=interaction.act_on_page, meeting=interaction.value))
+    await refresh_current_modal(context, interaction, result, "minutes-sent-done")
     return None
 
 
-async def approve(desk: HandlerContext, tap: Interaction) -> Answer:
+async def approve(context: HandlerContext, interaction: Interaction) -> Answer:
     """Approve a meeting's minutes, and store the approved version."""
-    result = await desk.run(approve_and_store, ApproveMinutes(act=tap.act_on_page, meeting=tap.value))
+    result = await context.run(
+        approve_and_store, ApproveMinutes(act=interaction.act_on_page, meeting=interaction.value)
+    )
     done = "write-up-unconfirmed-done" if getattr(result, "is_unconfirmed", False) else "minutes-approved-done"
     done = "deputy-held" if getattr(result, "awaits_deputy", False) else done
     done = "nomination-held" if getattr(result, "awaits_nomination", False) else done
-    await refresh_current_modal(desk, tap, result, done)
+    await refresh_current_modal(context, interaction, result, done)
     return None
 
 

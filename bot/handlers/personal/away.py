@@ -110,178 +110,207 @@ _CHOICES = {f"proxyvote.{choice.value}": choice for choice in Choice}
 _FIELD_BY_REFUSAL = FIELD_BY_REFUSAL | dict.fromkeys(("stand-in-is-a-member", "stand-in-is-away"), "chair")
 
 
-async def show(desk: HandlerContext, tap: Interaction) -> Answer:
+async def show(context: HandlerContext, interaction: Interaction) -> Answer:
     """List the deputies and proxies in this channel's committee, or in the user's own (`/quorate acting [key]`)."""
-    words = await desk.words(tap)
-    query = ActingQuery(act=tap.act, channel=tap.channel, key=body_typed(tap.text))
-    brief = await desk.read(read_cover_list, query)
+    words = await context.words(interaction)
+    query = ActingQuery(act=interaction.act, channel=interaction.channel, key=body_typed(interaction.text))
+    brief = await context.read(read_cover_list, query)
     if brief is None:
         return words.say("acting-nobody")
     message = cover_list.acting(brief, words)
     return build_ephemeral(message.text, message.blocks)
 
 
-async def show_committee(desk: HandlerContext, tap: Interaction) -> Answer:
-    """Show the list for the committee in `tap.value`, in place of any that is open."""
-    brief, words = await desk.read(read_cover_list, ActingQuery(act=tap.act, body=tap.value)), await desk.words(tap)
+async def show_committee(context: HandlerContext, interaction: Interaction) -> Answer:
+    """Show the list for the committee in `interaction.value`, in place of any that is open."""
+    brief, words = (
+        await context.read(read_cover_list, ActingQuery(act=interaction.act, body=interaction.value)),
+        await context.words(interaction),
+    )
     blocks = cover_list.acting(brief, words).blocks if brief else pages.sentence(words.say("acting-nobody"))
-    show_page = desk.update_modal if tap.view.get("type") == "modal" else desk.open_modal
-    await show_page(tap, pages.render_reply_page("acting", blocks, words))
+    show_page = context.update_modal if interaction.view.get("type") == "modal" else context.open_modal
+    await show_page(interaction, pages.render_reply_page("acting", blocks, words))
     return None
 
 
-async def refresh_list(desk: HandlerContext, tap: Interaction) -> None:
+async def refresh_list(context: HandlerContext, interaction: Interaction) -> None:
     """If a button was pressed in the list's modal, show what it has changed."""
-    for block in tap.view.get("blocks", ()):
+    for block in interaction.view.get("blocks", ()):
         if (block_id := block.get("block_id", "")).startswith(cover_list.BUTTONS):
-            await show_committee(desk, replace(tap, value=block_id.removeprefix(cover_list.BUTTONS)))
+            await show_committee(context, replace(interaction, value=block_id.removeprefix(cover_list.BUTTONS)))
 
 
-async def on_standing_answer(desk: HandlerContext, tap: Interaction) -> Answer:
-    command = AnswerStanding(act=tap.act, mandate=tap.value, only_when_away=tap.name == "standing.change")
-    await desk.run(answer_standing, command)
+async def on_standing_answer(context: HandlerContext, interaction: Interaction) -> Answer:
+    command = AnswerStanding(
+        act=interaction.act, mandate=interaction.value, only_when_away=interaction.name == "standing.change"
+    )
+    await context.run(answer_standing, command)
     return None
 
 
-async def answer_cover_request(desk: HandlerContext, tap: Interaction) -> Answer:
+async def answer_cover_request(context: HandlerContext, interaction: Interaction) -> Answer:
     """Accept or decline a request to be a deputy or hold a proxy."""
-    command = AnswerMandate(act=tap.act, mandate=tap.value, accept=tap.name == "mandate.accept")
-    await desk.run(answer_mandate, command)
+    command = AnswerMandate(act=interaction.act, mandate=interaction.value, accept=interaction.name == "mandate.accept")
+    await context.run(answer_mandate, command)
     return None
 
 
-async def end(desk: HandlerContext, tap: Interaction) -> Answer:
+async def end(context: HandlerContext, interaction: Interaction) -> Answer:
     """End a deputy's or proxy holder's mandate."""
-    await desk.run(end_mandate, EndMandate(act=tap.act, mandate=tap.value))
-    await refresh_list(desk, tap)
+    await context.run(end_mandate, EndMandate(act=interaction.act, mandate=interaction.value))
+    await refresh_list(context, interaction)
     return None
 
 
-async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
+async def choose(context: HandlerContext, interaction: Interaction) -> Answer:
     """Cast a vote as the holder of a proxy with no instruction. The outbox confirms it."""
-    result = await desk.run(cast_for_proxy, CastForProxy(act=tap.act, proxy=tap.value, choice=_CHOICES[tap.name]))
-    if tap.is_ephemeral:  # The outbox cannot update a temporary receipt, on which earlier versions put these buttons.
-        show_outcome(desk, replace(tap, value=result.decision) if isinstance(result, ProxyVoteCast) else tap, result)
+    result = await context.run(
+        cast_for_proxy, CastForProxy(act=interaction.act, proxy=interaction.value, choice=_CHOICES[interaction.name])
+    )
+    if (
+        interaction.is_ephemeral
+    ):  # The outbox cannot update a temporary receipt, on which earlier versions put these buttons.
+        show_outcome(
+            context,
+            replace(interaction, value=result.decision) if isinstance(result, ProxyVoteCast) else interaction,
+            result,
+        )
     return None
 
 
-async def ask_return(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask_return(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record a member's request to return to a meeting in place of their deputy."""
-    await desk.run(ask_to_return, AskToReturn(act=tap.act, mandate=tap.value))
+    await context.run(ask_to_return, AskToReturn(act=interaction.act, mandate=interaction.value))
     return None
 
 
-async def answer_leave(desk: HandlerContext, tap: Interaction) -> Answer:
+async def answer_leave(context: HandlerContext, interaction: Interaction) -> Answer:
     """Allow or refuse a member's return to a meeting in place of their deputy."""
-    command = AnswerReturn(act=tap.act, mandate=tap.value, agree=tap.name == "return.agree")
-    await desk.run(answer_return, command)
+    command = AnswerReturn(act=interaction.act, mandate=interaction.value, agree=interaction.name == "return.agree")
+    await context.run(answer_return, command)
     return None
 
 
-async def answer_sent(desk: HandlerContext, tap: Interaction) -> Answer:
+async def answer_sent(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record whether a member really sent the person noted as their deputy, and whether that person may vote."""
-    sent, attends = tap.name != "alternate.not-sent", tap.name == "alternate.attends"
-    await desk.run(answer_sending_and_store, AnswerSending(act=tap.act, sending=tap.value, sent=sent, attends=attends))
+    sent, attends = interaction.name != "alternate.not-sent", interaction.name == "alternate.attends"
+    await context.run(
+        answer_sending_and_store,
+        AnswerSending(act=interaction.act, sending=interaction.value, sent=sent, attends=attends),
+    )
     return None
 
 
-async def open_officer_form(desk: HandlerContext, tap: Interaction) -> Answer:
-    brief, words = await desk.read(read_cover_list, ActingQuery(act=tap.act, body=tap.value)), await desk.words(tap)
-    if brief is not None and tap.name == RECORD and brief.can_record:
+async def open_officer_form(context: HandlerContext, interaction: Interaction) -> Answer:
+    brief, words = (
+        await context.read(read_cover_list, ActingQuery(act=interaction.act, body=interaction.value)),
+        await context.words(interaction),
+    )
+    if brief is not None and interaction.name == RECORD and brief.can_record:
         view = render_absence_form(brief, words)
-    elif brief is not None and tap.name == END_COVER and brief.endable:
+    elif brief is not None and interaction.name == END_COVER and brief.endable:
         view = render_ending_form(brief, words)
     else:
         view = pages.page(
-            words, "refusal", [words.say("ending-nothing" if tap.name == END_COVER else "absence-not-yours")]
+            words, "refusal", [words.say("ending-nothing" if interaction.name == END_COVER else "absence-not-yours")]
         )
-    await desk.open_modal(tap, view)
+    await context.open_modal(interaction, view)
     return None
 
 
-async def open_for_typed_member(desk: HandlerContext, tap: Interaction, typed: TypedCover) -> bool:
+async def open_for_typed_member(context: HandlerContext, interaction: Interaction, typed: TypedCover) -> bool:
     """Open Record absence if an officer with no vote to give away has named a member. Return whether it opened."""
-    brief = await desk.read(read_cover_list, ActingQuery(act=tap.act, channel=tap.channel, key=typed.key))
+    brief = await context.read(
+        read_cover_list, ActingQuery(act=interaction.act, channel=interaction.channel, key=typed.key)
+    )
     if brief is None or brief.seats or not brief.can_record:
         return False
-    await desk.open_modal(tap, render_absence_form(brief, await desk.words(tap), typed))
+    await context.open_modal(interaction, render_absence_form(brief, await context.words(interaction), typed))
     return True
 
 
-async def explain_adding_deputy(desk: HandlerContext, tap: Interaction, typed: TypedCover) -> bool:
+async def explain_adding_deputy(context: HandlerContext, interaction: Interaction, typed: TypedCover) -> bool:
     """Tell an officer who is not a member how to record a member's deputy. Return whether they were told."""
-    query = ActingQuery(act=tap.act, body=tap.value, channel=tap.channel, key=typed.key)
-    brief = await desk.read(read_cover_list, query)
+    query = ActingQuery(act=interaction.act, body=interaction.value, channel=interaction.channel, key=typed.key)
+    brief = await context.read(read_cover_list, query)
     if brief is None or brief.seats or not brief.can_record or brief.terms.alternates is None:
         return False
-    words = await desk.words(tap)
+    words = await context.words(interaction)
     advice = pages.sentence(words.say("naming-by-officer", **body_words(brief.terms)))
-    await desk.open_modal(tap, pages.render_reply_page("acting", advice, words))
+    await context.open_modal(interaction, pages.render_reply_page("acting", advice, words))
     return True
 
 
-async def submit_absence(desk: HandlerContext, tap: Interaction) -> Answer:
-    fields = {name: tap.entered(name) for name in ("member", "reason", "first", "last")}
-    result = await desk.run(record_absence, RecordAbsence(act=tap.act, body=tap.value, **fields))
+async def submit_absence(context: HandlerContext, interaction: Interaction) -> Answer:
+    fields = {name: interaction.entered(name) for name in ("member", "reason", "first", "last")}
+    result = await context.run(record_absence, RecordAbsence(act=interaction.act, body=interaction.value, **fields))
     if isinstance(result, AbsenceRecorded):
-        return await desk.confirm(tap, render_absence_confirmation(result, await desk.words(tap)))
-    return await respond_to_form(desk, tap, result, "")
+        return await context.confirm(interaction, render_absence_confirmation(result, await context.words(interaction)))
+    return await respond_to_form(context, interaction, result, "")
 
 
-async def submit_ending(desk: HandlerContext, tap: Interaction) -> Answer:
-    command = EndCoverAsOfficer(act=tap.act, cover=tap.entered("cover"), reason=tap.entered("reason"))
-    return await respond_to_form(desk, tap, await desk.run(end_cover_as_officer, command), "ending-done")
+async def submit_ending(context: HandlerContext, interaction: Interaction) -> Answer:
+    command = EndCoverAsOfficer(
+        act=interaction.act, cover=interaction.entered("cover"), reason=interaction.entered("reason")
+    )
+    return await respond_to_form(context, interaction, await context.run(end_cover_as_officer, command), "ending-done")
 
 
-async def _render_proxy_votes(desk: HandlerContext, tap: Interaction, meeting: str, member: str = "") -> Block:
-    options = await desk.read(read_proxy_votes_form, ProxyVotesQuery(act=tap.act, meeting=meeting, member=member))
-    words = await desk.words(tap)
+async def _render_proxy_votes(
+    context: HandlerContext, interaction: Interaction, meeting: str, member: str = ""
+) -> Block:
+    options = await context.read(
+        read_proxy_votes_form, ProxyVotesQuery(act=interaction.act, meeting=meeting, member=member)
+    )
+    words = await context.words(interaction)
     return pages.not_found(words) if options is None else render_recording_form(options, words)
 
 
-async def open_proxy_votes(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.open_modal(tap, await _render_proxy_votes(desk, tap, tap.value))
+async def open_proxy_votes(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.open_modal(interaction, await _render_proxy_votes(context, interaction, interaction.value))
     return None
 
 
-async def open_for_officer(desk: HandlerContext, tap: Interaction, typed: TypedCover) -> bool:
+async def open_for_officer(context: HandlerContext, interaction: Interaction, typed: TypedCover) -> bool:
     """Open the form for an officer who has no vote to give away. Return whether it opened."""
-    meeting = await desk.read(
-        find_meeting_to_lodge_for, CommitteeQuery(act=tap.act, channel=tap.channel, key=typed.key)
+    meeting = await context.read(
+        find_meeting_to_lodge_for, CommitteeQuery(act=interaction.act, channel=interaction.channel, key=typed.key)
     )
     if meeting:
-        await desk.open_modal(tap, await _render_proxy_votes(desk, tap, meeting, typed.person))
+        await context.open_modal(interaction, await _render_proxy_votes(context, interaction, meeting, typed.person))
     return bool(meeting)
 
 
-async def change_member(desk: HandlerContext, tap: Interaction) -> Answer:
-    meeting = tap.view["private_metadata"].partition(" ")[0]
-    await desk.update_modal(tap, await _render_proxy_votes(desk, tap, meeting, tap.entered("member")))
+async def change_member(context: HandlerContext, interaction: Interaction) -> Answer:
+    meeting = interaction.view["private_metadata"].partition(" ")[0]
+    await context.update_modal(
+        interaction, await _render_proxy_votes(context, interaction, meeting, interaction.entered("member"))
+    )
     return None
 
 
-async def submit_proxy_votes(desk: HandlerContext, tap: Interaction) -> Answer:
+async def submit_proxy_votes(context: HandlerContext, interaction: Interaction) -> Answer:
     """Lodge the votes. If the form was not showing what that member has already, show it instead."""
-    (meeting, _, shown), member = tap.value.partition(" "), tap.entered("member")
-    if errors := check_later_votes(tap.all_entered, await desk.words(tap)):
+    (meeting, _, shown), member = interaction.value.partition(" "), interaction.entered("member")
+    if errors := check_later_votes(interaction.all_entered, await context.words(interaction)):
         return {"response_action": "errors", "errors": errors}
     command = RecordProxyVotes(
-        act=tap.act,
+        act=interaction.act,
         meeting=meeting,
         member=member,
-        holder=tap.entered("holder"),
-        received=ReceivedBy(tap.entered("received")),
-        received_on=tap.entered("received_on"),
-        answers=read_votes(tap.all_entered, tap.view.get("blocks", ())),
+        holder=interaction.entered("holder"),
+        received=ReceivedBy(interaction.entered("received")),
+        received_on=interaction.entered("received_on"),
+        answers=read_votes(interaction.all_entered, interaction.view.get("blocks", ())),
         shown=shown,
-        is_rest_free=bool(tap.entered("rest")),
-        reason=(await desk.words(tap)).say("proxy-votes-reason"),
+        is_rest_free=bool(interaction.entered("rest")),
+        reason=(await context.words(interaction)).say("proxy-votes-reason"),
     )
-    result = await desk.run(lodge_and_store, command)
+    result = await context.run(lodge_and_store, command)
     if isinstance(result, Refusal) and result.finding.code == "step-changed":
-        return {"response_action": "update", "view": await _render_proxy_votes(desk, tap, meeting, member)}
+        return {"response_action": "update", "view": await _render_proxy_votes(context, interaction, meeting, member)}
     done = _name_outcome(result) if isinstance(result, ProxyVotesLodged) else ""
-    return await respond_to_meeting_form(desk, tap, result, done, meeting)
+    return await respond_to_meeting_form(context, interaction, result, done, meeting)
 
 
 def _name_outcome(lodged: ProxyVotesLodged) -> str:
@@ -290,13 +319,13 @@ def _name_outcome(lodged: ProxyVotesLodged) -> str:
     return "proxy-votes-removed-done" if lodged.is_removed else "proxy-votes-recorded-done"
 
 
-async def disown(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.run(disown_and_store, DisownProxyVotes(act=tap.act, meeting=tap.value))
+async def disown(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.run(disown_and_store, DisownProxyVotes(act=interaction.act, meeting=interaction.value))
     return None
 
 
-async def withdraw(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.run(withdraw_proxy_votes, WithdrawProxyVotes(act=tap.act, meeting=tap.value))
+async def withdraw(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.run(withdraw_proxy_votes, WithdrawProxyVotes(act=interaction.act, meeting=interaction.value))
     return None
 
 
@@ -312,51 +341,61 @@ def _make_opener(kind: str = "", cover: str = "", *, names_target: bool = False)
     vote or meeting.
     """
 
-    async def open_form(desk: HandlerContext, tap: Interaction) -> Answer:
-        value = f"{kind}:{tap.value}" if names_target else "" if tap.value == "any" else tap.value
+    async def open_form(context: HandlerContext, interaction: Interaction) -> Answer:
+        value = (
+            f"{kind}:{interaction.value}" if names_target else "" if interaction.value == "any" else interaction.value
+        )
         target, body = (value, "") if ":" in value else (kind, value)
-        typed = await read_typed(desk, tap, cover)
-        if typed.is_member and cover in ("", NO_ONE) and await open_for_typed_member(desk, tap, typed):
+        typed = await read_typed(context, interaction, cover)
+        if typed.is_member and cover in ("", NO_ONE) and await open_for_typed_member(context, interaction, typed):
             return None
-        if cover == PROXY and not typed.vote and await open_for_officer(desk, tap, typed):
+        if cover == PROXY and not typed.vote and await open_for_officer(context, interaction, typed):
             return None
         target = f"{VOTE}:{typed.vote}" if typed.vote else PERIOD if typed.is_period else target
         wanted = cover or (PROXY if typed.is_member or typed.instruction else "")
-        query = AwayQuery(act=tap.act, channel=tap.channel, body=body, key=typed.key, target=target)
+        query = AwayQuery(act=interaction.act, channel=interaction.channel, body=body, key=typed.key, target=target)
         presets = {"holder" if wanted == PROXY else "person": typed.person, "instruction": typed.instruction}
         presets |= {"first": typed.first, "last": typed.last}
         entered = {name: preset for name, preset in presets.items() if preset}
-        apologies = await _render_others_apologies(desk, tap, query) if wanted in ("", NO_ONE) else None
-        await desk.open_modal(tap, apologies or await _render(desk, tap, query, wanted, entered))
+        apologies = await _render_others_apologies(context, interaction, query) if wanted in ("", NO_ONE) else None
+        await context.open_modal(interaction, apologies or await _render(context, interaction, query, wanted, entered))
         return None
 
     return open_form
 
 
-async def _render_others_apologies(desk: HandlerContext, tap: Interaction, query: AwayQuery) -> Block | None:
+async def _render_others_apologies(context: HandlerContext, interaction: Interaction, query: AwayQuery) -> Block | None:
     """Ask a secretary who is not a member whose apologies she is sending. Return None for anyone else."""
-    away = await desk.read(read_away_options, query) if query.target.startswith(MEETING) else None
+    away = await context.read(read_away_options, query) if query.target.startswith(MEETING) else None
     if away is None or away.seats or away.chosen.kind != MEETING:
         return None
-    meeting = MeetingQuery(act=tap.act, meeting=away.chosen.id)
-    if not (members := await desk.read(list_possible_absentees, meeting)):
+    meeting = MeetingQuery(act=interaction.act, meeting=away.chosen.id)
+    if not (members := await context.read(list_possible_absentees, meeting)):
         return None
-    recorded = await desk.read(list_removable_apologies, meeting)
-    return render_apologies_form(away.chosen.id, tap.act.person, members, await desk.words(tap), recorded)
+    recorded = await context.read(list_removable_apologies, meeting)
+    return render_apologies_form(
+        away.chosen.id, interaction.act.person, members, await context.words(interaction), recorded
+    )
 
 
-async def read_typed(desk: HandlerContext, tap: Interaction, cover: str) -> TypedCover:
-    if not tap.text or cover == VIEWS_ONLY:
-        return TypedCover(key=body_typed(tap.text))
+async def read_typed(context: HandlerContext, interaction: Interaction, cover: str) -> TypedCover:
+    if not interaction.text or cover == VIEWS_ONLY:
+        return TypedCover(key=body_typed(interaction.text))
     wants_member = {PROXY: True, DEPUTY: False}.get(cover)
-    query = TypedCoverQuery(act=tap.act, text=tap.text, channel=tap.channel, wants_member=wants_member)
-    return await desk.read(read_typed_cover, query)
+    query = TypedCoverQuery(
+        act=interaction.act, text=interaction.text, channel=interaction.channel, wants_member=wants_member
+    )
+    return await context.read(read_typed_cover, query)
 
 
 async def _render(
-    desk: HandlerContext, tap: Interaction, query: AwayQuery, cover: str, entered: dict[str, str] | None = None
+    context: HandlerContext,
+    interaction: Interaction,
+    query: AwayQuery,
+    cover: str,
+    entered: dict[str, str] | None = None,
 ) -> Block:
-    away, words = await desk.read(read_away_options, query), await desk.words(tap)
+    away, words = await context.read(read_away_options, query), await context.words(interaction)
     if away is not None:
         is_new_apology = cover == NO_ONE and "cover" not in (entered or {}) and DEPUTY not in away.obstacles
         if is_new_apology and away.named_deputy:
@@ -365,171 +404,177 @@ async def _render(
     return pages.page(words, "refusal", [words.say("away-not-found" if ":" in query.target else "acting-nobody")])
 
 
-async def _render_again(desk: HandlerContext, tap: Interaction) -> Block:
+async def _render_again(context: HandlerContext, interaction: Interaction) -> Block:
     """Render the form for what is now chosen in it. Another committee keeps only the kind of absence."""
-    shown_body, shown_target, _ = tap.value.split()
-    body, target = tap.entered("committee") or shown_body, tap.entered("miss") or shown_target
-    query = AwayQuery(act=tap.act, body=body, target=target if body == shown_body else target.partition(":")[0])
-    entered = dict(tap.all_entered)
+    shown_body, shown_target, _ = interaction.value.split()
+    body, target = interaction.entered("committee") or shown_body, interaction.entered("miss") or shown_target
+    query = AwayQuery(act=interaction.act, body=body, target=target if body == shown_body else target.partition(":")[0])
+    entered = dict(interaction.all_entered)
     if body != shown_body and f"person{EMAIL}" not in entered:
         entered |= {"person": "", "holder": ""}
-    return await _render(desk, tap, query, tap.entered("cover"), entered)
+    return await _render(context, interaction, query, interaction.entered("cover"), entered)
 
 
-async def redraw_form(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.update_modal(tap, await _render_again(desk, tap))
+async def redraw_form(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.update_modal(interaction, await _render_again(context, interaction))
     return None
 
 
-async def end_cover(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.run(end_mandate, EndMandate(act=tap.act, mandate=tap.value))
-    return await redraw_form(desk, replace(tap, value=tap.view["private_metadata"]))
+async def end_cover(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.run(end_mandate, EndMandate(act=interaction.act, mandate=interaction.value))
+    return await redraw_form(context, replace(interaction, value=interaction.view["private_metadata"]))
 
 
-async def submit_form(desk: HandlerContext, tap: Interaction) -> Answer:
+async def submit_form(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record the form. If it was submitted before a changed choice had redrawn it, redraw it instead."""
-    body, target, cover = drawn = tap.value.split()
-    choices = (tap.entered(name) for name in ("committee", "miss", "cover"))
+    body, target, cover = drawn = interaction.value.split()
+    choices = (interaction.entered(name) for name in ("committee", "miss", "cover"))
     if any(choice not in ("", shown) for choice, shown in zip(choices, drawn, strict=True)):
-        return {"response_action": "update", "view": await _render_again(desk, tap)}
-    instruction = tap.entered("instruction")
-    if errors := check_later_votes(tap.all_entered, await desk.words(tap)):
+        return {"response_action": "update", "view": await _render_again(context, interaction)}
+    instruction = interaction.entered("instruction")
+    if errors := check_later_votes(interaction.all_entered, await context.words(interaction)):
         return {"response_action": "errors", "errors": errors}
     command = ReportAbsence(
-        act=tap.act,
+        act=interaction.act,
         body=body,
         target=target,
         cover=cover,
-        person=tap.entered("person") or tap.entered("holder") or tap.entered("member"),
+        person=interaction.entered("person") or interaction.entered("holder") or interaction.entered("member"),
         instruction=None if instruction in ("", FREE) else Choice(instruction),
-        authority=AUTHORITY.get(tap.entered("authority")),
-        place=int(tap.entered("place") or 0),
-        views=tap.entered("words"),
-        answers=read_votes(tap.all_entered, tap.view.get("blocks", ())),
-        until_back=any(block.get("element", {}).get("action_id") == UNTIL_BACK for block in tap.view.get("blocks", ())),
-        **{name: tap.entered(name) for name in ("seat", "first", "last", "chair", "item")},
+        authority=AUTHORITY.get(interaction.entered("authority")),
+        place=int(interaction.entered("place") or 0),
+        views=interaction.entered("words"),
+        answers=read_votes(interaction.all_entered, interaction.view.get("blocks", ())),
+        until_back=any(
+            block.get("element", {}).get("action_id") == UNTIL_BACK for block in interaction.view.get("blocks", ())
+        ),
+        **{name: interaction.entered(name) for name in ("seat", "first", "last", "chair", "item")},
     )
     try:
-        result = await run_for_person(desk, tap, report_absence, command)
+        result = await run_for_person(context, interaction, report_absence, command)
     except LaterStepRefusedError as error:
         result = error.result
     if isinstance(result, AbsenceRecorded):
-        return await _confirm(desk, tap, result)
+        return await _confirm(context, interaction, result)
     about = target.removeprefix(f"{VOTE}:") if target.startswith(VOTE) else body
-    return await respond_to_form(desk, replace(tap, value=about), _place_on_fields(result, tap), "")
+    return await respond_to_form(context, replace(interaction, value=about), _place_on_fields(result, interaction), "")
 
 
-async def _confirm(desk: HandlerContext, tap: Interaction, result: AbsenceRecorded) -> Answer:
+async def _confirm(context: HandlerContext, interaction: Interaction, result: AbsenceRecorded) -> Answer:
     """Close the form, and show the outcome with any address that was typed for the deputy."""
-    words = await desk.words(tap)
-    address = describe_typed_address(tap, words) if result.asked else ""
+    words = await context.words(interaction)
+    address = describe_typed_address(interaction, words) if result.asked else ""
     if result.has_message:
         # The outcome would repeat that message, and go out of date.
-        return await desk.confirm(tap, note([address])) if address else {"response_action": "clear"}
+        return await context.confirm(interaction, note([address])) if address else {"response_action": "clear"}
     outcome = render_confirmation(result, words)
     if address:
         line = note([address])
         outcome = Message(f"{outcome.text}\n{line.text}", [*outcome.blocks, *line.blocks])
-    return await desk.confirm(tap, outcome)
+    return await context.confirm(interaction, outcome)
 
 
-def _place_on_fields(result: Refusal | FieldErrors, tap: Interaction) -> Refusal | FieldErrors:
+def _place_on_fields(result: Refusal | FieldErrors, interaction: Interaction) -> Refusal | FieldErrors:
     """Show a refusal on the field that can correct it, so that the rest of the form is not lost."""
     if isinstance(result, FieldErrors):
         moved = {"scope": "person", "meeting": "miss"}
         return FieldErrors(errors={moved.get(name, name): finding for name, finding in result.errors.items()})
     field = _FIELD_BY_REFUSAL.get(result.finding.code, "")
-    return FieldErrors(errors={field: result.finding}) if field in tap.all_entered else result
+    return FieldErrors(errors={field: result.finding}) if field in interaction.all_entered else result
 
 
-async def cancel_request(desk: HandlerContext, tap: Interaction) -> Answer:
-    kind, _, request_id = tap.value.partition(":")
+async def cancel_request(context: HandlerContext, interaction: Interaction) -> Answer:
+    kind, _, request_id = interaction.value.partition(":")
     result: object
     if kind == "nomination":
-        result = await desk.run(cancel_nomination, CancelNomination(act=tap.act, nomination=request_id))
+        result = await context.run(cancel_nomination, CancelNomination(act=interaction.act, nomination=request_id))
     elif kind == PROXY:
-        result = await desk.run(revoke_proxy, RevokeProxy(act=tap.act, proxy=request_id))
+        result = await context.run(revoke_proxy, RevokeProxy(act=interaction.act, proxy=request_id))
     else:
-        result = await desk.run(end_mandate, EndMandate(act=tap.act, mandate=request_id))
-    if not (isinstance(result, Refusal) or tap.is_on_direct_message):  # That message is updated to say so.
-        await desk.send_ephemeral(tap, (await desk.words(tap)).say("away-cancelled"))
-    await refresh_list(desk, tap)
+        result = await context.run(end_mandate, EndMandate(act=interaction.act, mandate=request_id))
+    if not (isinstance(result, Refusal) or interaction.is_on_direct_message):  # That message is updated to say so.
+        await context.send_ephemeral(interaction, (await context.words(interaction)).say("away-cancelled"))
+    await refresh_list(context, interaction)
     return None
 
 
-async def on_back(desk: HandlerContext, tap: Interaction) -> Answer:
+async def on_back(context: HandlerContext, interaction: Interaction) -> Answer:
     """End an absence. The value is its cover's ID or, if it has none, the IDs of its committee, report and meetings."""
-    if "," in tap.value:
-        body, report, *meetings = tap.value.split(",")
-        command = EndUncoveredAbsence(act=tap.act, body=body, report=report, meetings=tuple(meetings))
-        result: object = await desk.run(end_uncovered_absence, command)
+    if "," in interaction.value:
+        body, report, *meetings = interaction.value.split(",")
+        command = EndUncoveredAbsence(act=interaction.act, body=body, report=report, meetings=tuple(meetings))
+        result: object = await context.run(end_uncovered_absence, command)
     else:
-        result = await desk.run(come_back, ComeBack(act=tap.act, mandate=tap.value))
+        result = await context.run(come_back, ComeBack(act=interaction.act, mandate=interaction.value))
     if not isinstance(result, Refusal | ReturnAsked):  # Both of these are answered in a direct message.
         was_ahead = isinstance(result, AbsenceCancelled) or (isinstance(result, MandateEnded) and result.was_ahead)
         key = "absence-cancelled" if was_ahead else "away-back-done"
-        await desk.send_ephemeral(tap, (await desk.words(tap)).say(key))
-    await refresh_list(desk, tap)
+        await context.send_ephemeral(interaction, (await context.words(interaction)).say(key))
+    await refresh_list(context, interaction)
     return None
 
 
-async def on_start_cover(desk: HandlerContext, tap: Interaction) -> Answer:
-    body, subject, deputy = tap.value.split()
-    await desk.run(start_held_cover, StartHeldCover(act=tap.act, body=body, subject=subject, person=deputy))
+async def on_start_cover(context: HandlerContext, interaction: Interaction) -> Answer:
+    body, subject, deputy = interaction.value.split()
+    await context.run(start_held_cover, StartHeldCover(act=interaction.act, body=body, subject=subject, person=deputy))
     return None
 
 
-async def open_naming(desk: HandlerContext, tap: Interaction) -> Answer:
+async def open_naming(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open "Name your deputy". A typed vote or period is an absence, so that opens "I'm away" instead."""
-    typed = await read_typed(desk, tap, DEPUTY)
-    query = AwayQuery(act=tap.act, channel=tap.channel, body=tap.value, key=typed.key, target=PERIOD)
-    away = await desk.read(read_away_options, query)
-    if not (typed.vote or (away and away.seats)) and await explain_adding_deputy(desk, tap, typed):
+    typed = await read_typed(context, interaction, DEPUTY)
+    query = AwayQuery(
+        act=interaction.act, channel=interaction.channel, body=interaction.value, key=typed.key, target=PERIOD
+    )
+    away = await context.read(read_away_options, query)
+    if not (typed.vote or (away and away.seats)) and await explain_adding_deputy(context, interaction, typed):
         return None
     if typed.vote or typed.is_period:
-        return await open_for_deputy(desk, tap)
-    await desk.open_modal(tap, await _render_naming(desk, tap, query, {"person": typed.person}))
+        return await open_for_deputy(context, interaction)
+    await context.open_modal(interaction, await _render_naming(context, interaction, query, {"person": typed.person}))
     return None
 
 
-async def _render_naming(desk: HandlerContext, tap: Interaction, query: AwayQuery, entered: dict[str, str]) -> Block:
-    away, words = await desk.read(read_away_options, query), await desk.words(tap)
+async def _render_naming(
+    context: HandlerContext, interaction: Interaction, query: AwayQuery, entered: dict[str, str]
+) -> Block:
+    away, words = await context.read(read_away_options, query), await context.words(interaction)
     if away is None:
         return pages.page(words, "refusal", [words.say("acting-nobody")])
-    if tap.text and entered.get("person"):
+    if interaction.text and entered.get("person"):
         entered = {**entered, "votes": next((vote.id for vote in away.absences if vote.kind == VOTE), "")}
     return render_naming_form(away, words, entered)
 
 
-async def _render_naming_again(desk: HandlerContext, tap: Interaction) -> Block:
-    query = AwayQuery(act=tap.act, body=tap.entered("committee"), target=PERIOD)
-    return await _render_naming(desk, tap, query, tap.all_entered)
+async def _render_naming_again(context: HandlerContext, interaction: Interaction) -> Block:
+    query = AwayQuery(act=interaction.act, body=interaction.entered("committee"), target=PERIOD)
+    return await _render_naming(context, interaction, query, interaction.all_entered)
 
 
-async def redraw_naming(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.update_modal(tap, await _render_naming_again(desk, tap))
+async def redraw_naming(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.update_modal(interaction, await _render_naming_again(context, interaction))
     return None
 
 
-async def submit_naming(desk: HandlerContext, tap: Interaction) -> Answer:
-    if tap.entered("committee") not in ("", tap.value):
-        return {"response_action": "update", "view": await _render_naming_again(desk, tap)}
+async def submit_naming(context: HandlerContext, interaction: Interaction) -> Answer:
+    if interaction.entered("committee") not in ("", interaction.value):
+        return {"response_action": "update", "view": await _render_naming_again(context, interaction)}
     command = NameDeputy(
-        act=tap.act,
-        body=tap.value,
-        person=tap.entered("person"),
-        seat=tap.entered("seat"),
-        authority=AUTHORITY.get(tap.entered("authority")),
-        votes=tuple(filter(None, tap.entered("votes").split(","))),
-        takes_over=TAKES_OVER.get(tap.entered("takes_over")),
+        act=interaction.act,
+        body=interaction.value,
+        person=interaction.entered("person"),
+        seat=interaction.entered("seat"),
+        authority=AUTHORITY.get(interaction.entered("authority")),
+        votes=tuple(filter(None, interaction.entered("votes").split(","))),
+        takes_over=TAKES_OVER.get(interaction.entered("takes_over")),
     )
     try:
-        result = await run_for_person(desk, tap, name_deputy, command)
+        result = await run_for_person(context, interaction, name_deputy, command)
     except LaterStepRefusedError as error:
         result = error.result
     if not isinstance(result, AbsenceRecorded):
-        return await respond_to_form(desk, tap, _place_on_fields(result, tap), "")
-    return await _confirm(desk, tap, result)
+        return await respond_to_form(context, interaction, _place_on_fields(result, interaction), "")
+    return await _confirm(context, interaction, result)
 
 
 open_for_deputy = _make_opener(PERIOD, DEPUTY)
@@ -538,25 +583,29 @@ open_for_vote_deputy = _make_opener(VOTE, DEPUTY, names_target=True)
 open_for_vote_views = _make_opener(VOTE, VIEWS_ONLY, names_target=True)
 
 
-async def open_deputy_proposal(desk: HandlerContext, tap: Interaction) -> Answer:
-    brief = await desk.read(read_proposing_form, ProposeDeputy(act=tap.act, body=tap.value))
-    words = await desk.words(tap)
+async def open_deputy_proposal(context: HandlerContext, interaction: Interaction) -> Answer:
+    brief = await context.read(read_proposing_form, ProposeDeputy(act=interaction.act, body=interaction.value))
+    words = await context.words(interaction)
     if isinstance(brief, Finding):
-        await desk.open_modal(tap, pages.page(words, "refusal", [words.reason(brief, None)]))
+        await context.open_modal(interaction, pages.page(words, "refusal", [words.reason(brief, None)]))
     else:
-        await desk.open_modal(tap, render_deputy_proposal(brief, words))
+        await context.open_modal(interaction, render_deputy_proposal(brief, words))
     return None
 
 
-async def submit_deputy_proposal(desk: HandlerContext, tap: Interaction) -> Answer:
-    result = await desk.run(propose_deputy, ProposeDeputy(act=tap.act, body=tap.value, person=tap.entered("person")))
-    return await respond_to_form(desk, tap, result, "deputy-proposal-sent")
+async def submit_deputy_proposal(context: HandlerContext, interaction: Interaction) -> Answer:
+    result = await context.run(
+        propose_deputy, ProposeDeputy(act=interaction.act, body=interaction.value, person=interaction.entered("person"))
+    )
+    return await respond_to_form(context, interaction, result, "deputy-proposal-sent")
 
 
-async def answer_deputy_proposal(desk: HandlerContext, tap: Interaction) -> Answer:
-    body, _, request = tap.value.partition(" ")
-    command = AnswerProposedDeputy(act=tap.act, body=body, proposal=request, agrees=tap.name == "deputy.agree")
-    await desk.run(answer_proposed_deputy, command)
+async def answer_deputy_proposal(context: HandlerContext, interaction: Interaction) -> Answer:
+    body, _, request = interaction.value.partition(" ")
+    command = AnswerProposedDeputy(
+        act=interaction.act, body=body, proposal=request, agrees=interaction.name == "deputy.agree"
+    )
+    await context.run(answer_proposed_deputy, command)
     return None
 
 

@@ -33,54 +33,54 @@ def address(site: str, feed: str, secret: str) -> str:
     return site + FEED_PATH.format(feed=feed, secret=secret)
 
 
-async def show(desk: HandlerContext, tap: Interaction) -> Answer:
+async def show(context: HandlerContext, interaction: Interaction) -> Answer:
     """Show upcoming dates privately, for this channel's committee or all the user's (`/quorate calendar`)."""
-    words = await desk.words(tap)
-    brief = await desk.read(calendar_of, CalendarQuery(act=tap.act, channel=tap.channel))
+    words = await context.words(interaction)
+    brief = await context.read(calendar_of, CalendarQuery(act=interaction.act, channel=interaction.channel))
     if brief is None:
         return words.say("calendar-nobody")
-    message = calendars.calendar(brief, words, site=desk.site)
+    message = calendars.calendar(brief, words, site=context.site)
     return build_ephemeral(message.text, message.blocks)
 
 
-async def make(desk: HandlerContext, tap: Interaction) -> Answer:
+async def make(context: HandlerContext, interaction: Interaction) -> Answer:
     """Create or replace the user's calendar link. Its secret is shown only in the user's own modal."""
-    words, body = await desk.words(tap), _read_body_id(tap)
-    if not desk.site:
-        await desk.open_modal(tap, pages.receipt(words.say("feed-no-site", setting="QUORATE_URL"), words))
+    words, body = await context.words(interaction), _read_body_id(interaction)
+    if not context.site:
+        await context.open_modal(interaction, pages.receipt(words.say("feed-no-site", setting="QUORATE_URL"), words))
         return None
     secret = new_secret()
     digest = digest_of(secret)
-    result = await desk.run(make_feed, MakeFeed(act=tap.act, digest=digest, body=body))
+    result = await context.run(make_feed, MakeFeed(act=interaction.act, digest=digest, body=body))
     if isinstance(result, Refusal):
         if not result.finding.clause:  # A refusal under a clause is sent as a direct message, as for any button.
-            await desk.open_modal(tap, pages.refusal(result.finding, None, words))
+            await context.open_modal(interaction, pages.refusal(result.finding, None, words))
         return None
-    brief = await desk.read(calendar_of, CalendarQuery(act=tap.act))
+    brief = await context.read(calendar_of, CalendarQuery(act=interaction.act))
     if brief is None or result.digest != digest:
-        await desk.open_modal(tap, pages.receipt(words.say("feed-made-twice"), words))
+        await context.open_modal(interaction, pages.receipt(words.say("feed-made-twice"), words))
         return None
     subject = calendars.what_of(brief, body, words)
-    await desk.open_modal(tap, calendars.address(subject, address(desk.site, result.feed, secret), words))
+    await context.open_modal(interaction, calendars.address(subject, address(context.site, result.feed, secret), words))
     return None
 
 
-async def stop(desk: HandlerContext, tap: Interaction) -> Answer:
+async def stop(context: HandlerContext, interaction: Interaction) -> Answer:
     """Stop the user's calendar link, and refresh the calendar modal if it is open."""
-    words = await desk.words(tap)
-    stopped = await desk.run(stop_feed, StopFeed(act=tap.act, body=_read_body_id(tap)))
+    words = await context.words(interaction)
+    stopped = await context.run(stop_feed, StopFeed(act=interaction.act, body=_read_body_id(interaction)))
     done = words.say("feed-stopped" if stopped.count else "feed-stopped-already")
-    brief = await desk.read(calendar_of, CalendarQuery(act=tap.act))
-    if tap.view.get("type") == "modal" and brief is not None:
-        message = calendars.calendar(brief, words, site=desk.site, first=done)
-        await desk.update_modal(tap, pages.render_reply_page("calendar", message.blocks, words))
+    brief = await context.read(calendar_of, CalendarQuery(act=interaction.act))
+    if interaction.view.get("type") == "modal" and brief is not None:
+        message = calendars.calendar(brief, words, site=context.site, first=done)
+        await context.update_modal(interaction, pages.render_reply_page("calendar", message.blocks, words))
     else:
-        await desk.send_ephemeral(tap, done)
+        await context.send_ephemeral(interaction, done)
     return None
 
 
-def _read_body_id(tap: Interaction) -> str:
-    return "" if tap.value == calendars.ALL else tap.value
+def _read_body_id(interaction: Interaction) -> str:
+    return "" if interaction.value == calendars.ALL else interaction.value
 
 
 ACTIONS = {"feed.make": make, "feed.stop": stop}

@@ -40,113 +40,131 @@ from storage.facts import Body
 Render = Callable[[HandlerContext, Interaction, Body], Awaitable[Block]]
 
 
-async def open_committee(desk: HandlerContext, tap: Interaction) -> Answer:
-    words = await desk.words(tap)
-    if tap.value == committee_page.ALL:
-        home = await desk.read(home_of, HomeQuery(act=tap.act))
+async def open_committee(context: HandlerContext, interaction: Interaction) -> Answer:
+    words = await context.words(interaction)
+    if interaction.value == committee_page.ALL:
+        home = await context.read(home_of, HomeQuery(act=interaction.act))
         view = committee_page.render_list(home.committees, words)
     else:
-        page = await desk.read(load_committee_page, CommitteeQuery(act=tap.act, body=tap.value))
+        page = await context.read(load_committee_page, CommitteeQuery(act=interaction.act, body=interaction.value))
         view = committee_page.render_not_yours(words) if page is None else committee_page.render_page(page, words)
-    await desk.open_modal(tap, view)
+    await context.open_modal(interaction, view)
     return None
 
 
-async def bring_business_forward(desk: HandlerContext, tap: Interaction) -> Answer:
-    body, _, rest = tap.value.partition(":")
+async def bring_business_forward(context: HandlerContext, interaction: Interaction) -> Answer:
+    body, _, rest = interaction.value.partition(":")
     meeting, _, task = rest.partition(":")
-    result = await desk.run(bring_forward, BringForward(act=tap.act_on_page, meeting=meeting, task=task))
-    words = await desk.words(tap)
+    result = await context.run(bring_forward, BringForward(act=interaction.act_on_page, meeting=meeting, task=task))
+    words = await context.words(interaction)
     if isinstance(result, Refusal):
         outcome = words.reason(result.finding, None)
     else:
         outcome = words.say("committee-year-moved-late" if result.needs_agreement else "committee-year-moved")
-    page = await desk.read(load_committee_page, CommitteeQuery(act=tap.act, body=body))
+    page = await context.read(load_committee_page, CommitteeQuery(act=interaction.act, body=body))
     view = committee_page.render_not_yours(words) if page is None else committee_page.render_page(page, words, outcome)
-    await (desk.update_modal if tap.view.get("type") == "modal" else desk.open_modal)(tap, view)
+    await (context.update_modal if interaction.view.get("type") == "modal" else context.open_modal)(interaction, view)
     return None
 
 
-async def render_screen(desk: HandlerContext, tap: Interaction, render: Render) -> Block:
-    """Render one of the screens of the committee in `tap.value`, if the reader is still on that committee."""
-    body = await desk.read(find_own_committee, CommitteeQuery(act=tap.act, body=tap.value))
-    words = await desk.words(tap)
+async def render_screen(context: HandlerContext, interaction: Interaction, render: Render) -> Block:
+    """Render one of the screens of the committee in `interaction.value`, if the reader is still on that committee."""
+    body = await context.read(find_own_committee, CommitteeQuery(act=interaction.act, body=interaction.value))
+    words = await context.words(interaction)
     if body is None:
         return committee_page.render_not_yours(words)
-    return committee_page.add_way_back(await render(desk, tap, body), words)
+    return committee_page.add_way_back(await render(context, interaction, body), words)
 
 
 def _make_handler(render: Render) -> Handler:
-    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
-        await desk.open_modal(tap, await render_screen(desk, tap, render))
+    async def handle(context: HandlerContext, interaction: Interaction) -> Answer:
+        await context.open_modal(interaction, await render_screen(context, interaction, render))
         return None
 
     return handle
 
 
-async def _render_decisions(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
-    return await render_log(desk, tap, Search(body=body.id))
+async def _render_decisions(context: HandlerContext, interaction: Interaction, body: Body) -> Block:
+    return await render_log(context, interaction, Search(body=body.id))
 
 
-async def _render_meetings(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
-    message = await render_meetings(desk, tap, body.id)
-    return pages.render_reply_page("meetings", message.blocks, await desk.words(tap))
+async def _render_meetings(context: HandlerContext, interaction: Interaction, body: Body) -> Block:
+    message = await render_meetings(context, interaction, body.id)
+    return pages.render_reply_page("meetings", message.blocks, await context.words(interaction))
 
 
-async def _render_members(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
-    briefs, words = await desk.read(members, MembersQuery(act=tap.act, body=body.id)), await desk.words(tap)
+async def _render_members(context: HandlerContext, interaction: Interaction, body: Body) -> Block:
+    briefs, words = (
+        await context.read(members, MembersQuery(act=interaction.act, body=body.id)),
+        await context.words(interaction),
+    )
     return pages.render_reply_page("members", members_message(briefs, words).blocks, words)
 
 
-async def render_tasks(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
-    brief, words = await desk.read(duties_of, DutiesQuery(act=tap.act, body=body.id)), await desk.words(tap)
+async def render_tasks(context: HandlerContext, interaction: Interaction, body: Body) -> Block:
+    brief, words = (
+        await context.read(duties_of, DutiesQuery(act=interaction.act, body=body.id)),
+        await context.words(interaction),
+    )
     view = pages.render_reply_page(
         "duties", [committee_page.name_committee(body.name), *duties(brief, words).blocks], words
     )
     return {**view, "private_metadata": body.id}
 
 
-async def _render_rules(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
-    briefs, words = await desk.read(members, MembersQuery(act=tap.act, body=body.id)), await desk.words(tap)
+async def _render_rules(context: HandlerContext, interaction: Interaction, body: Body) -> Block:
+    briefs, words = (
+        await context.read(members, MembersQuery(act=interaction.act, body=body.id)),
+        await context.words(interaction),
+    )
     return written_terms(briefs[0], words) if briefs else committee_page.render_not_yours(words)
 
 
-async def _render_budgets(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
-    query = BudgetsQuery(act=tap.act, body=body.id, only_recent=True, max_statuses=MAX_USED)
-    briefs = await desk.read(budgets_shown, query)
-    words = await desk.words(tap)
+async def _render_budgets(context: HandlerContext, interaction: Interaction, body: Body) -> Block:
+    query = BudgetsQuery(act=interaction.act, body=body.id, only_recent=True, max_statuses=MAX_USED)
+    briefs = await context.read(budgets_shown, query)
+    words = await context.words(interaction)
     return pages.render_reply_page("budgets", budgets(briefs, words).blocks, words)
 
 
-async def _render_documents(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
-    query, words = OfferQuery(act=tap.act, about=f"={body.id}"), await desk.words(tap)
-    offers = await desk.read(offered, query)
+async def _render_documents(context: HandlerContext, interaction: Interaction, body: Body) -> Block:
+    query, words = OfferQuery(act=interaction.act, about=f"={body.id}"), await context.words(interaction)
+    offers = await context.read(offered, query)
     return asking(offers, words, about=query.about) if offers else pages.page(words, "file", [words.say("file-none")])
 
 
-async def _render_actions(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
-    return await render_action_log(desk, tap, Position(body=body.id))
+async def _render_actions(context: HandlerContext, interaction: Interaction, body: Body) -> Block:
+    return await render_action_log(context, interaction, Position(body=body.id))
 
 
-async def _render_interests(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
-    register = await desk.read(interests_of, InterestsQuery(act=tap.act, body=body.id))
+async def _render_interests(context: HandlerContext, interaction: Interaction, body: Body) -> Block:
+    register = await context.read(interests_of, InterestsQuery(act=interaction.act, body=body.id))
     if register is None:
-        return committee_page.render_not_yours(await desk.words(tap))
-    return await render_register(desk, tap, replace(register, others=()))
+        return committee_page.render_not_yours(await context.words(interaction))
+    return await render_register(context, interaction, replace(register, others=()))
 
 
-async def _render_attendance(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
-    brief, words = await desk.read(attendance, AttendanceQuery(act=tap.act, body=body.id)), await desk.words(tap)
+async def _render_attendance(context: HandlerContext, interaction: Interaction, body: Body) -> Block:
+    brief, words = (
+        await context.read(attendance, AttendanceQuery(act=interaction.act, body=body.id)),
+        await context.words(interaction),
+    )
     return attendance_page(brief, words) if brief else pages.page(words, "came", [words.say("came-none")])
 
 
-async def _render_risks(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
-    brief, words = await desk.read(matters, MattersQuery(act=tap.act, body=body.id)), await desk.words(tap)
+async def _render_risks(context: HandlerContext, interaction: Interaction, body: Body) -> Block:
+    brief, words = (
+        await context.read(matters, MattersQuery(act=interaction.act, body=body.id)),
+        await context.words(interaction),
+    )
     return matter_views.matters(brief, words) if brief else pages.not_found(words)
 
 
-async def _render_groups(desk: HandlerContext, tap: Interaction, body: Body) -> Block:
-    brief, words = await desk.read(sub_groups, SubGroupsQuery(act=tap.act, body=body.id)), await desk.words(tap)
+async def _render_groups(context: HandlerContext, interaction: Interaction, body: Body) -> Block:
+    brief, words = (
+        await context.read(sub_groups, SubGroupsQuery(act=interaction.act, body=body.id)),
+        await context.words(interaction),
+    )
     return matter_views.groups(brief, words) if brief else pages.not_found(words)
 
 

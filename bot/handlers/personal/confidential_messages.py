@@ -21,41 +21,49 @@ from bot.views.votes.receipts import render_own_vote
 _VOTES = frozenset(f"vote.{choice.value}" for choice in Choice)
 
 
-async def open_message(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.open_modal(tap, await render_own_message(desk, tap, tap.value))
+async def open_message(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.open_modal(interaction, await render_own_message(context, interaction, interaction.value))
     return None
 
 
-async def refresh_window(desk: HandlerContext, tap: Interaction) -> Answer:
+async def refresh_window(context: HandlerContext, interaction: Interaction) -> Answer:
     """Render the message again. The window hides the conversation, so the tap's reply or refusal goes on top."""
-    view = await render_own_message(desk, tap, tap.view["private_metadata"])
-    if reply := await _render_reply(desk, tap):
+    view = await render_own_message(context, interaction, interaction.view["private_metadata"])
+    if reply := await _render_reply(context, interaction):
         view = {**view, "blocks": [*reply, divider(), *view["blocks"]]}
-    await desk.update_modal(tap, view)
+    await context.update_modal(interaction, view)
     return None
 
 
-async def _render_reply(desk: HandlerContext, tap: Interaction) -> list[Block]:
-    reply = desk.get_reply()
-    blocks = (await render_refusal_page(desk, tap, reply.finding))["blocks"] if isinstance(reply, Refusal) else reply
+async def _render_reply(context: HandlerContext, interaction: Interaction) -> list[Block]:
+    reply = context.get_reply()
+    blocks = (
+        (await render_refusal_page(context, interaction, reply.finding))["blocks"]
+        if isinstance(reply, Refusal)
+        else reply
+    )
     words_only = (block for block in blocks if block["type"] != "actions")  # The message has its own buttons.
     return [{name: value for name, value in block.items() if name != "block_id"} for block in words_only]
 
 
-async def render_own_message(desk: HandlerContext, tap: Interaction, ident: str) -> Block:
+async def render_own_message(context: HandlerContext, interaction: Interaction, ident: str) -> Block:
     """Render one of the person's own messages, with what they may read at this moment."""
-    words = await desk.words(tap)
-    if (message := await desk.read(find_own_message, OwnMessageQuery(act=tap.act, id=ident))) is None:
+    words = await context.words(interaction)
+    if (message := await context.read(find_own_message, OwnMessageQuery(act=interaction.act, id=ident))) is None:
         return pages.not_found(words)
     if not message.data and not message.decision:  # Old messages lose their data.
         return render_window(ident, [], words)
-    about, _ = await load_message_data(desk.store, message, owed=False, language=words.language)
+    about, _ = await load_message_data(context.store, message, owed=False, language=words.language)
     if about is None and has_subject(message):
         return pages.not_found(words)
-    if tap.name in _VOTES and isinstance(about, DecisionBrief) and _has_voted(about):
+    if interaction.name in _VOTES and isinstance(about, DecisionBrief) and _has_voted(about):
         return render_window(ident, render_own_vote(read_in(about, words), words).blocks, words)
     kind, data = message.kind, message.data
-    if tap.name == "consensus.agree" and isinstance(about, DecisionBrief) and (response := find_own_statement(about)):
+    if (
+        interaction.name == "consensus.agree"
+        and isinstance(about, DecisionBrief)
+        and (response := find_own_statement(about))
+    ):
         kind, data = "consensus-receipt", {"statement": response.id}
     shown = render(kind, about, data, (words,), again=True)
     return render_window(ident, shown.blocks if shown else [], words)

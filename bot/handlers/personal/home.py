@@ -37,42 +37,46 @@ from bot.views.votes.details import which
 from storage.facts import Notices
 
 
-async def show(desk: HandlerContext, tap: Interaction) -> Answer:
+async def show(context: HandlerContext, interaction: Interaction) -> Answer:
     """Show the members' attendance record, from `/quorate attendance` or the button below the members."""
-    body = tap.value if tap.name == "attendance.show" else ""
-    brief = await desk.read(attendance, AttendanceQuery(act=tap.act, channel=tap.channel, body=body))
-    words = await desk.words(tap)
+    body = interaction.value if interaction.name == "attendance.show" else ""
+    brief = await context.read(attendance, AttendanceQuery(act=interaction.act, channel=interaction.channel, body=body))
+    words = await context.words(interaction)
     nothing = [words.say("came-none")]
     page = pages.page(words, "came", nothing) if brief is None else member_views.attendance(brief, words)
-    await desk.open_modal(tap, page)
+    await context.open_modal(interaction, page)
     return None
 
 
-async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the user's notification settings (`/quorate notify`)."""
-    current = await desk.read(notices_of, NoticesQuery(act=tap.act))
-    is_chosen = await desk.read(has_chosen_notices, NoticesQuery(act=tap.act))
-    await desk.open_modal(tap, preferences.page(current, await desk.words(tap), is_default=not is_chosen))
+    current = await context.read(notices_of, NoticesQuery(act=interaction.act))
+    is_chosen = await context.read(has_chosen_notices, NoticesQuery(act=interaction.act))
+    await context.open_modal(
+        interaction, preferences.page(current, await context.words(interaction), is_default=not is_chosen)
+    )
     return None
 
 
-async def choose(desk: HandlerContext, tap: Interaction) -> Answer:
+async def choose(context: HandlerContext, interaction: Interaction) -> Answer:
     """Save the chosen notification setting, and refresh the page."""
-    await fetch_person_if_unknown(desk, tap, tap.act.person)
-    chosen = Notices(tap.name.removeprefix("notices."))
-    await desk.run(choose_notices, ChooseNotices(act=tap.act, notices=chosen))
-    await desk.update_modal(tap, preferences.page(chosen, await desk.words(tap), recorded=True))
+    await fetch_person_if_unknown(context, interaction, interaction.act.person)
+    chosen = Notices(interaction.name.removeprefix("notices."))
+    await context.run(choose_notices, ChooseNotices(act=interaction.act, notices=chosen))
+    await context.update_modal(interaction, preferences.page(chosen, await context.words(interaction), recorded=True))
     return None
 
 
-async def open_admin(desk: HandlerContext, tap: Interaction) -> Answer:
-    bodies = await desk.read(bodies_in_charge_of, DraftsQuery(act=tap.act))
-    await desk.open_modal(tap, render_admin(await desk.words(tap), is_officer=bool(bodies)))
+async def open_admin(context: HandlerContext, interaction: Interaction) -> Answer:
+    bodies = await context.read(bodies_in_charge_of, DraftsQuery(act=interaction.act))
+    await context.open_modal(interaction, render_admin(await context.words(interaction), is_officer=bool(bodies)))
     return None
 
 
-async def _open_settings(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.open_modal(tap, render_settings(await desk.words(tap), has_page=can_serve_pages(desk.site)))
+async def _open_settings(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.open_modal(
+        interaction, render_settings(await context.words(interaction), has_page=can_serve_pages(context.site))
+    )
     return None
 
 
@@ -111,18 +115,18 @@ _PAGES: Mapping[str, Handler] = {
 """Maps the value of a `GO` button, which is the name of a page's command, to its handler."""
 
 
-async def page(desk: HandlerContext, tap: Interaction) -> Answer:
+async def page(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open a command's page. If the command answers with a message, show that in a modal."""
-    if tap.name == GO:
-        name, handler = tap.value, _PAGES.get(tap.value, answer_out_of_date)
-        command = replace(tap, name=name, channel=find_origin(tap), text="", value="")
+    if interaction.name == GO:
+        name, handler = interaction.value, _PAGES.get(interaction.value, answer_out_of_date)
+        command = replace(interaction, name=name, channel=find_origin(interaction), text="", value="")
     else:
-        name, handler = tap.name.removeprefix("home."), _HANDLER_BY_ACTION[tap.name]
-        command = replace(tap, channel=tap.channel if name == "help" else "", text="", value="")
-    answer: Any = await handler(desk, command)
+        name, handler = interaction.name.removeprefix("home."), _HANDLER_BY_ACTION[interaction.name]
+        command = replace(interaction, channel=interaction.channel if name == "help" else "", text="", value="")
+    answer: Any = await handler(context, command)
     if answer is not None:
         blocks = answer["blocks"] if isinstance(answer, dict) else pages.sentence(answer)
-        await desk.open_modal(tap, pages.render_reply_page(name, blocks, await desk.words(tap)))
+        await context.open_modal(interaction, pages.render_reply_page(name, blocks, await context.words(interaction)))
     return None
 
 
@@ -130,27 +134,29 @@ def _make_details_command(otherwise: Handler) -> Handler:
     """Return a command that opens a vote's Details, or runs `otherwise` if no vote is named or open."""
     open_details = make_decision_command(looking_up.needed)
 
-    async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
-        if tap.text:
-            return await open_details(desk, tap)
-        votes = await desk.read(meant_here, MeantQuery(act=tap.act, typed="", channel=tap.channel))
-        return await (open_details if votes else otherwise)(desk, tap)
+    async def handle(context: HandlerContext, interaction: Interaction) -> Answer:
+        if interaction.text:
+            return await open_details(context, interaction)
+        votes = await context.read(meant_here, MeantQuery(act=interaction.act, typed="", channel=interaction.channel))
+        return await (open_details if votes else otherwise)(context, interaction)
 
     return handle
 
 
-async def _ratify(desk: HandlerContext, tap: Interaction) -> Answer:
+async def _ratify(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open Record outcome for the decision that is named, or else for the meeting that has some to ratify."""
-    if tap.text:
-        return await make_decision_command(ratifying.open_outcome_form, ended=True)(desk, tap)
-    pending = await desk.read(list_decisions_to_ratify, RatifiableQuery(act=tap.act, channel=tap.channel))
+    if interaction.text:
+        return await make_decision_command(ratifying.open_outcome_form, ended=True)(context, interaction)
+    pending = await context.read(
+        list_decisions_to_ratify, RatifiableQuery(act=interaction.act, channel=interaction.channel)
+    )
     if len(pending) == 1:
-        return await ratifying.open_outcome_form(desk, replace(tap, value=pending[0].id))
-    words = await desk.words(tap)
+        return await ratifying.open_outcome_form(context, replace(interaction, value=pending[0].id))
+    words = await context.words(interaction)
     if not pending:
         return words.say("outcome-nothing")
     refs = tuple(decision.ref for decision in pending)
-    chooser = which(refuse_unknown("which-decision", refs=refs).finding, tap.name, pending, words)
+    chooser = which(refuse_unknown("which-decision", refs=refs).finding, interaction.name, pending, words)
     return build_ephemeral(chooser.text, chooser.blocks)
 
 

@@ -61,170 +61,191 @@ _INTEREST = (
 """The words that may follow `/quorate declare` without describing an interest."""
 
 
-async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open "Declare an interest". `/quorate declare REF` presets that vote, and `declare item` the next meeting.
 
     A button whose value is a committee presets that committee's register. Otherwise the open vote comes first.
     """
-    argument, body = await split_text(desk, tap)
+    argument, body = await split_text(context, interaction)
     typed = telling(argument.words)
     if typed and typed not in (*_ITEM, *_INTEREST, *_NOTHING):
-        tap = replace(tap, typed=argument.words)
-    if argument.reference and tap.typed:
+        interaction = replace(interaction, typed=argument.words)
+    if argument.reference and interaction.typed:
         return await run_keeping_words(
-            make_decision_command(open_for_vote, offered_for="conflict"), desk, replace(tap, text=argument.reference)
+            make_decision_command(open_for_vote, offered_for="conflict"),
+            context,
+            replace(interaction, text=argument.reference),
         )
     if argument.reference:
-        return await open_for_vote(desk, replace(tap, value=argument.reference))
+        return await open_for_vote(context, replace(interaction, value=argument.reference))
     if any(typed[: len(name)] == name for name in _ITEM):
-        return await conflicts.ask_for_item(desk, tap)
-    is_about_register = tap.value not in {"", "any"}
-    query = DeclarationQuery(act=tap.act, body=body or tap.value, channel=tap.channel)
+        return await conflicts.ask_for_item(context, interaction)
+    is_about_register = interaction.value not in {"", "any"}
+    query = DeclarationQuery(act=interaction.act, body=body or interaction.value, channel=interaction.channel)
     entered = {"about": interests.REGISTER} if is_about_register else {}
     if typed in _NOTHING:
         entered = {"about": interests.REGISTER, "kind": NOTHING}
-    await open_form(desk, tap, query, entered)
+    await open_form(context, interaction, query, entered)
     return None
 
 
-async def nothing(desk: HandlerContext, tap: Interaction) -> Answer:
+async def nothing(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record that the user has no interests to declare, and refresh the register if it is open."""
-    result = await desk.run(declare_interest, DeclareInterest(act=tap.act, body=tap.value, kind=NOTHING))
-    if tap.view.get("type") != "modal":
+    result = await context.run(
+        declare_interest, DeclareInterest(act=interaction.act, body=interaction.value, kind=NOTHING)
+    )
+    if interaction.view.get("type") != "modal":
         return None
     if isinstance(result, Refusal):
-        await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
+        await context.update_modal(interaction, await render_refusal_page(context, interaction, result.finding))
     else:
-        await _refresh_register(desk, tap)
+        await _refresh_register(context, interaction)
     return None
 
 
-async def ask_change(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask_change(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form that changes or ends a declared interest."""
-    await _open_interest_form(desk, tap)
+    await _open_interest_form(context, interaction)
     return None
 
 
-async def change(desk: HandlerContext, tap: Interaction) -> Answer:
-    entry = ChangeInterest(act=tap.act, interest=tap.value, **read_register_fields(tap))
-    return await record(desk, tap, votes=list_chosen_votes(tap), entry=entry)
+async def change(context: HandlerContext, interaction: Interaction) -> Answer:
+    entry = ChangeInterest(act=interaction.act, interest=interaction.value, **read_register_fields(interaction))
+    return await record(context, interaction, votes=list_chosen_votes(interaction), entry=entry)
 
 
-async def end(desk: HandlerContext, tap: Interaction) -> Answer:
-    command = EndInterest(act=tap.act, interest=tap.value, ends_on=tap.entered("ends_on"))
-    result = await desk.run(end_interest, command)
+async def end(context: HandlerContext, interaction: Interaction) -> Answer:
+    command = EndInterest(act=interaction.act, interest=interaction.value, ends_on=interaction.entered("ends_on"))
+    result = await context.run(end_interest, command)
     is_ahead = isinstance(result, InterestEnded) and result.is_ahead
-    return await respond_to_form(desk, tap, result, "interest-ending-done" if is_ahead else "interest-ended-done")
+    return await respond_to_form(
+        context, interaction, result, "interest-ending-done" if is_ahead else "interest-ended-done"
+    )
 
 
-async def use(desk: HandlerContext, tap: Interaction) -> Answer:
+async def use(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open "Declare an interest" for a vote, filled in from the registered interest that the vote seems to concern."""
-    decision, _, interest_id = tap.value.partition(":")
-    interest = await desk.read(interest_of, InterestQuery(act=tap.act, interest=interest_id))
-    words = await desk.words(tap)
+    decision, _, interest_id = interaction.value.partition(":")
+    interest = await context.read(interest_of, InterestQuery(act=interaction.act, interest=interest_id))
+    words = await context.words(interaction)
     entered = interests.prefill(interest.kind, interest.nature, interest.organisation, words) if interest else {}
-    return await open_for_vote(desk, replace(tap, value=decision), entered)
+    return await open_for_vote(context, replace(interaction, value=decision), entered)
 
 
-async def show(desk: HandlerContext, tap: Interaction) -> Answer:
+async def show(context: HandlerContext, interaction: Interaction) -> Answer:
     """Show a committee's register of interests, from `/quorate interests` or a button."""
-    if tap.view.get("callback_id") == REGISTER:
-        await _refresh_register(desk, tap)
+    if interaction.view.get("callback_id") == REGISTER:
+        await _refresh_register(context, interaction)
         return None
-    query = InterestsQuery(act=tap.act, body=tap.value, channel=tap.channel)
-    register = await desk.read(interests_of, query)
-    words = await desk.words(tap)
-    await desk.open_modal(
-        tap, interests.nobody(words) if register is None else await render_register(desk, tap, register)
+    query = InterestsQuery(act=interaction.act, body=interaction.value, channel=interaction.channel)
+    register = await context.read(interests_of, query)
+    words = await context.words(interaction)
+    await context.open_modal(
+        interaction,
+        interests.nobody(words) if register is None else await render_register(context, interaction, register),
     )
     return None
 
 
-async def show_publication(desk: HandlerContext, tap: Interaction) -> Answer:
-    own = await desk.read(load_own_interests, BodyRequest(act=tap.act, body=tap.value))
-    await desk.open_modal(tap, publishing.render_page(own, await desk.words(tap)))
+async def show_publication(context: HandlerContext, interaction: Interaction) -> Answer:
+    own = await context.read(load_own_interests, BodyRequest(act=interaction.act, body=interaction.value))
+    await context.open_modal(interaction, publishing.render_page(own, await context.words(interaction)))
     return None
 
 
-async def withhold(desk: HandlerContext, tap: Interaction) -> Answer:
+async def withhold(context: HandlerContext, interaction: Interaction) -> Answer:
     """Withhold an interest's details, or allow them to be published again."""
-    command = WithholdInterest(act=tap.act_on_page, interest=tap.value, withheld=tap.name == "interest.withhold")
-    result = await desk.run(withhold_interest, command)
+    command = WithholdInterest(
+        act=interaction.act_on_page, interest=interaction.value, withheld=interaction.name == "interest.withhold"
+    )
+    result = await context.run(withhold_interest, command)
     if isinstance(result, Refusal):
-        await desk.update_modal(tap, await render_refusal_page(desk, tap, result.finding))
+        await context.update_modal(interaction, await render_refusal_page(context, interaction, result.finding))
         return None
-    own = await desk.read(load_own_interests, BodyRequest(act=tap.act, body=result.body))
-    await desk.update_modal(tap, publishing.render_page(own, await desk.words(tap)))
+    own = await context.read(load_own_interests, BodyRequest(act=interaction.act, body=result.body))
+    await context.update_modal(interaction, publishing.render_page(own, await context.words(interaction)))
     return None
 
 
-async def _refresh_register(desk: HandlerContext, tap: Interaction) -> None:
-    register = await desk.read(interests_of, InterestsQuery(act=tap.act, body=tap.value))
+async def _refresh_register(context: HandlerContext, interaction: Interaction) -> None:
+    register = await context.read(interests_of, InterestsQuery(act=interaction.act, body=interaction.value))
     if register is not None:
-        await desk.update_modal(tap, await render_register(desk, tap, register))
+        await context.update_modal(interaction, await render_register(context, interaction, register))
 
 
-async def render_register(desk: HandlerContext, tap: Interaction, register: InterestsBrief) -> Block:
+async def render_register(context: HandlerContext, interaction: Interaction, register: InterestsBrief) -> Block:
     own = tuple(declared.made.id for declared in register.mine.on_matters) if register.mine else ()
-    withdrawable = await desk.read(list_withdrawable, WithdrawableQuery(act=tap.act, conflicts=own))
-    return interests.register(register, await desk.words(tap), withdrawable)
+    withdrawable = await context.read(list_withdrawable, WithdrawableQuery(act=interaction.act, conflicts=own))
+    return interests.register(register, await context.words(interaction), withdrawable)
 
 
-async def _open_interest_form(desk: HandlerContext, tap: Interaction) -> None:
+async def _open_interest_form(context: HandlerContext, interaction: Interaction) -> None:
     """Open the form that changes or ends one of the user's own interests."""
-    interest = await desk.read(interest_of, InterestQuery(act=tap.act, interest=tap.value))
-    register = await desk.read(interests_of, InterestsQuery(act=tap.act, body=interest.body)) if interest else None
-    words = await desk.words(tap)
+    interest = await context.read(interest_of, InterestQuery(act=interaction.act, interest=interaction.value))
+    register = (
+        await context.read(interests_of, InterestsQuery(act=interaction.act, body=interest.body)) if interest else None
+    )
+    words = await context.words(interaction)
     if interest is None or register is None:
-        await desk.open_modal(tap, interests.nobody(words))
-    elif tap.name == "interest.end":
-        await desk.open_modal(tap, interests.ending(interest, register.today.isoformat(), words))
+        await context.open_modal(interaction, interests.nobody(words))
+    elif interaction.name == "interest.end":
+        await context.open_modal(interaction, interests.ending(interest, register.today.isoformat(), words))
     else:
-        await desk.open_modal(tap, interests.changing(interest, words, await read_open_votes(desk, tap)))
+        await context.open_modal(
+            interaction, interests.changing(interest, words, await read_open_votes(context, interaction))
+        )
 
 
-async def open_confirmation(desk: HandlerContext, tap: Interaction) -> Answer:
+async def open_confirmation(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form that confirms both membership and declared interests, from `/quorate confirm` or a button."""
-    query = InterestsQuery(act=tap.act, body=tap.value, channel=tap.channel)
-    register = await desk.read(interests_of, query)
-    words = await desk.words(tap)
-    await desk.open_modal(tap, interests.nobody(words) if register is None else interests.confirming(register, words))
+    query = InterestsQuery(act=interaction.act, body=interaction.value, channel=interaction.channel)
+    register = await context.read(interests_of, query)
+    words = await context.words(interaction)
+    await context.open_modal(
+        interaction, interests.nobody(words) if register is None else interests.confirming(register, words)
+    )
     return None
 
 
-async def send(desk: HandlerContext, tap: Interaction) -> Answer:
+async def send(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record each answer in the yearly confirmation form. If the user's interests have changed, show the register."""
     done: list[str] = []
-    words = await desk.words(tap)
-    if membership := tap.entered("membership"):
-        result = await desk.run(confirm_yearly, _build_command(tap, Confirms.MEMBERSHIP, confirmed=membership == "yes"))
+    words = await context.words(interaction)
+    if membership := interaction.entered("membership"):
+        result = await context.run(
+            confirm_yearly, _build_command(interaction, Confirms.MEMBERSHIP, confirmed=membership == "yes")
+        )
         if not isinstance(result, YearlyConfirmed):
-            return await respond_to_form(desk, tap, result, "")
+            return await respond_to_form(context, interaction, result, "")
         done.append("confirm-done-membership" if result.confirmed else "confirm-done-stops")
-    declared = tap.entered("declarations")
+    declared = interaction.entered("declarations")
     if declared == "right":
-        result = await desk.run(confirm_yearly, _build_command(tap, Confirms.DECLARATIONS))
+        result = await context.run(confirm_yearly, _build_command(interaction, Confirms.DECLARATIONS))
         if not isinstance(result, YearlyConfirmed):
-            return await respond_to_form(desk, tap, result, "")
+            return await respond_to_form(context, interaction, result, "")
         done.append("confirm-done-nothing" if result.nothing else "confirm-done-declarations")
     if declared == "changed":
-        register = await desk.read(interests_of, InterestsQuery(act=tap.act, body=tap.value))
+        register = await context.read(interests_of, InterestsQuery(act=interaction.act, body=interaction.value))
         if register is not None:
             return {"response_action": "update", "view": interests.register(register, words)}
     lines = [words.say(key) for key in done or ("confirm-done-neither",)]
-    return await confirm(desk, tap, lines, offer_votes=declared == "right")
+    return await confirm(context, interaction, lines, offer_votes=declared == "right")
 
 
-async def go_on(desk: HandlerContext, tap: Interaction) -> Answer:
+async def go_on(context: HandlerContext, interaction: Interaction) -> Answer:
     """Confirm from a button that the user continues as a member. The request message is then updated."""
-    await desk.run(confirm_yearly, _build_command(tap, Confirms.MEMBERSHIP))
+    await context.run(confirm_yearly, _build_command(interaction, Confirms.MEMBERSHIP))
     return None
 
 
-def _build_command(tap: Interaction, confirms: Confirms, *, confirmed: bool = True) -> ConfirmYearly:
+def _build_command(interaction: Interaction, confirms: Confirms, *, confirmed: bool = True) -> ConfirmYearly:
     """Build the command for one of the form's two answers, each of which needs its own idempotency key."""
-    act = replace(tap.act, request=f"{tap.act.request}:{confirms.value}") if tap.act.request else tap.act
-    return ConfirmYearly(act=act, body=tap.value, confirms=confirms, confirmed=confirmed)
+    act = (
+        replace(interaction.act, request=f"{interaction.act.request}:{confirms.value}")
+        if interaction.act.request
+        else interaction.act
+    )
+    return ConfirmYearly(act=act, body=interaction.value, confirms=confirms, confirmed=confirmed)
 
 
 ACTIONS = {

@@ -15,29 +15,31 @@ from bot.text import person
 from bot.views.votes.stand_ins import render_form
 
 
-async def answer_as_deputy(desk: HandlerContext, tap: Interaction) -> Answer:
+async def answer_as_deputy(context: HandlerContext, interaction: Interaction) -> Answer:
     """Accept or decline a request to deputise in one vote."""
-    accept = tap.name == "alternate.accept"
-    await desk.run(answer_nomination, AnswerNomination(act=tap.act, nomination=tap.value, accept=accept))
+    accept = interaction.name == "alternate.accept"
+    await context.run(
+        answer_nomination, AnswerNomination(act=interaction.act, nomination=interaction.value, accept=accept)
+    )
     return None
 
 
-async def answer_as_holder(desk: HandlerContext, tap: Interaction) -> Answer:
+async def answer_as_holder(context: HandlerContext, interaction: Interaction) -> Answer:
     """Accept or decline a request to hold a proxy for one vote."""
-    accept = tap.name == "proxy.accept"
-    await desk.run(answer_proxy, AnswerProxy(act=tap.act, proxy=tap.value, accept=accept))
+    accept = interaction.name == "proxy.accept"
+    await context.run(answer_proxy, AnswerProxy(act=interaction.act, proxy=interaction.value, accept=accept))
     return None
 
 
-async def revoke(desk: HandlerContext, tap: Interaction) -> Answer:
-    await desk.run(revoke_proxy, RevokeProxy(act=tap.act, proxy=tap.value))
+async def revoke(context: HandlerContext, interaction: Interaction) -> Answer:
+    await context.run(revoke_proxy, RevokeProxy(act=interaction.act, proxy=interaction.value))
     return None
 
 
-async def submit_form(desk: HandlerContext, tap: Interaction) -> Answer:
-    command = NameVoteStandIn(act=tap.act, decision=tap.value, person=tap.entered("member"))
-    result = await desk.run(name_vote_stand_in, command)
-    return await respond_to_form(desk, tap, result, "stand-in-done", who=person(command.person))
+async def submit_form(context: HandlerContext, interaction: Interaction) -> Answer:
+    command = NameVoteStandIn(act=interaction.act, decision=interaction.value, person=interaction.entered("member"))
+    result = await context.run(name_vote_stand_in, command)
+    return await respond_to_form(context, interaction, result, "stand-in-done", who=person(command.person))
 
 
 ACTIONS = {

@@ -27,59 +27,67 @@ from storage.facts import ReceivedBy
 from storage.facts.around_meetings import Denies
 
 
-async def record(desk: HandlerContext, tap: Interaction) -> Answer:
+async def record(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record a member's vote that was received outside Slack, from the submitted form."""
     command = RecordVote(
-        act=tap.act,
-        decision=tap.value,
-        seat=tap.entered("seat"),
-        choice=Choice(tap.entered("choice")),
-        received=ReceivedBy(tap.entered("received")),
-        evidence=tap.entered("evidence"),
-        reason=tap.entered("reason"),
+        act=interaction.act,
+        decision=interaction.value,
+        seat=interaction.entered("seat"),
+        choice=Choice(interaction.entered("choice")),
+        received=ReceivedBy(interaction.entered("received")),
+        evidence=interaction.entered("evidence"),
+        reason=interaction.entered("reason"),
     )
-    return await respond_to_form(desk, tap, await desk.run(record_vote, command), "vote-recorded-done")
+    return await respond_to_form(context, interaction, await context.run(record_vote, command), "vote-recorded-done")
 
 
-async def record_interest(desk: HandlerContext, tap: Interaction) -> Answer:
+async def record_interest(context: HandlerContext, interaction: Interaction) -> Answer:
     command = RecordVoteInterest(
-        act=tap.act,
-        decision=tap.value,
-        person=tap.entered("member"),
-        kind=tap.entered("kind"),
-        nature=tap.entered("nature"),
+        act=interaction.act,
+        decision=interaction.value,
+        person=interaction.entered("member"),
+        kind=interaction.entered("kind"),
+        nature=interaction.entered("nature"),
     )
-    result = await desk.run(record_vote_interest, command)
+    result = await context.run(record_vote_interest, command)
     ruler = person(result.asked) if isinstance(result, ConflictDeclared) and result.asked else ""
-    return await respond_to_form(desk, tap, result, "record-interest-done", who=ruler)
+    return await respond_to_form(context, interaction, result, "record-interest-done", who=ruler)
 
 
-async def objects(desk: HandlerContext, tap: Interaction) -> Answer:
+async def objects(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record what a member says was true. Forms from earlier releases, which may lack an answer, are read too."""
-    answer, ballot, words = tap.entered(ON_COUNT) or tap.entered(ON_VOTE), tap.entered("ballot"), tap.entered("words")
+    answer, ballot, words = (
+        interaction.entered(ON_COUNT) or interaction.entered(ON_VOTE),
+        interaction.entered("ballot"),
+        interaction.entered("words"),
+    )
     if answer.startswith(VOTE):
         ballot, _, answer = answer.removeprefix(VOTE).partition(":")
         if answer == Denies.NOTHING:
-            withdrawal = WithdrawObjection(act=tap.act, decision=tap.value, ballot=ballot)
+            withdrawal = WithdrawObjection(act=interaction.act, decision=interaction.value, ballot=ballot)
             return await respond_to_form(
-                desk, tap, await desk.run(withdraw_objection, withdrawal), "object-confirmed-done"
+                context, interaction, await context.run(withdraw_objection, withdrawal), "object-confirmed-done"
             )
-    elif answer == Denies.NOTHING or tap.entered(ON_COUNT):
+    elif answer == Denies.NOTHING or interaction.entered(ON_COUNT):
         said, claim = (Denies(answer), "") if answer in set(Denies) else (Denies.AGREEING, answer)
-        result = await desk.run(deny, Deny(act=tap.act, decision=tap.value, said=said, claim=claim, words=words))
-        return await respond_to_form(
-            desk, tap, result, "object-confirmed-done" if said is Denies.NOTHING else "objected-done"
+        result = await context.run(
+            deny, Deny(act=interaction.act, decision=interaction.value, said=said, claim=claim, words=words)
         )
-    was_absent = answer == Denies.ABSENT or bool(tap.entered("absent"))
+        return await respond_to_form(
+            context, interaction, result, "object-confirmed-done" if said is Denies.NOTHING else "objected-done"
+        )
+    was_absent = answer == Denies.ABSENT or bool(interaction.entered("absent"))
     command = ObjectToVote(
-        act=tap.act, decision=tap.value, words=words, ballot=ballot, was_absent=was_absent, claim=answer
+        act=interaction.act, decision=interaction.value, words=words, ballot=ballot, was_absent=was_absent, claim=answer
     )
-    return await respond_to_form(desk, tap, await desk.run(object_to_vote, command), "objected-done")
+    return await respond_to_form(context, interaction, await context.run(object_to_vote, command), "objected-done")
 
 
-async def votes(desk: HandlerContext, tap: Interaction) -> Answer:
+async def votes(context: HandlerContext, interaction: Interaction) -> Answer:
     """List the user's own votes and receipts privately (`/quorate votes`)."""
-    message = message_of(await desk.read(my_votes, VotesQuery(act=tap.act)), await desk.words(tap))
+    message = message_of(
+        await context.read(my_votes, VotesQuery(act=interaction.act)), await context.words(interaction)
+    )
     return build_ephemeral(message.text, message.blocks)
 
 

@@ -41,83 +41,94 @@ from bot.views.votes import forms, signature
 from storage.facts import Said
 
 
-async def lack(desk: HandlerContext, tap: Interaction) -> Answer:
+async def lack(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record that a member lacks their organisation's authority to decide on this."""
-    result = await desk.run(lack_authority, LackAuthority(act=tap.act, decision=tap.value))
-    refresh_details(desk, tap, result)
-    return await confirm_command(desk, tap, result, "lacking-done")
+    result = await context.run(lack_authority, LackAuthority(act=interaction.act, decision=interaction.value))
+    refresh_details(context, interaction, result)
+    return await confirm_command(context, interaction, result, "lacking-done")
 
 
-async def given(desk: HandlerContext, tap: Interaction) -> Answer:
+async def given(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record that a member now has the authority that they lacked."""
-    result = await desk.run(lack_authority, LackAuthority(act=tap.act, decision=tap.value, lacks=False))
-    refresh_details(desk, tap, result)
-    return await confirm_command(desk, tap, result, "authority-given-done")
+    result = await context.run(
+        lack_authority, LackAuthority(act=interaction.act, decision=interaction.value, lacks=False)
+    )
+    refresh_details(context, interaction, result)
+    return await confirm_command(context, interaction, result, "authority-given-done")
 
 
-async def must_agree(desk: HandlerContext, tap: Interaction) -> Answer:
+async def must_agree(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record that the member's organisation must still approve the decision. The receipt is sent as a message."""
-    result = await desk.run(need_approval, NeedApproval(act=tap.act, decision=tap.value))
-    refresh_details(desk, tap, result)
-    return await confirm_command(desk, tap, result, "approval-done")
+    result = await context.run(need_approval, NeedApproval(act=interaction.act, decision=interaction.value))
+    refresh_details(context, interaction, result)
+    return await confirm_command(context, interaction, result, "approval-done")
 
 
-async def state(desk: HandlerContext, tap: Interaction) -> Answer:
+async def state(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record a member's written position on a decision."""
     command = StatePosition(
-        act=tap.act,
-        decision=tap.value,
-        choice=Choice(tap.entered("choice")),
-        words=tap.entered("words"),
-        organisation=tap.entered("organisation"),
+        act=interaction.act,
+        decision=interaction.value,
+        choice=Choice(interaction.entered("choice")),
+        words=interaction.entered("words"),
+        organisation=interaction.entered("organisation"),
     )
-    return await respond_to_form(desk, tap, await desk.run(state_position, command), "position-done")
+    return await respond_to_form(context, interaction, await context.run(state_position, command), "position-done")
 
 
-async def save_comment(desk: HandlerContext, tap: Interaction) -> Answer:
-    is_confidential = card.CONFIDENTIAL_FIELD in tap.all_entered
+async def save_comment(context: HandlerContext, interaction: Interaction) -> Answer:
+    is_confidential = card.CONFIDENTIAL_FIELD in interaction.all_entered
     field = card.CONFIDENTIAL_FIELD if is_confidential else card.FIELD
-    command = AddComment(act=tap.act, decision=tap.value, words=tap.entered(field), is_confidential=is_confidential)
-    result = await desk.run(add_comment, command)
+    command = AddComment(
+        act=interaction.act,
+        decision=interaction.value,
+        words=interaction.entered(field),
+        is_confidential=is_confidential,
+    )
+    result = await context.run(add_comment, command)
     if isinstance(result, FieldErrors):
         result = FieldErrors(errors={field: result.errors["words"]})
     was_sent = isinstance(result, Commented) and result.is_confidential
-    return await respond_to_form(desk, tap, result, "comment-sent" if was_sent else "comment-posted")
+    return await respond_to_form(context, interaction, result, "comment-sent" if was_sent else "comment-posted")
 
 
-async def commits_money(desk: HandlerContext, tap: Interaction) -> Answer:
+async def commits_money(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record a member's statement that a decision involves spending."""
     command = SayMoney(
-        act=tap.act,
-        decision=tap.value,
-        reason=tap.entered("reason"),
-        amount=tap.entered("amount"),
-        budget=tap.entered("budget"),
+        act=interaction.act,
+        decision=interaction.value,
+        reason=interaction.entered("reason"),
+        amount=interaction.entered("amount"),
+        budget=interaction.entered("budget"),
     )
-    result = await desk.run(say_money, command)
+    result = await context.run(say_money, command)
     if isinstance(result, MoneySaid):
-        return await confirm_spending(desk, tap, result.decision, (await desk.words(tap)).say("money-done"))
-    return await respond_to_form(desk, tap, result, "")
+        return await confirm_spending(
+            context, interaction, result.decision, (await context.words(interaction)).say("money-done")
+        )
+    return await respond_to_form(context, interaction, result, "")
 
 
-async def commits_none(desk: HandlerContext, tap: Interaction) -> Answer:
+async def commits_none(context: HandlerContext, interaction: Interaction) -> Answer:
     """Withdraw the statement that a decision involves spending."""
-    command = TakeMoneyBack(act=tap.act, decision=tap.value, reason=tap.entered("reason"))
-    return await respond_to_form(desk, tap, await desk.run(take_money_back, command), "money-done")
+    command = TakeMoneyBack(act=interaction.act, decision=interaction.value, reason=interaction.entered("reason"))
+    return await respond_to_form(context, interaction, await context.run(take_money_back, command), "money-done")
 
 
-async def save_committed(desk: HandlerContext, tap: Interaction) -> Answer:
-    command = RecordCommitted(act=tap.act, decision=tap.value, amount=tap.entered("amount"))
-    return await respond_to_form(desk, tap, await desk.run(record_committed, command), "committed-done")
+async def save_committed(context: HandlerContext, interaction: Interaction) -> Answer:
+    command = RecordCommitted(act=interaction.act, decision=interaction.value, amount=interaction.entered("amount"))
+    return await respond_to_form(context, interaction, await context.run(record_committed, command), "committed-done")
 
 
-async def on_position_command(desk: HandlerContext, tap: Interaction) -> Answer:
+async def on_position_command(context: HandlerContext, interaction: Interaction) -> Answer:
     """Ask for a written position on an open vote. If there is none, say how to send views ahead of a meeting."""
-    decision = await desk.read(meant, MeantQuery(act=tap.act, typed=tap.text, channel=tap.channel))
+    decision = await context.read(
+        meant, MeantQuery(act=interaction.act, typed=interaction.text, channel=interaction.channel)
+    )
     if isinstance(decision, Refusal) and decision.finding.code == "no-decision-here":
-        message = forms.render_position_ahead(await desk.words(tap))
+        message = forms.render_position_ahead(await context.words(interaction))
         return build_ephemeral(message.text, message.blocks)
-    return await make_decision_command(ask_position, offered_for="position")(desk, tap)
+    return await make_decision_command(ask_position, offered_for="position")(context, interaction)
 
 
 ask_position = make_modal_handler(forms.position)
@@ -125,48 +136,54 @@ ask_money = make_modal_handler(forms.money)
 ask_back = make_modal_handler(forms.money_back)
 
 
-async def agree(desk: HandlerContext, tap: Interaction) -> Answer:
-    command = AnswerConsensus(act=tap.act, decision=tap.value, answer=Said.AGREE)
-    result = await desk.run(answer_consensus, command)
-    show_outcome(desk, tap, result)
-    return await confirm_command(desk, tap, result, "agree-done")
+async def agree(context: HandlerContext, interaction: Interaction) -> Answer:
+    command = AnswerConsensus(act=interaction.act, decision=interaction.value, answer=Said.AGREE)
+    result = await context.run(answer_consensus, command)
+    show_outcome(context, interaction, result)
+    return await confirm_command(context, interaction, result, "agree-done")
 
 
-async def ask(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask(context: HandlerContext, interaction: Interaction) -> Answer:
     """Open the form that asks for a member's concern, or their reason for blocking."""
-    block = tap.name in {"consensus.block", "block"}
-    await open_decision_modal(desk, tap, partial(forms.concern, block=block))
+    block = interaction.name in {"consensus.block", "block"}
+    await open_decision_modal(context, interaction, partial(forms.concern, block=block))
     return None
 
 
-async def answer(desk: HandlerContext, tap: Interaction) -> Answer:
+async def answer(context: HandlerContext, interaction: Interaction) -> Answer:
     """Record a member's concern or block, from the submitted form."""
-    kind = Said.BLOCK if tap.name == "consensus.block" else Said.CONCERN
-    command = AnswerConsensus(act=tap.act, decision=tap.value, answer=kind, words=tap.entered("words"))
-    return await respond_to_form(desk, tap, await desk.run(answer_consensus, command), "concern-done")
+    kind = Said.BLOCK if interaction.name == "consensus.block" else Said.CONCERN
+    command = AnswerConsensus(
+        act=interaction.act, decision=interaction.value, answer=kind, words=interaction.entered("words")
+    )
+    return await respond_to_form(context, interaction, await context.run(answer_consensus, command), "concern-done")
 
 
-async def move_on(desk: HandlerContext, tap: Interaction) -> Answer:
+async def move_on(context: HandlerContext, interaction: Interaction) -> Answer:
     """End the search for consensus, and move to a vote."""
-    result = await desk.run(move_to_vote, MoveToVote(act=tap.act, decision=tap.value))
-    refresh_details(desk, tap, result)
-    return await confirm_command(desk, tap, result, "moved-on-done")
+    result = await context.run(move_to_vote, MoveToVote(act=interaction.act, decision=interaction.value))
+    refresh_details(context, interaction, result)
+    return await confirm_command(context, interaction, result, "moved-on-done")
 
 
-async def ask_to_move_on(desk: HandlerContext, tap: Interaction) -> Answer:
+async def ask_to_move_on(context: HandlerContext, interaction: Interaction) -> Answer:
     """Answer the command with the button, which asks first. If the step would be refused, say why instead."""
-    if isinstance(await rehearse(desk, move_to_vote, MoveToVote(act=tap.act, decision=tap.value)), Refusal):
-        return await move_on(desk, tap)
-    query = BriefQuery(act=tap.act, decision=tap.value, channel=tap.channel, outlook=False)
-    decision, words = await desk.read(brief, query), await desk.words(tap)
+    if isinstance(
+        await rehearse(context, move_to_vote, MoveToVote(act=interaction.act, decision=interaction.value)), Refusal
+    ):
+        return await move_on(context, interaction)
+    query = BriefQuery(act=interaction.act, decision=interaction.value, channel=interaction.channel, outlook=False)
+    decision, words = await context.read(brief, query), await context.words(interaction)
     if decision is None:
         return words.say("page-not-found")
     message = render_move_on_prompt(decision, words)
     return build_ephemeral(message.text, message.blocks)
 
 
-async def press_call_vote(desk: HandlerContext, tap: Interaction) -> Answer:
-    refresh_details(desk, tap, await desk.run(call_vote, CallVote(act=tap.act, decision=tap.value)))
+async def press_call_vote(context: HandlerContext, interaction: Interaction) -> Answer:
+    refresh_details(
+        context, interaction, await context.run(call_vote, CallVote(act=interaction.act, decision=interaction.value))
+    )
     return None
 
 

@@ -64,7 +64,7 @@ def announce_answer(tx: Transaction, address: Address, *, is_confirmed: bool) ->
     for body in tx.bodies():
         about, data = name_address_check(body.id, address.person), _describe(tx, body, address, state)
         for officer in sorted(frozenset().union(*in_charge(tx, body.id, tx.terms(body.terms)))):
-            if tx.parcel(make_key(REQUEST, about, officer)) is not None:
+            if tx.message(make_key(REQUEST, about, officer)) is not None:
                 notify_about_body(tx, REQUEST, body, officer, about, data={**data, "email": address.email}, anew=True)
         if members := _list_members(tx, body, address):
             tx.log(body.id, "slack:address:checked", {"person": address.person, "confirmed": is_confirmed})

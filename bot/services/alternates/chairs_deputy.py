@@ -244,7 +244,7 @@ def _tell(tx: Transaction, body: Body, entries: list[CoverChoice], state: str, *
 
 def describe_own_request(tx: Transaction, body: Body, request: str) -> Mapping[str, object]:
     """Return the data of the acting member's request. One who joined after it was sent has no message of their own."""
-    if (sent := tx.parcel(make_key(REQUEST, request, tx.act.person))) is not None:
+    if (sent := tx.message(make_key(REQUEST, request, tx.act.person))) is not None:
         return sent.data
     awaited = find_awaited_answers(tx, body)
     return _describe(tx, body, awaited[0], OPEN) if awaited and tx.act.person in awaited[1] else {}

@@ -423,21 +423,21 @@ def retire_past_absences(tx: Transaction, body: str) -> None:
     """Take I'm back off the messages about absences whose last day has passed. Nothing new is sent."""
     for absence in tx.absences(body):
         for report in filter(None, (absence.cover, absence.id)) if absence.is_over(tx.now()) else ():
-            message = tx.parcel(make_key("absence-recorded", report, absence.person))
+            message = tx.message(make_key("absence-recorded", report, absence.person))
             if message is not None and message.data and not message.data.get("has_ended"):
                 tx.amend_message(message.key, {"has_ended": True, "has_passed": True})
 
 
 def mark_report_ended(tx: Transaction, body: Body, member: str, report: str, *, has_left: bool = False) -> None:
     """Make the member's message about an absence say that it has ended, without I'm back."""
-    if (message := tx.parcel(make_key("absence-recorded", report, member))) is not None and message.data:
+    if (message := tx.message(make_key("absence-recorded", report, member))) is not None and message.data:
         facts = {**message.data, "has_ended": True, "has_left": has_left}
         notify_about_body(tx, "absence-recorded", body, member, report, data=facts, anew=True)
 
 
 def mark_cover_ended(tx: Transaction, body: Body, cover: Mandate) -> None:
     """Update the member's message about an absence that an officer recorded. It keeps I'm back while they are away."""
-    member, message = cover.given_by, tx.parcel(make_key("absence-recorded", cover.id, cover.given_by))
+    member, message = cover.given_by, tx.message(make_key("absence-recorded", cover.id, cover.given_by))
     absence = next((away for away in list_absences(tx, body.id, member) if away.cover == cover.id), None)
     if absence is None or message is None or not message.data:
         mark_report_ended(tx, body, member, cover.id)

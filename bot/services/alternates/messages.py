@@ -104,7 +104,7 @@ def _follow_apologies(tx: Transaction, absence: Absence) -> None:
         kinds = ("absence-recorded", "cover-requested", "mandate-answered")
         keys += [make_key(kind, cover, absence.person) for kind in kinds]
     for key in keys:
-        message = tx.parcel(key)
+        message = tx.message(key)
         if message is not None and "apologies" in message.data:
             tx.amend_message(message.key, describe_missed_meetings(tx, absence))
 
@@ -264,7 +264,7 @@ def _list_sent(tx: Transaction, mandate: Mandate) -> list[OutboxMessage]:
         make_key(kind, mandate.id, mandate.person if kind == "mandate-offer" else mandate.given_by)
         for kind in _KINDS_WITH_BUTTONS.get(mandate.state, ())
     )
-    return list(filter(None, map(tx.parcel, keys)))
+    return list(filter(None, map(tx.message, keys)))
 
 
 def offer_change(tx: Transaction, body: Body, mandate: Mandate) -> None:

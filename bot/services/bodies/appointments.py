@@ -685,7 +685,7 @@ def tell_appointed(
 
 
 def _has_announced(tx: Transaction, key: str, data: Mapping[str, object], details: Collection[str]) -> bool:
-    earlier = tx.parcel(key)
+    earlier = tx.message(key)
     return earlier is not None and all(earlier.data.get(name) == data.get(name) for name in details)
 
 

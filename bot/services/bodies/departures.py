@@ -149,7 +149,7 @@ def _end_mandate(tx: Transaction, body: Body, mandate: Mandate, why: str, at: da
         record_ending(tx, mandate, is_refusal=False)
     refresh_mandate_messages(tx, body, ended)
     for kind, person in (("mandate-offer", mandate.person), ("mandate-answered", mandate.given_by)):
-        if tx.parcel(make_key(kind, mandate.id, person)) is not None:
+        if tx.message(make_key(kind, mandate.id, person)) is not None:
             tell_mandate(tx, kind, body, ended, person, anew=True)
 
 

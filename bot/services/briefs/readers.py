@@ -338,7 +338,7 @@ class CardPlace:
 
 def find_card(tx: Transaction, query: CardQuery) -> CardPlace | None:
     """Return where a decision's card is, or None if it has none."""
-    if (card := tx.parcel(make_key("card", query.decision))) is None:
+    if (card := tx.message(make_key("card", query.decision))) is None:
         return None
     reader = query.act.person
     is_own = not reader or _belongs_in_channel(tx, card.body, reader)

@@ -319,7 +319,7 @@ def _answer(tx: Transaction, body: Body, answered: Proposal, *, by: str, vote: D
     changes = {name: value for name, value in data.items() if name in ("by", "withdrawn", "confidential")}
     for are_away in (False, True):  # A receipt loses its button, and may need to hide its title.
         about = name_sent_proposal(proposal.id, are_away=are_away)
-        if (receipt := tx.parcel(make_key("proposal-sent", about, proposal.proposed_by))) is not None:
+        if (receipt := tx.message(make_key("proposal-sent", about, proposal.proposed_by))) is not None:
             notify_about_body(tx, "proposal-sent", body, receipt.to, about, data={**receipt.data, **changes}, anew=True)
 
 

@@ -55,7 +55,7 @@ class FileAsked:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ParcelQuery:
+class MessageQuery:
     act: Act
     key: str
 
@@ -255,9 +255,9 @@ def owed_file(body: str, data: Mapping[str, object], act: Act) -> DocumentQuery:
     )
 
 
-def parcel_asked(tx: Transaction, query: ParcelQuery) -> OutboxMessage | None:
+def message_asked(tx: Transaction, query: MessageQuery) -> OutboxMessage | None:
     """Return the outbox message with this key, if it delivers a file to the acting user."""
-    message = tx.parcel(query.key)
+    message = tx.message(query.key)
     return message if message is not None and message.kind == FILE and message.to == query.act.person else None
 
 
@@ -323,7 +323,7 @@ class KeepWith:
     """Data to store on a file's outbox message for the next delivery attempt."""
 
     act: Act
-    parcel: OutboxMessage
+    message: OutboxMessage
     data: Mapping[str, object]
 
 
@@ -363,7 +363,7 @@ def was_issued(tx: Transaction, query: IssueFile) -> bool:
 
 def keep_with(tx: Transaction, command: KeepWith) -> bool:
     """Store data on an outbox message for the next attempt. Return whether this process may still send it."""
-    return tx.keep_with(command.parcel, command.data)
+    return tx.keep_with(command.message, command.data)
 
 
 def issue_file(tx: Transaction, command: IssueFile) -> FileIssued:

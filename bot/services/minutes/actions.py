@@ -624,7 +624,7 @@ def _tell_owner(tx: Transaction, meeting: MeetingFacts, action: ActionPoint) -> 
 
 def _update_message(tx: Transaction, meeting: MeetingFacts, action: ActionPoint, **data: str) -> bool:
     """Edit the message that the owner has about an action. Return False if they have none."""
-    if tx.parcel(make_key(_GIVEN, action.id, action.owner)) is None:
+    if tx.message(make_key(_GIVEN, action.id, action.owner)) is None:
         return False
     retell_at(tx, _GIVEN, meeting, action.owner, action.id, action=action.id, **data)
     return True

@@ -296,7 +296,7 @@ def letter_refused(tx: Transaction, command: LetterRefused) -> bool:
         return False
     is_news = False
     for person in tx.officers(meeting.body.id, SECRETARIAT) or (command.by,):
-        message = tx.parcel(make_key(REFUSED, command.together, person))
+        message = tx.message(make_key(REFUSED, command.together, person))
         before, waited = (_read_list(message, name) for name in ("refused", "waiting"))
         is_known = any(line[:2] == [command.contact, command.why] for line in before)
         if is_known and command.is_waiting and command.contact in waited:

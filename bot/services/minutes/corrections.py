@@ -374,7 +374,7 @@ def send_redraft(
         wanted = Wanted(document="minutes", about=house.meeting.id, forms=forms, tongue=tongue, changed=changed)
         send_file(tx, house.body.id, person, wanted, once=answer)
     for person in members(house):
-        sent = tx.parcel(make_key("minutes-draft", name_draft(house), person)) is not None
+        sent = tx.message(make_key("minutes-draft", name_draft(house), person)) is not None
         if sent and person not in files and person != asked.person:
             tell_at(tx, REDRAFTED, house, person, answer, **told)
 

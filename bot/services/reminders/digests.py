@@ -347,7 +347,7 @@ def carry_over(tx: Transaction, command: CarryOver) -> date | None:
     off = days_off(tx.terms(body.terms), now)
     day, at = not_gone(tx, person, next_morning(now, zone, off), zone, off)
     key = digest_key(person, day)
-    _, data = tx.waiting_parcel(key)
+    _, data = tx.waiting_message(key)
     first = min(command.first.isoformat(), str(data.get("first", command.first)))
     payload = {"day": day.isoformat(), "first": first}
     tx.post("digest", body="", to=person, key=key, data=payload, reminder=True, not_before=at, share=True)

@@ -161,7 +161,7 @@ def queue_welcome(tx: Transaction, query: EmailQuery) -> None:
     address, body = envelope.address, envelope.body
     by = address.entered_by if address.entered_by != person and tx.person(address.entered_by) else ""
     data: dict[str, object] = {"body_name": body.name, "entered_by": by}
-    introduction = tx.parcel(make_key(INTRODUCTION, body.id, person))
+    introduction = tx.message(make_key(INTRODUCTION, body.id, person))
     if introduction is not None and not introduction.sent_ts and not _has_introduced(tx, person, body.id):
         data = {**introduction.data, **data, "introduces": True}
     key = make_key(WELCOME, address.id, person)

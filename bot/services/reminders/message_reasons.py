@@ -9,24 +9,24 @@ from storage.facts import OutboxMessage
 from storage.message_kinds import get_kind
 
 
-def occasion(parcel: OutboxMessage, about: object) -> dict[str, object]:
+def occasion(message: OutboxMessage, about: object) -> dict[str, object]:
     """Return a message's metadata payload: its type and why it was sent, with no names, titles or votes.
 
     Values under `why` in the message's data override the defaults for its type.
     """
-    kind = get_kind(parcel.kind)
+    kind = get_kind(message.kind)
     if isinstance(about, DigestBrief):
-        return {"kind": parcel.kind, "because": kind.trigger.value, **_describe_duties(about)}
+        return {"kind": message.kind, "because": kind.trigger.value, **_describe_duties(about)}
     terms = getattr(about, "terms", None)
     section = TERMS_SECTIONS[kind.section](terms) if terms is not None and kind.section else None
     defaults = {
         "because": kind.trigger.value,
         "about": about.decision.ref if isinstance(about, DecisionBrief) else "",
-        "clause": str(parcel.data.get("clause") or (section.clause if section else "")),
+        "clause": str(message.data.get("clause") or (section.clause if section else "")),
     }
-    overrides = parcel.data.get("why")
+    overrides = message.data.get("why")
     merged = {**defaults, **overrides} if isinstance(overrides, dict) else defaults
-    return {"kind": parcel.kind, **{name: value for name, value in merged.items() if value}}
+    return {"kind": message.kind, **{name: value for name, value in merged.items() if value}}
 
 
 def _describe_duties(about: DigestBrief) -> dict[str, object]:

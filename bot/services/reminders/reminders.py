@@ -318,7 +318,7 @@ def not_gone(
 
 def _can_add_to_digest(tx: Transaction, key: str) -> bool:
     """A digest may have been read once delivery has tried to post it, so a line added now could be missed."""
-    is_waiting, _ = tx.waiting_parcel(key)
+    is_waiting, _ = tx.waiting_message(key)
     status = tx.standing(key) if is_waiting else None
     return is_waiting and (status is None or status.sent or not status.is_tried)
 

@@ -211,7 +211,7 @@ def _list_requests_to_confirm(tx: Transaction, query: LiveRequestQuery) -> list[
         shared = find_shared_motions(list_requests(tx, tabled.meeting).get(reader, ()))
         if any(motion.decision.id == brief.decision.id for motion in shared):
             keys += [make_key(WRITE_UP_REQUEST, entry.id, reader) for entry in entries]
-    return list(filter(None, map(tx.parcel, keys)))
+    return list(filter(None, map(tx.message, keys)))
 
 
 def _is_live(message: OutboxMessage) -> bool:

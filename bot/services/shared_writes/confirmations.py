@@ -255,7 +255,7 @@ def _has_request(tx: Transaction, entry: WaitingEntry, person: str) -> bool:
     status = tx.standing(key)
     if status is None:
         return key in tx.posted_to(person)
-    return status.sent or tx.waiting_parcel(key)[0]
+    return status.sent or tx.waiting_message(key)[0]
 
 
 def request_confirmations(tx: Transaction, meeting: str) -> None:

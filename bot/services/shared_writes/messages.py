@@ -240,7 +240,7 @@ def retire_request(tx: Transaction, kind: str, about: str, person: str) -> None:
 
 def retire_closed_request(tx: Transaction, kind: str, about: str, person: str, *, flag: str) -> None:
     """Like `retire_request`, but only if the earlier request was closed by setting `flag` in its data."""
-    earlier = tx.parcel(make_key(kind, about, person))
+    earlier = tx.message(make_key(kind, about, person))
     if earlier is not None and earlier.data.get(flag):
         retire_request(tx, kind, about, person)
 

@@ -76,7 +76,7 @@ def _list_notice_states(tx: Transaction, meeting: MeetingFacts, mandate: Mandate
     """Return what each message about this cover says now, oldest first."""
     states: list[str] = []
     kind = KINDS[mandate.kind]
-    while message := tx.parcel(make_key(kind, _name_notice(meeting, mandate, len(states)), mandate.given_by)):
+    while message := tx.message(make_key(kind, _name_notice(meeting, mandate, len(states)), mandate.given_by)):
         states.append(str(message.data.get("state", APOLOGIES)))
     return states
 
@@ -163,7 +163,7 @@ def will_confirm_apologies(tx: Transaction, meeting: str, member: str) -> bool:
 
 def _list_receipts(tx: Transaction, meeting: str, member: str) -> list[OutboxMessage]:
     sent: list[OutboxMessage] = []
-    while message := tx.parcel(make_key(RECEIPT, name_repeat(meeting, len(sent)), member)):
+    while message := tx.message(make_key(RECEIPT, name_repeat(meeting, len(sent)), member)):
         sent.append(message)
     return sent
 

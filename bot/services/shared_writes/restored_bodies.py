@@ -86,7 +86,7 @@ def notify_officers(tx: Transaction, body: Body, since: datetime, more: Mapping[
     data = {"body": body.id, "body_name": body.name, "since": since.isoformat(), "zone": terms.time_zone, **more}
     for person in sorted(chairs | secretariat):
         # Two bodies can share both an officer and the time of their last event. Earlier releases left out the body.
-        is_earlier = (old := tx.parcel(make_key("record-restored", since.isoformat(), person))) and old.body == body.id
+        is_earlier = (old := tx.message(make_key("record-restored", since.isoformat(), person))) and old.body == body.id
         about = since.isoformat() if is_earlier else f"{body.id}:{since.isoformat()}"
         if "by" not in more:
             retire_closed_request(tx, "record-restored", about, person, flag="by")

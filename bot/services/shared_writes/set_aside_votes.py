@@ -260,7 +260,7 @@ def _ask_members(tx: Transaction, decision: Decision) -> frozenset[str]:
     for offer in facts.nominations:
         member, about = members.get(offer.seat), name_over_limit(offer.id)
         is_covering = offer.state is OfferState.ACCEPTED and facts.alternates.get(offer.seat) == offer.person
-        if member and is_covering and tx.parcel(make_key("alternate-answered", about, member)) is None:
+        if member and is_covering and tx.message(make_key("alternate-answered", about, member)) is None:
             notify(tx, "alternate-answered", decision, member, about, data={"nomination": offer.id, "accepted": True})
             tx.redraw(decision=decision.id, to=offer.person)
             asked.add(offer.seat)
@@ -321,9 +321,9 @@ def ask_freed_deputies(tx: Transaction, decision: Decision, *, was_over: Collect
             continue
         member, lost = facts.holders.get(offer.seat) or "", displaced.count((offer.seat, offer.person))
         notice = make_key("alternate-answered", name_over_limit(offer.id), member)
-        had_no_place = lost or offer.seat in was_over or tx.parcel(notice)
+        had_no_place = lost or offer.seat in was_over or tx.message(notice)
         about = f"{offer.id}:place-free:{lost}"
-        if had_no_place and tx.parcel(make_key("reminder", about, offer.person)) is None:
+        if had_no_place and tx.message(make_key("reminder", about, offer.person)) is None:
             for person in filter(None, (offer.person, member)):
                 tx.redraw(decision=decision.id, to=person)
             restore_votes(tx, decision, {offer.seat})

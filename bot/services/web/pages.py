@@ -130,7 +130,7 @@ def find_own_message(tx: Transaction, query: OwnMessageQuery) -> OutboxMessage |
     """
     person = query.act.person
     if not query.id:
-        return message if (message := tx.parcel(query.key)) is not None and message.to == person else None
+        return message if (message := tx.message(query.key)) is not None and message.to == person else None
     message = tx.message_to(person, query.id)
     return None if message is None or (message.body and not has_part(tx, message.body, person)) else message
 

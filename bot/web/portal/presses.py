@@ -164,7 +164,7 @@ class WebContext(HandlerContext):
             result = service(tx, command)
             tx.settle_consequences()  # The page also shows the requests that follow from the act.
             is_new.clear()  # The transaction may be run again.
-            is_new.update({key: tx.parcel(key) is None for key in tx.posted_to(command.act.person)})
+            is_new.update({key: tx.message(key) is None for key in tx.posted_to(command.act.person)})
             return result
 
         result = await HandlerContext.run(self, run_and_watch, command)
@@ -174,20 +174,20 @@ class WebContext(HandlerContext):
             self.form_request = self.form_request or command.act.request
         return result
 
-    async def words(self, tap: Interaction) -> Words:
-        return (await HandlerContext.words(self, tap)).away()
+    async def words(self, interaction: Interaction) -> Words:
+        return (await HandlerContext.words(self, interaction)).away()
 
     async def send_ephemeral(
-        self, tap: Interaction, said: str, blocks: Sequence[Block] | None = None, **_routes: bool
+        self, interaction: Interaction, said: str, blocks: Sequence[Block] | None = None, **_routes: bool
     ) -> None:
         """Show a note on the page, which has no conversation and no response URL."""
-        await self.client.chat_postEphemeral(channel="", user=tap.act.person, text=said, blocks=blocks)
+        await self.client.chat_postEphemeral(channel="", user=interaction.act.person, text=said, blocks=blocks)
 
     async def call_with_deadline(self, call: Any, most: float | None = None) -> Any:  # noqa: ARG002
         """Await a call. A browser, unlike Slack, waits for its answer."""
         return await call
 
-    def home_is_stale(self, tap: Interaction) -> bool:  # noqa: ARG002
+    def home_is_stale(self, interaction: Interaction) -> bool:  # noqa: ARG002
         return False
 
 
@@ -195,7 +195,7 @@ class WebContext(HandlerContext):
 class Press:
     """One press by the person in `act`. Afterwards the page holds the forms that are open."""
 
-    desk: WebContext
+    context: WebContext
     screen: Screen
     act: Act
     words: Words
@@ -330,25 +330,25 @@ class Press:
             # Slack gives every block an ID, and handlers rely on that.
             shown["blocks"] = [{"block_id": str(position), **block} for position, block in enumerate(view["blocks"])]
             body["view"] = {**shown, "state": {"values": fields.build_state(view)}}
-        tap = parse(body, {"team_id": self.act.team})
-        request = _name_submission(view, self.act) if tap.act.via == "form" else tap.act.request
-        tap = replace(tap, act=replace(tap.act, browser=self.act.browser, request=request))
+        interaction = parse(body, {"team_id": self.act.team})
+        request = _name_submission(view, self.act) if interaction.act.via == "form" else interaction.act.request
+        interaction = replace(interaction, act=replace(interaction.act, browser=self.act.browser, request=request))
         answer: dict[str, Any] = {}
 
         async def acknowledge(**sent: Any) -> None:
             answer.update(sent)
 
         with suppress(NotRecordedError):  # The incident is already on the screen.
-            await run_handler(acknowledge, self.desk, tap, self._guard(find(tap)))  # type: ignore[arg-type]
-        await self.desk.wait_for_background_tasks()
+            await run_handler(acknowledge, self.context, interaction, self._guard(find(interaction)))  # type: ignore[arg-type]
+        await self.context.wait_for_background_tasks()
         if answer.get("text"):
             self.screen.note(answer["text"], answer.get("blocks"))
         return answer
 
     def _guard(self, handler: Handler | None) -> Handler:
-        async def handle(desk: HandlerContext, tap: Interaction) -> Answer:
+        async def handle(context: HandlerContext, interaction: Interaction) -> Answer:
             try:
-                return await handler(desk, tap) if handler else None
+                return await handler(context, interaction) if handler else None
             except StaleSignInError:
                 self.needs_code = True
                 return None

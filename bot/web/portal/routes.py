@@ -39,7 +39,7 @@ _PATH = re.compile(r"/([A-Z0-9]{1,40})(/.*)?")
 class PortalRoutes:
     """Serves the members' pages, if the site's address is safe for a sign-in cookie."""
 
-    desk: HandlerContext
+    context: HandlerContext
     mail: MailDelivery
 
     def routes(self) -> list[web.RouteDef]:
@@ -63,11 +63,11 @@ class PortalRoutes:
 
     async def _serve(self, request: web.Request, catalogue: Words) -> web.StreamResponse:
         match = _PATH.fullmatch(request.match_info["path"])
-        if match is None or not can_serve_pages(self.desk.site) or not await is_installed(self.desk, match[1]):
+        if match is None or not can_serve_pages(self.context.site) or not await is_installed(self.context, match[1]):
             return render_error("web-no-such-page", catalogue, 404)
         team, path = match.groups()
         TEAM.set(team)
-        origin, home = str(URL(self.desk.site).origin()), urlsplit(self.desk.site).path + get_home_path(team)
+        origin, home = str(URL(self.context.site).origin()), urlsplit(self.context.site).path + get_home_path(team)
         if request.method == "POST" and not _is_from(origin, request):
             return render_error("web-other-site", catalogue, 403, address=origin + home)
         if path is None:
@@ -75,7 +75,7 @@ class PortalRoutes:
         if (address := Address.parse(path[1:])) is None:
             return render_error("web-no-such-page", catalogue, 404, home=home)
         pages = SignInPages(
-            desk=self.desk, mail=self.mail, request=request, team=team, here=f"{home}{address}", words=catalogue
+            context=self.context, mail=self.mail, request=request, team=team, here=f"{home}{address}", words=catalogue
         )
         posted = await _read_form(request)
         if posted.get(PRESS) in (ASK, CODE, SLACK_CODE):
@@ -85,7 +85,7 @@ class PortalRoutes:
     async def _serve_visitor(
         self, pages: SignInPages, home: str, address: Address, posted: MultiDict[str]
     ) -> web.Response:
-        store, request, pressed = self.desk.store, pages.request, posted.get(PRESS, "")
+        store, request, pressed = self.context.store, pages.request, posted.get(PRESS, "")
         query = BrowserQuery(act=Act(team=pages.team, person="", via="web"), cookie=hash_cookie(pages.cookie))
         visitor = await store.read(find_visitor, query) if pages.cookie else None
         if visitor is None or pages.is_wanted_by(visitor):
@@ -100,7 +100,7 @@ class PortalRoutes:
             return response
         if request.method != "HEAD" and visitor.now >= visitor.browser.seen_at + DAY:
             await store.run(note_visit, query)
-        visit = Visit(self.desk, visitor, home, catalogue, pages)
+        visit = Visit(self.context, visitor, home, catalogue, pages)
         if request.method != "POST":
             return await visit.show(address)
         try:

@@ -73,7 +73,7 @@ def _hash_code(code: str, cookie: str) -> str:
 class SignInPages:
     """Serves one request from a browser that is not signed in, or that needs a fresh code. `here` is its path."""
 
-    desk: HandlerContext
+    context: HandlerContext
     mail: MailDelivery
     request: web.Request
     team: str
@@ -97,10 +97,10 @@ class SignInPages:
 
     def _name_cookie(self, purpose: str) -> str:
         """Name a cookie. Safari drops a `Secure` one on plain HTTP, which is allowed only on this machine."""
-        return f"{'__Host-' if self.desk.site.startswith('https') else ''}quorate-{purpose}-{self.team}"
+        return f"{'__Host-' if self.context.site.startswith('https') else ''}quorate-{purpose}-{self.team}"
 
     def set_cookie(self, response: web.StreamResponse, purpose: str, value: str, seconds: float | None) -> None:
-        is_secure, max_age = self.desk.site.startswith("https"), None if seconds is None else int(seconds)
+        is_secure, max_age = self.context.site.startswith("https"), None if seconds is None else int(seconds)
         name = self._name_cookie(purpose)
         response.set_cookie(name, value, max_age=max_age, secure=is_secure, httponly=True, samesite="Lax")
 
@@ -118,7 +118,7 @@ class SignInPages:
             self.set_cookie(response, "code", "", 0)
             return response
         query = BrowserQuery(act=Act(team=self.team, person="", via="web"), cookie=hash_cookie(self.cookie))
-        visitor = await self.desk.store.read(find_visitor, query)
+        visitor = await self.context.store.read(find_visitor, query)
         if visitor and is_second_tap(visitor.browser, visitor.now):
             return response
         return self.redirect(_WRONG_FROM_SLACK if pressed == SLACK_CODE else _WRONG, is_own=is_own)
@@ -159,7 +159,7 @@ class SignInPages:
             own_device=is_own,
             old_cookie=hash_cookie(self.cookie),
         )
-        return cookie if await self.desk.store.run(sign_in, command) else None
+        return cookie if await self.context.store.run(sign_in, command) else None
 
     def _send_code(self, typed: str) -> web.Response:
         """Answer at once, and in the same way for any address. The lookup and the email happen afterwards."""
@@ -167,7 +167,7 @@ class SignInPages:
             return self.ask_address(error=self.words.say("web-email-wrong"), typed=typed[:MAX_EMAIL_LENGTH])
         # The key is never reused: it seeds the sign-in cookie, and an earlier user of this browser may have seen it.
         asking = secrets.token_urlsafe(32)
-        self.desk.run_in_background(self._email_code(email, asking))
+        self.context.run_in_background(self._email_code(email, asking))
         response = self.redirect(_SENT)
         # With a lifetime, the cookie survives a mail app closing its browser. It ends with the newest code.
         keys = [asking, *self._request_keys][:MAX_REQUESTS]
@@ -181,7 +181,7 @@ class SignInPages:
         command = AskForCode(act=act, email=email, lookup=hash_cookie(asking), digest=_hash_code(code, asking))
         owed = None
         try:
-            if server is None or (owed := await self.desk.store.run(ask_for_code, command)) is None:
+            if server is None or (owed := await self.context.store.run(ask_for_code, command)) is None:
                 return
             languages = tongues(BOTH if owed.both_languages else owed.language)
             letter = write(
@@ -198,7 +198,9 @@ class SignInPages:
         except Exception as error:  # noqa: BLE001  the browser has had its answer, and can ask again
             log.warning("sign-in code not sent", trouble=describe_failure(error).split(" ")[0])
             if owed is not None:
-                await self.desk.store.run(note_unsent_code, NoteUnsentCode(act=act, person=owed.person, code=owed.id))
+                await self.context.store.run(
+                    note_unsent_code, NoteUnsentCode(act=act, person=owed.person, code=owed.id)
+                )
 
     def show(self) -> web.Response:
         """Ask for the code if this browser is waiting for one, unless a link has chosen another way to sign in."""

@@ -145,7 +145,7 @@ def _can_confirm(page: Page, old: Page) -> bool:
 class Visit:
     """`home` is the path of the visitor's Home. A press is answered with a redirect, so Reload never repeats it."""
 
-    desk: HandlerContext
+    context: HandlerContext
     visitor: Visitor
     home: str
     words: Words
@@ -158,11 +158,11 @@ class Visit:
 
     @property
     def _reader(self) -> Reader:
-        return Reader(self.desk.store, self.act, self.words)
+        return Reader(self.context.store, self.act, self.words)
 
     @property
     def _kept_pages(self) -> KeptPages:
-        return KeptPages(self.desk.store, self.act, self.sign_in.cookie)
+        return KeptPages(self.context.store, self.act, self.sign_in.cookie)
 
     async def show(self, address: Address) -> web.Response:
         if address.kept and (outcome := await self._find_outcome(address.kept)):
@@ -239,11 +239,11 @@ class Visit:
         return page
 
     def _start_press(self, page: Page, *, is_read_only: bool = False) -> Press:
-        shared, store = self.desk, GuardedStore(self.desk.store, is_read_only=is_read_only)
+        shared, store = self.context, GuardedStore(self.context.store, is_read_only=is_read_only)
         screen = Screen(page, self.act.person, shared.client, store)
         settings = {name: getattr(shared, name) for name in ("answered", "site", "mails", "accounts", "restored_teams")}
-        desk = WebContext(cast("Store", store), screen, files=False, is_fresh=self.visitor.is_fresh, **settings)
-        return Press(desk=desk, screen=screen, act=self.act, words=self.words)
+        context = WebContext(cast("Store", store), screen, files=False, is_fresh=self.visitor.is_fresh, **settings)
+        return Press(context=context, screen=screen, act=self.act, words=self.words)
 
     async def show_notice(self, key: str, status: int) -> web.Response:
         page = Page(path="", title=self.words.say(f"{key}.title"))
@@ -265,7 +265,7 @@ class Visit:
             return None
         if is_from_form:
             press.step = ""  # An address can't hold what was entered in the form.
-        language = await self.desk.store.read(language_of, LanguageQuery(act=self.act))
+        language = await self.context.store.read(language_of, LanguageQuery(act=self.act))
         return await replace(self, words=get_words(language).at(self.visitor.now).away())._show_outcome(press)  # noqa: SLF001
 
     async def _change_language(self, page: Page, language: Language, posted: MultiDict[str]) -> web.Response:
@@ -275,7 +275,7 @@ class Visit:
             fields.read_fields(page, posted)
         steps = get_steps(page.view)
         before = await self._follow(page.path, steps) if is_asking else None
-        await self.desk.store.run(choose_language, ChooseLanguage(act=self.act, language=language))
+        await self.context.store.run(choose_language, ChooseLanguage(act=self.act, language=language))
         if not is_asking or await self._reader.load(page.path) is None:
             return self._redirect(get_address(page))
         visit = replace(self, words=get_words(language.value).at(self.visitor.now).away())
@@ -290,7 +290,7 @@ class Visit:
 
     async def _show_outcome(self, press: Press) -> web.Response:
         """Lead to what Slack would show: the open form, any private note, and the message that the press has queued."""
-        page, notes, queued = press.page, list(press.screen.notes), await self._find_queued(press.desk.queued)
+        page, notes, queued = press.page, list(press.screen.notes), await self._find_queued(press.context.queued)
         if files := [message for message in queued if message.kind == FILE]:
             variants = list_variants(files[-1].data, self.words.language)
             is_single = len(variants) == 1
@@ -338,7 +338,7 @@ class Visit:
 
     async def _find_landing(self, press: Press, queued: Sequence[OutboxMessage]) -> str:
         """Return the path that a finished press leads to. A form that is sent twice leads to the same place twice."""
-        request = press.desk.form_request
+        request = press.context.form_request
         if not queued:
             return (request and await self._kept_pages.find_landing(request)) or press.page.path
         path = "message/" + "-".join(message.id for message in _select_news(press, queued))
@@ -371,15 +371,15 @@ class Visit:
 
     async def _find_queued(self, keys: list[str]) -> list[OutboxMessage]:
         queries = (OwnMessageQuery(act=self.act, key=key) for key in dict.fromkeys(keys))
-        messages = [message for query in queries if (message := await self.desk.store.read(find_own_message, query))]
+        messages = [message for query in queries if (message := await self.context.store.read(find_own_message, query))]
         return sorted(messages, key=lambda message: has_trait(message.kind, Sending.ANSWER))
 
     async def _download(self, ident: str, language: str, form: str) -> web.Response:
-        message = await self.desk.store.read(find_own_message, OwnMessageQuery(act=self.act, id=ident))
+        message = await self.context.store.read(find_own_message, OwnMessageQuery(act=self.act, id=ident))
         if message is None or "forms" not in message.data:
             raise NotOfferedError
         try:
-            file = await make_download(self.desk.store, message, language, form, self.desk.site)
+            file = await make_download(self.context.store, message, language, form, self.context.site)
         except FrozenError:
             return await self.show_notice("web-on-hold", 503)
         if file is None:
@@ -397,12 +397,12 @@ class Visit:
         mentioned = {first or second for first, second in _MENTION.findall(json.dumps([page.view, notices]))}
         names: dict[str, str] = defaultdict(lambda: self.words.say("somebody"))
         if mentioned or chosen:
-            names |= await self.desk.store.read(
+            names |= await self.context.store.read(
                 read_names, NamesQuery(act=self.act, people=frozenset({*mentioned, *chosen}))
             )
         preset = {person: names[person] for person in chosen}
-        page.people = await list_people(self.desk.store, self.act, page.view, preset) if pickers else []
-        page.roles = await self.desk.store.read(describe_roles, OwnQuery(act=self.act)) if pickers else {}
+        page.people = await list_people(self.context.store, self.act, page.view, preset) if pickers else []
+        page.roles = await self.context.store.read(describe_roles, OwnQuery(act=self.act)) if pickers else {}
         renderer = Renderer(page=page, words=self.words, names=names, errors=errors or {})
         banner = self.sign_in.render_code_prompt(is_own=self.visitor.browser.own_device)
         return render_page(renderer, self.visitor, self.home, notices, banner)
@@ -410,7 +410,7 @@ class Visit:
 
 def _select_news(press: Press, queued: Sequence[OutboxMessage]) -> Sequence[OutboxMessage]:
     """Return the messages that say what a press has done: all of its new ones, or else the last that it updated."""
-    new = [message for message in queued if message.key in press.desk.new or has_trait(message.kind, Sending.ANSWER)]
+    new = [message for message in queued if message.key in press.context.new or has_trait(message.kind, Sending.ANSWER)]
     return new[:MAX_MESSAGES] or queued[-1:]
 
 

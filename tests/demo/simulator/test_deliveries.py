@@ -4,7 +4,7 @@ import json
 import pytest
 from slack_sdk.signature import SignatureVerifier
 
-from bot.demo.simulator.errors import DeskError
+from bot.demo.simulator.errors import SimulatedUserError
 from tests.demo.simulator.conftest import button, section
 from tests.support.simulated import deliver_raw, verify_url
 
@@ -28,7 +28,7 @@ async def test_every_kind_of_delivery_is_signed_and_in_slacks_form(r, slack, lis
     r.deliveries.events_url += "?x=1"
     ts = await post_card(slack)
     for act in (r.command("U0ANN", "C0OPEN", "/quorate a b"), r.press("U0ANN", "C0OPEN", ts, "go")):
-        with pytest.raises(DeskError):
+        with pytest.raises(SimulatedUserError):
             await act  # the app declares no listener: 404
     await r.home("U0ANN")
     verifier = SignatureVerifier(r.deliveries.signing_secret)
@@ -147,7 +147,7 @@ async def test_an_answer_after_the_deadline_counts_as_none(make, listen):
     r = await make(deadline_seconds=0.1)
     listener = await listen(r)
     listener.delay = 0.3
-    with pytest.raises(DeskError, match="three seconds") as why:
+    with pytest.raises(SimulatedUserError, match="three seconds") as why:
         await r.command("U0ANN", "C0OPEN", "/quorate x")
     assert why.value.code == "operation_timeout"
     assert len(listener.requests) == 1  # never retried
@@ -157,7 +157,7 @@ async def test_an_answer_after_the_deadline_counts_as_none(make, listen):
 
 async def test_without_any_listener_the_person_is_told(r, slack):
     ts = await post_card(slack)
-    with pytest.raises(DeskError, match="trouble connecting"):
+    with pytest.raises(SimulatedUserError, match="trouble connecting"):
         await r.press("U0ANN", "C0OPEN", ts, "go")
 
 

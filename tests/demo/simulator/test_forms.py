@@ -1,6 +1,6 @@
 import pytest
 
-from bot.demo.simulator.errors import DeskError
+from bot.demo.simulator.errors import SimulatedUserError
 from tests.demo.simulator.conftest import button, field_block, modal, section
 
 
@@ -64,7 +64,7 @@ async def test_an_answer_that_slack_would_not_take_is_trouble_for_the_person(r, 
 
     await listen(r, declare)
     await opened(r, slack, callback_id="form")
-    with pytest.raises(DeskError, match="trouble connecting"):
+    with pytest.raises(SimulatedUserError, match="trouble connecting"):
         await r.submit("U0ANN", {"b": "words"})
     assert r.view("U0ANN") is not None
     assert r.ledger.refusals[-1].method == "ack:view_submission"
@@ -178,7 +178,7 @@ async def test_a_choice_is_sent_whole_and_one_that_is_not_offered_is_refused(r, 
     assert r.view("U0ANN")["state"]["b"]["pick"] == options[0]
     await r.press_view("U0ANN", "pick", "y")
     assert seen == [("y", {"type": "static_select", "selected_option": options[1]})]
-    with pytest.raises(DeskError, match="not among the choices"):
+    with pytest.raises(SimulatedUserError, match="not among the choices"):
         await r.press_view("U0ANN", "pick", "z")
 
 
@@ -196,5 +196,5 @@ async def test_a_press_inside_a_window_may_push_another(r, slack, listen):
 
 
 async def test_a_window_that_is_gone_cannot_be_sent_off(r):
-    with pytest.raises(DeskError, match="No window"):
+    with pytest.raises(SimulatedUserError, match="No window"):
         await r.submit("U0ANN")

@@ -1,6 +1,6 @@
 import pytest
 
-from bot.demo.simulator.errors import DeskError
+from bot.demo.simulator.errors import SimulatedUserError
 from tests.demo.simulator.conftest import button, section
 
 
@@ -12,7 +12,7 @@ async def post_card(slack):
 async def test_a_command_is_for_people_of_this_workspace_and_must_be_known(r, listen):
     await listen(r)
     for user, text in (("U0ANN", "/quorat"), ("U0STR", "/quorate")):
-        with pytest.raises(DeskError, match="not a valid command"):
+        with pytest.raises(SimulatedUserError, match="not a valid command"):
             await r.command(user, "C0OPEN", text)
 
 
@@ -37,7 +37,7 @@ async def test_an_answer_with_blocks_that_slack_refuses_is_not_shown(r, listen):
             await ack(text="x", blocks=[{"type": "banner"}])
 
     await listen(r, declare)
-    with pytest.raises(DeskError, match="invalid_blocks"):
+    with pytest.raises(SimulatedUserError, match="invalid_blocks"):
         await r.command("U0ANN", "C0OPEN", "/quorate")
     assert r.messages("C0OPEN", "U0ANN")[-1]["text"] == "hello"
 
@@ -46,7 +46,7 @@ async def test_an_answer_with_blocks_that_slack_refuses_is_not_shown(r, listen):
 async def test_only_people_with_an_open_account_can_act(r, slack, user):
     ts = await post_card(slack)
     for act in (r.say(user, "C0OPEN", "x"), r.command(user, "C0OPEN", "/quorate"), r.press(user, "C0OPEN", ts, "go")):
-        with pytest.raises(DeskError):
+        with pytest.raises(SimulatedUserError):
             await act
 
 
@@ -62,7 +62,7 @@ async def test_only_people_with_an_open_account_can_act(r, slack, user):
     ],
 )
 async def test_people_can_write_only_where_they_are(r, user, channel, text, code):
-    with pytest.raises(DeskError) as why:
+    with pytest.raises(SimulatedUserError) as why:
         await r.say(user, channel, text)
     assert why.value.code == code
 
@@ -70,7 +70,7 @@ async def test_people_can_write_only_where_they_are(r, user, channel, text, code
 async def test_a_button_that_is_gone_cannot_be_pressed(r, slack):
     ts = await post_card(slack)
     await slack.chat_update(channel="C0OPEN", ts=ts, text="closed")
-    with pytest.raises(DeskError, match="no longer there"):
+    with pytest.raises(SimulatedUserError, match="no longer there"):
         await r.press("U0ANN", "C0OPEN", ts, "go")
 
 
@@ -97,13 +97,13 @@ async def test_a_command_in_a_menu_is_listed_and_pressed_like_a_button(r, slack,
 async def test_without_interactivity_in_the_manifest_nothing_can_be_pressed(make):
     r = await make(manifest={"settings": {"interactivity": {"is_enabled": False}}})
     ts = r.world.post(r.world.channels["C0OPEN"], "U0BOT", "x", blocks=[]).ts
-    with pytest.raises(DeskError, match="not configured"):
+    with pytest.raises(SimulatedUserError, match="not configured"):
         await r.press("U0ANN", "C0OPEN", ts, "go")
 
 
 @pytest.mark.parametrize("words", ["@Quorate", "<@U0BOT>", "@quorate please"])
 async def test_the_app_is_invited_by_its_name(r, listen, words):
-    with pytest.raises(DeskError, match="not a valid command"):
+    with pytest.raises(SimulatedUserError, match="not a valid command"):
         await r.command("U0ANN", "C0NOBOT", "/remove @Quorate")
     await r.command("U0ANN", "C0NOBOT", f"/invite {words}")
     assert "U0BOT" in r.world.channels["C0NOBOT"].members
@@ -111,7 +111,7 @@ async def test_the_app_is_invited_by_its_name(r, listen, words):
 
 async def test_an_invitation_names_somebody_and_comes_from_a_member(r):
     for user, words, why in (("U0ANN", "Ben", "Whom"), ("U0BEN", "@Quorate", "Only members")):
-        with pytest.raises(DeskError, match=why):
+        with pytest.raises(SimulatedUserError, match=why):
             await r.command(user, "C0NOBOT", f"/invite {words}")
     await r.command("U0ANN", "C0NOBOT", "/invite @Ben Birch")
     assert list(r.world.channels["C0NOBOT"].members) == ["U0ANN", "U0BEN"]

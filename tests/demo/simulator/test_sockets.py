@@ -7,7 +7,7 @@ import pytest
 from slack_bolt.adapter.socket_mode.aiohttp import AsyncSocketModeHandler
 from slack_bolt.app.async_app import AsyncApp
 
-from bot.demo.simulator.errors import DeskError
+from bot.demo.simulator.errors import SimulatedUserError
 from tests.demo.simulator.conftest import TIMEOUT_SECONDS, button, client_of, field_block, modal, section, until
 
 
@@ -134,7 +134,7 @@ async def test_an_envelope_without_ack_in_time_is_trouble_and_an_event_comes_aga
     url = (await client_of(r).apps_connections_open(app_token="xapp-t"))["url"]
     wire = await session.ws_connect(url)
     await wire.receive_json(timeout=TIMEOUT_SECONDS)
-    with pytest.raises(DeskError, match="three seconds"):
+    with pytest.raises(SimulatedUserError, match="three seconds"):
         await r.command("U0ANN", "C0OPEN", "/quorate")
     await wire.receive_json(timeout=TIMEOUT_SECONDS)
     await r.home("U0ANN")
@@ -188,7 +188,7 @@ async def tapped(r, ts):
     """
     end = asyncio.get_running_loop().time() + TIMEOUT_SECONDS
     while asyncio.get_running_loop().time() < end:
-        with contextlib.suppress(DeskError):
+        with contextlib.suppress(SimulatedUserError):
             return await r.press("U0ANN", "C0OPEN", ts, "go")
     return await r.press("U0ANN", "C0OPEN", ts, "go")
 
@@ -211,7 +211,7 @@ async def test_the_weather_cuts_every_socket(r, slack, link):
     wire, _ = await link()
     ts = await card(slack)
     r.weather.add(on="delivery", kind="disconnect", count=1)
-    with pytest.raises(DeskError):
+    with pytest.raises(SimulatedUserError):
         await r.press("U0ANN", "C0OPEN", ts, "go")
     assert (await wire.receive(timeout=TIMEOUT_SECONDS)).type in {aiohttp.WSMsgType.CLOSED, aiohttp.WSMsgType.ERROR}
 
@@ -222,9 +222,9 @@ async def test_a_silent_socket_looks_alive_and_hears_nothing(make, session):
     wire = await session.ws_connect(url)
     await wire.receive_json(timeout=TIMEOUT_SECONDS)
     r.weather.add(on="delivery", kind="silent", count=1)
-    with pytest.raises(DeskError):
+    with pytest.raises(SimulatedUserError):
         await r.command("U0ANN", "C0OPEN", "/quorate lost")
-    with pytest.raises(DeskError):
+    with pytest.raises(SimulatedUserError):
         await r.command("U0ANN", "C0OPEN", "/quorate heard")
     assert (await wire.receive_json(timeout=TIMEOUT_SECONDS))["payload"]["text"] == "heard"
 

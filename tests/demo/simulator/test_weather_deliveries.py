@@ -3,7 +3,7 @@ import time
 
 import pytest
 
-from bot.demo.simulator.errors import DeskError
+from bot.demo.simulator.errors import SimulatedUserError
 
 
 def clicks(seen):
@@ -41,7 +41,7 @@ async def test_a_dropped_delivery_never_arrives_and_the_person_is_told(r, slack,
     await listen(r, clicks(seen))
     ts = await card(slack)
     r.weather.add(on="delivery", kind="drop", method="interactive", count=1)
-    with pytest.raises(DeskError, match="trouble connecting"):
+    with pytest.raises(SimulatedUserError, match="trouble connecting"):
         await r.press("U0ANN", "C0OPEN", ts, "go")
     assert seen == []
     await r.press("U0ANN", "C0OPEN", ts, "go")
@@ -80,7 +80,7 @@ async def test_bolt_refuses_what_is_not_signed_well(r, slack, listen, kind):
     listener = await listen(r, clicks(seen))
     ts = await card(slack)
     r.weather.add(on="delivery", kind=kind, count=1)
-    with pytest.raises(DeskError):
+    with pytest.raises(SimulatedUserError):
         await r.press("U0ANN", "C0OPEN", ts, "go")
     assert seen == []
     assert r.deliveries.slips[-1].status == 401

@@ -6,7 +6,7 @@ import aiohttp
 import pytest
 
 from bot.demo.controls import WORDS
-from bot.demo.simulator.errors import DeskError
+from bot.demo.simulator.errors import SimulatedUserError
 from storage.database.faults import FAULTS
 from tests.support.databases import new_database
 from tests.support.simulated import list_dms
@@ -38,7 +38,7 @@ async def test_each_fault_of_the_bots_hosts_passes_and_loses_no_vote(database_ur
             if fault.startswith("clock"):
                 await workspace.tap(voter, "vote.for")
             else:
-                with pytest.raises(DeskError, match="Try again"):
+                with pytest.raises(SimulatedUserError, match="Try again"):
                     await workspace.tap(voter, "vote.for")
                 assert _receipts(workspace, voter) == [], fault
                 assert (await _desk(workspace, fault=""))["fault"] == ""

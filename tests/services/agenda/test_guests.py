@@ -22,11 +22,11 @@ async def settle(world, slack):
     asked = SettleGuests(act=world.act("", ""), body=world.body)
     if await world.store.read(guests_due, asked):
         await world.store.run(settle_guests, asked)
-    while parcels := await world.store.claim(99, world.now, 30):
-        for parcel in parcels:
-            if parcel.kind in GUEST_KINDS:
-                await invite_or_remove_guest(world.store, slack, parcel)
-            await world.store.mark_sent(parcel, "", "")
+    while messages := await world.store.claim(99, world.now, 30):
+        for message in messages:
+            if message.kind in GUEST_KINDS:
+                await invite_or_remove_guest(world.store, slack, message)
+            await world.store.mark_sent(message, "", "")
 
 
 async def meets(world, *guests, access=True):

@@ -27,8 +27,8 @@ async def test_whoever_is_invited_stands_at_that_item_alone_and_is_told(either):
     assert answer.person == COLLEAGUE
     guests = {one.item.title: one.invited for one in (await look(either, meeting)).items if one.invited}
     assert guests == {"Winter pressures": (COLLEAGUE,)}
-    (parcel,) = await either.parcels("invited")
-    assert (parcel["to"], parcel["data"]["item"], parcel["data"]["by"]) == (COLLEAGUE, answer.item, LEAD)
+    (message,) = await either.parcels("invited")
+    assert (message["to"], message["data"]["item"], message["data"]["by"]) == (COLLEAGUE, answer.item, LEAD)
     assert "slack:meeting:invited" in await either.events()
 
 
@@ -112,7 +112,7 @@ async def test_a_guest_is_told_that_the_meeting_is_stood_down(world):
     await invites(world, meeting)
     answer = await world.do(stand_down, StandDown, LEAD, meeting=meeting, reason="Snow")
     assert answer.missing == ()
-    assert COLLEAGUE in {parcel["to"] for parcel in await world.parcels("meeting-stood-down")}
+    assert COLLEAGUE in {message["to"] for message in await world.parcels("meeting-stood-down")}
 
 
 async def takes_back(world, invitation, by=LEAD):
@@ -128,7 +128,7 @@ async def test_an_invitation_taken_back_is_told_and_stands_nowhere_any_more(eith
     assert [one.invited for one in (await look(either, meeting)).items if one.invited] == []
     (told,) = await either.parcels("invitation-ended")
     assert (told["to"], told["data"]["by"]) == (COLLEAGUE, LEAD)
-    assert [parcel["version"] for parcel in await either.parcels("invited")] == [invitation["version"] + 1]
+    assert [message["version"] for message in await either.parcels("invited")] == [invitation["version"] + 1]
     refused(await here(either, meeting, COLLEAGUE), "not-with-this-body")
     assert "slack:meeting:invitation-taken-back" in await either.events()
 
@@ -161,5 +161,5 @@ async def test_when_the_item_is_put_off_the_invitation_goes_with_it_and_the_gues
     await either.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True)
     guests = {one.item.title: one.invited for one in (await look(either, following)).items if one.invited}
     assert guests == {"Winter pressures": (COLLEAGUE,)}
-    told = [parcel["data"]["meeting"] for parcel in await either.parcels("invited") if parcel["to"] == COLLEAGUE]
+    told = [message["data"]["meeting"] for message in await either.parcels("invited") if message["to"] == COLLEAGUE]
     assert told == [meeting, following]

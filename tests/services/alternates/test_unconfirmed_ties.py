@@ -98,7 +98,7 @@ async def test_an_unused_casting_vote_ends_with_the_meeting(world, tmp_path, is_
 
 async def test_the_chair_is_asked_until_it_is_given(world):
     meeting, motion = await enter_tie(world)
-    assert [parcel["to"] for parcel in await world.parcels("casting-request")] == [LEAD]
+    assert [message["to"] for message in await world.parcels("casting-request")] == [LEAD]
     for is_asked in (True, False):
         console = await world.ask(read_console, MeetingQuery, LEAD, meeting=meeting, reader=LEAD)
         owed = await world.look(lambda tx: owed_by(tx, tx.body(world.body), tx.now(), tx.now() + timedelta(days=14)))

@@ -21,7 +21,7 @@ from tests.support.services.world import CHANNEL, COLLEAGUE, PEOPLE, SEATS, SECR
 
 
 async def to(world, kind):
-    return sorted(parcel["to"] for parcel in await world.parcels(kind))
+    return sorted(message["to"] for message in await world.parcels(kind))
 
 
 async def report(world, **changes):

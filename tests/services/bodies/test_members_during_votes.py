@@ -58,5 +58,5 @@ async def test_whom_a_former_member_sent_does_not_vote_before_the_successor(eith
     await give(either)
     refused(await either.vote(decision, COLLEAGUE), "no-seat")
     assert (await either.vote(decision, OTHER)).seat == "dental"
-    told = [parcel["data"]["why"] for parcel in await either.parcels("alternate-ended") if parcel["to"] == COLLEAGUE]
+    told = [message["data"]["why"] for message in await either.parcels("alternate-ended") if message["to"] == COLLEAGUE]
     assert told == ["member-left"]

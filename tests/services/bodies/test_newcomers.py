@@ -11,8 +11,8 @@ from tests.support.services.world import OTHER, PEOPLE, SECRETARY
 from tests.support.views.reading import buttons, read
 
 
-def drawn(parcel):
-    return RENDER[parcel["kind"]](None, parcel["data"], words())
+def drawn(message):
+    return RENDER[message["kind"]](None, message["data"], words())
 
 
 async def test_a_new_member_reads_what_they_can_vote_on_and_when_the_next_meeting_is(world):

@@ -26,9 +26,9 @@ UPDATE = "Diweddariad ar y rhaglen i’r PCPG"
 async def taken(world, kind):
     """What is owed now, as whoever sends it takes it from the outbox."""
     found = []
-    while parcels := await world.store.claim(100, world.now, 60):
-        found += [one for one in parcels if one.kind == kind]
-        for one in parcels:
+    while messages := await world.store.claim(100, world.now, 60):
+        found += [one for one in messages if one.kind == kind]
+        for one in messages:
             await world.store.mark_sent(one, one.to, "1.1")
         world.now += timedelta(seconds=1)
     return found

@@ -43,7 +43,7 @@ async def test_all_who_are_said_to_agree_hear_of_it_and_one_who_did_not_stops_th
     denied = await says(world, decision, "gp", words="I was against it.")
     assert isinstance(denied, Denied)
     assert denied.disputed
-    assert {parcel["to"] for parcel in await world.parcels("count-denied")} == {CHANNEL, SECRETARY}
+    assert {message["to"] for message in await world.parcels("count-denied")} == {CHANNEL, SECRETARY}
     signed = await world.do(sign, Sign, SIGNATORY, decision=decision, signed=True)
     refused(signed, "count-disputed")
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()
@@ -98,7 +98,7 @@ async def test_those_by_whose_silent_presence_a_vote_was_carried_hear_of_it_and_
     world = either
     decision = await alone(world)
     absent = [person for person in PCPG.values() if person != CHAIR]
-    assert {parcel["to"] for parcel in await world.parcels("counted")} == set(absent)
+    assert {message["to"] for message in await world.parcels("counted")} == set(absent)
     answers = [await says(world, decision, person, Denies.ABSENT) for person in absent]
     assert not answers[0].disputed
     assert answers[-1].disputed
@@ -124,13 +124,13 @@ async def test_a_result_quotes_what_all_agreed_to_and_says_who_denies_it_since(w
 async def test_who_is_asked_whether_they_agreed_reads_what_was_agreed_and_what_is_told_of_it(world):
     meeting = await gathered(world)
     decision = (await put(world, meeting, consensus="agreed")).decision
-    parcel = {"data": {"meeting": meeting, "by": LEAD, "how": "agreed"}}  # As an earlier release queued it.
+    message = {"data": {"meeting": meeting, "by": LEAD, "how": "agreed"}}  # As an earlier release queued it.
     brief = await world.brief(decision, reader=PEOPLE["gp"])
-    assert "That we hold flu clinics on Saturdays until March." in counted(brief, parcel["data"], words("en")).text
+    assert "That we hold flu clinics on Saturdays until March." in counted(brief, message["data"], words("en")).text
     assert "The channel sees your name and answer" in str(render_objection(brief, words("en")))
     await says(world, decision, "gp")
     brief = await world.brief(decision, reader=PEOPLE["gp"])
-    assert "Change answer" in str(counted(brief, parcel["data"], words("en")).blocks)
+    assert "Change answer" in str(counted(brief, message["data"], words("en")).blocks)
 
 
 async def test_whoever_was_there_and_not_asked_can_say_that_they_were_against(world):
@@ -152,7 +152,7 @@ async def test_the_same_said_again_is_no_news_and_a_changed_mind_one_message(wor
     decision = (await put(world, meeting, consensus="agreed")).decision
     for said in (Denies.NOTHING, *[Denies.ABSENT] * 3, Denies.AGREEING, Denies.NOTHING, Denies.ABSENT, Denies.NOTHING):
         await says(world, decision, "gp", said)
-    assert [parcel["to"] for parcel in await world.parcels("count-denied")].count(CHANNEL) == 2
+    assert [message["to"] for message in await world.parcels("count-denied")].count(CHANNEL) == 2
     assert (await world.events()).count("slack:count:denied") == 5
 
 
@@ -179,7 +179,7 @@ async def test_the_signatory_is_asked_once_a_denial_by_mistake_is_taken_back(wor
     await answers(world, "medicines")
     assert await world.parcels("signature-request") == []
     await says(world, decision, "gp", Denies.NOTHING)
-    assert [parcel["to"] for parcel in await world.parcels("signature-request")] == [SIGNATORY]
+    assert [message["to"] for message in await world.parcels("signature-request")] == [SIGNATORY]
 
 
 async def test_whoever_was_not_sent_puts_nothing_in_dispute(world):

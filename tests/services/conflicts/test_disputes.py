@@ -111,9 +111,9 @@ async def test_what_was_sent_to_ask_for_it_is_drawn_anew(world):
     decision = await closed(world, SEATS[:9])
     assert await prompted(world, MEETING) == 1
     keys = [message["key"] for message in await world.parcels() if message["to"]]
-    before = await world.look(lambda tx: [tx.parcel(key) for key in keys])
+    before = await world.look(lambda tx: [tx.message(key) for key in keys])
     await objects(world, decision, SEATS[0])
-    kinds = await world.look(lambda tx: {old.kind for old in before if tx.parcel(old.key).version > old.version})
+    kinds = await world.look(lambda tx: {old.kind for old in before if tx.message(old.key).version > old.version})
     assert kinds >= {"signature-request", "ratification-prompt", "result-notice", "card", "result", "recorded-receipt"}
 
 

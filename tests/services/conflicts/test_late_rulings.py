@@ -110,7 +110,7 @@ async def test_where_no_ruling_could_change_the_result_it_stands_and_none_is_tak
     world.now = LATER
     refused(await rule(world, conflict), "decision-closed")
     assert "rule-after-close" not in await waits(world, "lead")
-    assert all("closed" not in parcel["key"] for parcel in await world.parcels("conflict-ruling"))
+    assert all("closed" not in message["key"] for message in await world.parcels("conflict-ruling"))
     assert await whole(world, decision) == (True, ())
 
 
@@ -213,7 +213,7 @@ async def test_a_casting_vote_leaves_the_chair_only_when_they_are_ruled_out(worl
     await world.vote(decision, "lead", Choice.ABSTAIN)
     conflict = await declare(world, decision, "lead")
     assert (await world.close(decision)).waiting_for == ("casting-vote",)
-    assert [parcel["to"] for parcel in await world.parcels("casting-request")] == [PEOPLE["lead"]]
+    assert [message["to"] for message in await world.parcels("casting-request")] == [PEOPLE["lead"]]
     refused(await gives(world, decision, "gp"), "not-the-casting-voter")
     refused(await gives(world, decision), "casting-awaits-ruling")
     await rule(world, conflict, ruling, who="gp")

@@ -68,7 +68,7 @@ async def read_last(world, kind, who):
 
 
 async def list_told(world, kind="vote-restored"):
-    return sorted(parcel["to"] for parcel in await world.parcels(kind))
+    return sorted(message["to"] for message in await world.parcels(kind))
 
 
 async def vote_herself(world, decision):

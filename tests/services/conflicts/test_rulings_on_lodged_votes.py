@@ -56,7 +56,7 @@ async def read_new(world):
     """Return the member's one new message. Earlier ones may be rendered again."""
     inbox = Inbox(world, "item-ruled")
     await inbox.deliver()
-    ((reader, message),) = (inbox.sent[ident] for ident, parcel in inbox.parcels.items() if not parcel.sent_ts)
+    ((reader, message),) = (inbox.sent[ident] for ident, queued in inbox.parcels.items() if not queued.sent_ts)
     assert reader == DENTIST
     assert not re.search(r"\b(For|Against)\b", message.text)
     return "\n".join(read(message.blocks))

@@ -99,11 +99,11 @@ async def test_everyone_is_told_when_signed_spending_is_disputed_and_when_that_e
     decision = await closed(world, SEATS[:9])
     await signs(world, decision)
     key = f"signature-request:{decision}:{SIGNATORY}"
-    version = await world.look(lambda tx: tx.parcel(key).version)
+    version = await world.look(lambda tx: tx.message(key).version)
     await objects(world, decision, SEATS[1])
     await objects(world, decision, SEATS[2])
     assert sorted(notice["to"] for notice in await world.parcels("signed-disputed")) == TOLD
-    assert await world.look(lambda tx: tx.parcel(key).version) > version
+    assert await world.look(lambda tx: tx.message(key).version) > version
     for kind in ("signed-disputed", "signature-request"):
         text = await read_as_signatory(world, kind, decision)
         assert text.startswith("Stop")

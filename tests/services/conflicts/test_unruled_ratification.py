@@ -31,7 +31,7 @@ async def carried(world):
 
 
 async def asked(world):
-    return [parcel["to"] for parcel in await world.parcels("conflict-ruling") if "ratification" in parcel["key"]]
+    return [message["to"] for message in await world.parcels("conflict-ruling") if "ratification" in message["key"]]
 
 
 async def acts(world, who="lead"):

@@ -61,7 +61,7 @@ async def test_all_members_are_told_that_they_are_voting_on_the_same_matter_or_h
     await world.opened(**URGENT, if_asked="same")
     await withdraws(world, decision)
     await world.opened(**URGENT, if_asked="same")
-    told = [parcel["data"] for parcel in await world.parcels("urgent-decided") if parcel["to"] == PEOPLE["gp"]]
+    told = [message["data"] for message in await world.parcels("urgent-decided") if message["to"] == PEOPLE["gp"]]
     assert [(one["before"], one["ended"]) for one in told] == [
         ("cluster-2026-1", "open"),
         ("cluster-2026-2", "carried"),
@@ -83,7 +83,7 @@ async def test_what_pays_a_firm_in_which_the_lead_has_an_interest_waits_for_some
     refused(await world.do(rule_on_conflict, RuleOnConflict, PEOPLE["lead"], **facts), "ruling-own-conflict")
     await world.do(rule_on_conflict, RuleOnConflict, asked["to"], **facts)
     assert (await world.brief(decision)).outcome.result == result
-    signing = [parcel["to"] for parcel in await world.parcels("signature-request")]
+    signing = [message["to"] for message in await world.parcels("signature-request")]
     assert signing == ([SIGNATORY] if result == "carried" else [])
     assert (await world.ask(verify, VerifyQuery, "")).problems == ()
 

@@ -113,14 +113,16 @@ async def test_an_outsider_gets_one_answer_whether_or_not_there_is_such_a_decisi
     async def views_open(trigger_id, view):
         shown.append(view)
 
-    desk = HandlerContext(world.store, SimpleNamespace(views_open=views_open))
+    context = HandlerContext(world.store, SimpleNamespace(views_open=views_open))
     for who in OUTSIDERS:
         for typed in (REF, "cluster-2026-99"):
             tap = Interaction(act=world.act(who, ""), name="vote", text=typed, channel="C0ELSE", trigger="t")
-            shown.append(await voting.VERBS["vote"](desk, tap))
+            shown.append(await voting.VERBS["vote"](context, tap))
         for ident in (decision, "nothing"):
             for page in (reading.explain, reading.needed):
-                await page(desk, Interaction(act=world.act(who, ""), name="decision.explain", value=ident, trigger="t"))
+                await page(
+                    context, Interaction(act=world.act(who, ""), name="decision.explain", value=ident, trigger="t")
+                )
     assert "laundry" not in repr(shown)
     assert len({repr(one).replace(f"“{REF}”", "“cluster-2026-99”") for one in shown}) == 2
 

@@ -64,21 +64,21 @@ async def test_the_votes_stand_can_be_changed_and_everybody_who_cast_one_is_told
     await world.vote(decision, COLLEAGUE)
     await says(world, decision)
     assert (await world.brief(decision)).votes_received == 3
-    told = {parcel["to"] for parcel in await world.parcels("rule-changed")}
+    told = {message["to"] for message in await world.parcels("rule-changed")}
     assert told == {*PEOPLE.values(), COLLEAGUE} - {PEOPLE["dental"], PEOPLE["nursing"]}
-    assert [parcel["to"] for parcel in await world.parcels("money-said")] == [CHANNEL]
+    assert [message["to"] for message in await world.parcels("money-said")] == [CHANNEL]
     assert (await world.vote(decision, "gp", Choice.AGAINST)).replaced is Choice.FOR
 
 
 async def test_what_people_were_told_of_it_asks_for_nothing_more_once_it_has_closed(world):
     decision = await world.opened(**HIDDEN)
     await says(world, decision)
-    while parcels := await world.store.claim(100, world.now, 60):
-        for one in parcels:
+    while messages := await world.store.claim(100, world.now, 60):
+        for one in messages:
             await world.store.mark_sent(one, f"D{one.to}", one.sent_ts or "1.1")
-    before = {parcel["key"]: parcel["version"] for parcel in await world.parcels("rule-changed")}
+    before = {message["key"]: message["version"] for message in await world.parcels("rule-changed")}
     await world.close(decision)
-    after = {parcel["key"]: parcel["version"] for parcel in await world.parcels("rule-changed")}
+    after = {message["key"]: message["version"] for message in await world.parcels("rule-changed")}
     assert len(before) == 11
     assert after == {key: version + 1 for key, version in before.items()}
 

@@ -53,7 +53,7 @@ async def test_a_deadline_moved_past_the_meeting_that_was_to_ratify_leaves_it_to
     await world.votes(decision, SEATS[:9])
     world.now = DEADLINE - timedelta(hours=1)
     await says(world, decision)
-    told = {parcel["to"]: parcel["data"] for kind in SAID for parcel in await world.parcels(kind)}
+    told = {message["to"]: message["data"] for kind in SAID for message in await world.parcels(kind)}
     assert {CHANNEL, PEOPLE["lead"], SECRETARY} <= told.keys()
     facts = {"moved": True, "passed": passed.isoformat(), "next": MEETING.isoformat()}
     assert all(facts.items() <= data.items() for data in told.values())
@@ -73,9 +73,9 @@ async def test_a_deadline_that_stays_before_the_meeting_says_nothing_of_it(world
     decision = await world.opened(**HIDDEN)
     world.now = DEADLINE - timedelta(hours=1)
     await says(world, decision)
-    told = [parcel for kind in SAID for parcel in await world.parcels(kind)]
-    assert SECRETARY not in {parcel["to"] for parcel in told}
-    assert all("passed" not in parcel["data"] for parcel in told)
+    told = [message for kind in SAID for message in await world.parcels(kind)]
+    assert SECRETARY not in {message["to"] for message in told}
+    assert all("passed" not in message["data"] for message in told)
 
 
 async def test_said_early_enough_the_deadline_stays(world):

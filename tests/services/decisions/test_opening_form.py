@@ -46,13 +46,13 @@ from tests.support.services.world import CHANNEL, PEOPLE, START, STRANGER, World
     ],
 )
 async def test_bad_input_is_answered_at_its_field_and_nothing_is_written(world, changes, field, code):
-    rows, events, parcels = await world.rows(), await world.events(), await world.parcels()
+    rows, events, messages = await world.rows(), await world.events(), await world.parcels()
     answer = await world.open(**changes)
     assert isinstance(answer, FieldErrors)
     assert answer.errors[field].code == code
     assert await world.rows() == rows
     assert await world.events() == events
-    assert await world.parcels() == parcels
+    assert await world.parcels() == messages
 
 
 @pytest.mark.parametrize("time", ["00:01", "23:59"])

@@ -28,7 +28,7 @@ async def send_proposal(world, by=GP, **facts):
 
 
 async def list_told(world):
-    return sorted(parcel["to"] for parcel in await world.parcels("signature-given"))
+    return sorted(message["to"] for message in await world.parcels("signature-given"))
 
 
 @pytest.mark.parametrize("is_signed", [True, False])

@@ -47,8 +47,8 @@ async def test_receipts_and_offers_are_drawn_anew_and_no_message_is_added(world,
     await end(world, decision, how)
     after = await sent()
     assert after.keys() == before.keys()
-    assert {key: parcel["data"] for key, parcel in after.items() if parcel["kind"] == "receipt"} == {
-        key: parcel["data"] for key, parcel in before.items() if parcel["kind"] == "receipt"
+    assert {key: message["data"] for key, message in after.items() if message["kind"] == "receipt"} == {
+        key: message["data"] for key, message in before.items() if message["kind"] == "receipt"
     }
     drawn = {(p["kind"], p["to"]) for key, p in after.items() if p["version"] > before[key]["version"]}
     assert drawn == {

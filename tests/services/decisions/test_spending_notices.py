@@ -65,7 +65,7 @@ class Phones(Inbox):
 
     async def list_allowing(self, decision):
         await self.deliver()
-        about = (ident for ident, parcel in self.parcels.items() if parcel.decision == decision)
+        about = (ident for ident, message in self.parcels.items() if message.decision == decision)
         shown = (str(self.sent[ident][1].blocks) for ident in about)
         return [text for text in shown if "can start" in text or "can resume" in text]
 

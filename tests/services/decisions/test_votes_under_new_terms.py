@@ -114,7 +114,7 @@ async def test_the_chair_by_its_new_name_is_asked_whether_a_meeting_has_ratified
     await changed(world, another_chair())
     await seat(world, appoint, Appoint, "convenor", person=PEOPLE["lead"])
     assert await prompted(world, MEETING) == 1
-    assert [parcel["to"] for parcel in await world.parcels("ratification-prompt")].count(PEOPLE["lead"]) == 1
+    assert [message["to"] for message in await world.parcels("ratification-prompt")].count(PEOPLE["lead"]) == 1
     assert (await ratifies(world, decision, present=("convenor", *SEATS[1:9]))).ratified
 
 

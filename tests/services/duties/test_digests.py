@@ -83,8 +83,8 @@ async def test_a_digest_that_was_not_sent_on_its_day_stands_in_the_next_one_with
 
     either.now = london(12, 10, 21)
     while claimed := await either.store.claim(50, either.now, 30):
-        for parcel in claimed:
-            await either.store.mark_sent(parcel, "", "")
+        for message in claimed:
+            await either.store.mark_sent(message, "", "")
     assert await either.store.run(carry_over, CarryOver(act=act, day=day(10), first=day(10))) == day(11)
     assert await either.store.run(carry_over, CarryOver(act=act, day=day(9), first=day(9))) == day(11)
     (joined,) = [one["data"] for one in await either.parcels("digest") if one["data"]["day"] == "2026-12-11"]
@@ -126,8 +126,8 @@ async def test_nobody_gets_two_digests_on_a_day_or_any_in_the_quiet_hours(world)
     for number in range(6):
         await give(world, GP, ident=f"A{number}", due=day(14 + number))
     await goes_to(world, london(12, 24))
-    parcels = await world.parcels("digest")
-    assert len({(one["to"], one["data"]["day"]) for one in parcels}) == len(parcels)
-    assert all(one["reminder"] for one in parcels)
+    messages = await world.parcels("digest")
+    assert len({(one["to"], one["data"]["day"]) for one in messages}) == len(messages)
+    assert all(one["reminder"] for one in messages)
     for when in (await digests(world, GP)).values():
         assert (when.hour, when.weekday() < 5) == (8, True)

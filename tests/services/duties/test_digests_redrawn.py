@@ -100,11 +100,11 @@ async def test_one_that_is_just_being_sent_is_looked_at_again_in_a_minute(world)
     await sends(world)
     await goes_to(world, MORNING + MINUTE)
     claimed = await world.store.claim(100, world.now, 60)
-    (parcel,) = [one for one in claimed if one.key == digest_key(GP, day(9))]
+    (message,) = [one for one in claimed if one.key == digest_key(GP, day(9))]
     await done(world)
     await sweep(world.store)
     assert await reads(world) == ([], [])
-    await world.store.mark_sent(parcel, "D", "1.1")
+    await world.store.mark_sent(message, "D", "1.1")
     await goes_to(world, world.now + 2 * MINUTE)
     assert await reads(world) == ([], [key])
 

@@ -94,8 +94,8 @@ async def test_the_task_and_its_message_name_nothing_if_either_matter_is_confide
     )
     assert list(await map_tasks(world)) == [WITHHELD]
     (row,) = await world.parcels("matter-question")
-    parcel = OutboxMessage(team=TEAM, id="M0", body=world.body, **row)
-    kept = render_to_keep(parcel, (await load_message_data(world.store, parcel))[0], (words(),))
+    message = OutboxMessage(team=TEAM, id="M0", body=world.body, **row)
+    kept = render_to_keep(message, (await load_message_data(world.store, message))[0], (words(),))
     assert [part in str(kept) for part in (first.title, ITEM, "message.open")] == [False, False, True]
 
 

@@ -337,7 +337,7 @@ async def test_a_chairs_action_that_someone_else_calls_the_same_matter_is_not_ta
     assert isinstance(await world.open(**REWORDED, if_asked="different"), ActionHeld)
     await answer_as(world, SECRETARY, same=True)
     assert await list_refs(world) == []
-    (told,) = [parcel["data"] for parcel in await world.parcels("matter-question") if parcel["to"] == LEAD]
+    (told,) = [message["data"] for message in await world.parcels("matter-question") if message["to"] == LEAD]
     assert "was not taken" in render("matter-question", None, told, (words(),)).text
 
 

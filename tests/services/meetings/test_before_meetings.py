@@ -138,7 +138,7 @@ async def test_whoever_sends_apologies_is_asked_for_a_deputy_views_or_a_proxy(ei
 async def test_when_the_lead_will_not_come_and_nobody_is_named_those_who_set_the_agenda_hear_it(world):
     meeting = await called(world)
     await here(world, meeting, "lead", PresenceState.APOLOGIES)
-    assert {parcel["to"] for parcel in await world.parcels("chair-absent")} == {DEVELOPMENT}
+    assert {message["to"] for message in await world.parcels("chair-absent")} == {DEVELOPMENT}
     assert (await look(world, meeting)).around.chair_covered is False
     await names(world, meeting, "lead", COLLEAGUE)
     assert (await look(world, meeting)).around.chair_covered is True
@@ -158,7 +158,7 @@ async def test_apologies_are_taken_back_before_the_meeting_and_what_they_asked_i
     brief = await look(either, meeting)
     assert (brief.around.absent, brief.around.chair_covered, "lead" in brief.around.silent) == ({}, True, True)
     for kind in ("absent-asked", "chair-absent"):
-        assert [parcel["version"] > 0 for parcel in await either.parcels(kind)] == [True]
+        assert [message["version"] > 0 for message in await either.parcels(kind)] == [True]
     either.now = HELD
     await either.do(begin, Begin, LEAD, meeting=meeting)
     refused(await here(either, meeting, "gp", PresenceState.EXPECTED), "meeting-begun")
@@ -173,7 +173,7 @@ async def test_views_reach_whoever_presides_and_stand_under_the_item(either):
     assert (view.item, view.seat, view.words) == (item, "gp", "I am for it.")
     (told,) = await either.parcels("view-given")
     assert (told["to"], told["data"]["view"]) == (LEAD, view.id)
-    assert [parcel["version"] > 0 for parcel in await either.parcels("absent-asked")] == [True]
+    assert [message["version"] > 0 for message in await either.parcels("absent-asked")] == [True]
     assert "slack:meeting:view-shared" in await either.events()
 
 

@@ -118,7 +118,7 @@ async def test_a_deputy_is_named_and_told_and_the_member_seeks_approval(world):
     await defer(world, item)
     await close(world, meeting)
     inbox = Inbox(world, "authority-recorded")
-    assert {parcel["to"] for parcel in await world.parcels("authority-recorded")} == {PEOPLE["gp"], FINANCE}
+    assert {message["to"] for message in await world.parcels("authority-recorded")} == {PEOPLE["gp"], FINANCE}
     ((to_deputy,), (to_member,)) = await inbox.texts(PEOPLE["gp"]), await inbox.texts(FINANCE)
     assert "recorded that you need your organisation’s approval" in to_deputy
     assert "recorded that your deputy could not agree" in to_member

@@ -22,7 +22,7 @@ LATER = datetime(2026, 12, 7, 15, 30, tzinfo=UTC)
 async def test_everybody_is_told_and_the_notice_is_counted_from_the_day_of_the_move(either):
     meeting = await called(either)
     either.now += timedelta(days=1)
-    (version,) = {parcel["version"] for parcel in await either.parcels("meeting-notice")}
+    (version,) = {message["version"] for message in await either.parcels("meeting-notice")}
     answer = await move(either, meeting)
     assert (answer.was, answer.held_at) == (HELD.isoformat(), LATER.isoformat())
     brief = await look(either, meeting)
@@ -30,10 +30,10 @@ async def test_everybody_is_told_and_the_notice_is_counted_from_the_day_of_the_m
     assert brief.notice.facts["counted_from"] == "2026-11-25"
     (moved,) = brief.around.moved
     assert (moved.was, moved.held, moved.moved_by, moved.reason) == (HELD, LATER, LEAD, "The hall is flooded")
-    told = [parcel["to"] for parcel in await either.parcels("meeting-moved")]
+    told = [message["to"] for message in await either.parcels("meeting-moved")]
     assert sorted(told) == sorted(["C0CLUSTER", SECRETARY, *PEOPLE.values()])
     assert "slack:meeting:moved" in await either.events()
-    assert {parcel["version"] for parcel in await either.parcels("meeting-notice")} == {version + 1}
+    assert {message["version"] for message in await either.parcels("meeting-notice")} == {version + 1}
 
 
 async def test_agenda_apologies_guests_and_what_was_declared_go_with_it(world):
@@ -48,7 +48,7 @@ async def test_agenda_apologies_guests_and_what_was_declared_go_with_it(world):
     after = await look(world, meeting)
     assert (after.items, after.presences) == (before.items, before.presences)
     assert (after.around.nothing, after.sitting.agenda_agreed_at) == (("dental",), before.sitting.agenda_agreed_at)
-    assert COLLEAGUE in {parcel["to"] for parcel in await world.parcels("meeting-moved")}
+    assert COLLEAGUE in {message["to"] for message in await world.parcels("meeting-moved")}
     (invited,) = await world.parcels("invited")
     assert invited["version"] == invitation["version"] + 1
 

@@ -177,10 +177,10 @@ async def test_a_confidential_decision_is_listed_only_in_the_window(world):
     for moment in (london(12, 7), MEETING, london(12, 11)):
         await prompted(world, moment)
         for row in [row for kind in KINDS for row in await world.parcels(kind)]:
-            parcel = OutboxMessage(team=TEAM, id="M0", body=world.body, **row)
-            about, _ = await load_message_data(world.store, parcel)
+            message = OutboxMessage(team=TEAM, id="M0", body=world.body, **row)
+            about, _ = await load_message_data(world.store, message)
             assert "Vaccine fridge" in str(render(row["kind"], about, row["data"], (words(),)).blocks)
-            sent = render_to_keep(parcel, about, (words(),))
+            sent = render_to_keep(message, about, (words(),))
             parts = ("Wound-care", "message.open", "fridge", "1,800")
             assert [part in str(sent) for part in parts] == [True, True, False, False]
             assert "Wound-care" in sent.text

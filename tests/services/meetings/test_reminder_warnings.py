@@ -80,8 +80,8 @@ async def test_confidential_spending_is_mentioned_only_in_confidence(world):
     inbox, member = await remind(world), PEOPLE["pharmacy"]
     (message,) = await inbox.messages(member)
     assert CONCERNS in "\n".join(read(message.blocks))
-    (parcel,) = (parcel for parcel in inbox.parcels.values() if parcel.to == member)
-    about, _ = await load_message_data(world.store, parcel)
-    kept = render_to_keep(parcel, about, (words(),))
-    email = write_text(parcel.kind, about, parcel.data, words())
+    (queued,) = (queued for queued in inbox.parcels.values() if queued.to == member)
+    about, _ = await load_message_data(world.store, queued)
+    kept = render_to_keep(queued, about, (words(),))
+    email = write_text(queued.kind, about, queued.data, words())
     assert "may concern" not in " ".join((message.text, kept.text, *read(kept.blocks), email))

@@ -90,9 +90,9 @@ async def is_ratified(world, decision):
 
 async def read_own_receipts(world, person):
     briefs = []
-    for parcel in await world.parcels("write-up-receipt"):
-        if parcel["to"] == person:
-            data = {**parcel["data"], "entries": tuple(parcel["data"]["entries"].split())}
+    for message in await world.parcels("write-up-receipt"):
+        if message["to"] == person:
+            data = {**message["data"], "entries": tuple(message["data"]["entries"].split())}
             briefs.append(await world.ask(read_receipt, ReceiptQuery, person, reader=person, owed=True, **data))
     return briefs
 

@@ -232,10 +232,10 @@ async def test_the_chair_approves_only_the_draft_that_the_request_shows(world):
         assert "It will not count" in buttons["entry.refuse"]["confirm"]["text"]["text"]
         shown = buttons["entry.confirm"]["value"].split()
         if number < 3:
-            version = await world.look(lambda tx: tx.parcel(key).version)
+            version = await world.look(lambda tx: tx.message(key).version)
             amendment = {"meeting": earlier, "notes": {item: f"Version {number}."}, "summary": "The ramp"}
             accepted(await world.do(amend_notes, AmendNotes, SECRETARY, **amendment))
-            assert await world.look(lambda tx: tx.parcel(key).version) > version
+            assert await world.look(lambda tx: tx.message(key).version) > version
             refused(await past.answer(world, "lead", *shown), "minutes-amended")
             assert await get_minutes_state(world, earlier) == "draft"
     accepted(await past.answer(world, "lead", *shown))

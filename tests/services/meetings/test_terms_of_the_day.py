@@ -130,7 +130,7 @@ async def test_whoever_was_asked_to_act_in_a_seat_that_is_gone_is_asked_no_more(
     mandate = (await world.do(name_alternate, NameAlternate, PEOPLE["dental"], **asked)).mandate
     await changed(world, smaller())
     assert (await world.look(lambda tx: tx.mandate(mandate))).state is OfferState.ENDED
-    assert PEOPLE["dental"] in {parcel["to"] for parcel in await world.parcels("mandate-ended")}
+    assert PEOPLE["dental"] in {message["to"] for message in await world.parcels("mandate-ended")}
     request = (await world.parcels("mandate-offer"))[-1]
     assert (request["to"], request["data"]["state"]) == (COLLEAGUE, "ended")
     home = await world.ask(home_of, HomeQuery, COLLEAGUE)

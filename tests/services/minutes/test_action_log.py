@@ -69,9 +69,9 @@ async def list_tasks(world):
 
 
 async def read_message(world, meeting, person):
-    (parcel,) = (parcel for parcel in await world.parcels("action-given") if parcel["to"] == person)
+    (message,) = (message for message in await world.parcels("action-given") if message["to"] == person)
     brief = await world.ask(meeting_brief, MeetingQuery, person, meeting=meeting, reader=person, owed=True)
-    return action_given(brief, parcel["data"], words())
+    return action_given(brief, message["data"], words())
 
 
 async def read_log(world, person, **facts):
@@ -98,7 +98,7 @@ async def test_no_one_is_told_of_an_action_that_they_typed_themselves(world):
     await change(world, own.action, "Book the big hall", owner=SECRETARY)
     await world.do(finish_action, FinishAction, SECRETARY, action=own.action)
     assert (own.is_owner_told, chairs.is_owner_told) == (False, True)
-    assert [parcel["to"] for parcel in await world.parcels("action-given")] == [LEAD]
+    assert [message["to"] for message in await world.parcels("action-given")] == [LEAD]
 
 
 async def test_a_date_before_the_meeting_is_refused_and_one_that_has_passed_since_is_pointed_out(world):
@@ -154,7 +154,7 @@ async def test_a_sent_draft_follows_a_correction_and_lists_it(world):
     minutes = await text(world, held, DENTIST)
     assert all(part in minutes for part in ("Book the library", "Order the cake", "was changed.", "26/3 was added."))
     assert "Book the hall" not in minutes
-    assert DENTIST in {parcel["to"] for parcel in await world.parcels("minutes-redrafted")}
+    assert DENTIST in {message["to"] for message in await world.parcels("minutes-redrafted")}
 
 
 async def test_a_draft_stops_following_the_log_when_a_later_meeting_starts(world):

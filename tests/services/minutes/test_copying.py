@@ -89,7 +89,7 @@ async def test_minutes_are_released_once_a_later_meeting_has_approved_them(eithe
     await either.do(approve_minutes, ApproveMinutes, LEAD, meeting=meeting)
     assert (await either.do(release_minutes, ReleaseMinutes, LEAD, meeting=meeting)).meeting == meeting
     assert (await look(either, meeting)).sitting.released_at == either.now
-    assert [parcel["to"] for parcel in await either.parcels("minutes-released")] == ["C0CLUSTER"]
+    assert [message["to"] for message in await either.parcels("minutes-released")] == ["C0CLUSTER"]
     refused(await either.do(release_minutes, ReleaseMinutes, LEAD, meeting=meeting), "minutes-released-already")
 
 

@@ -20,8 +20,8 @@ from tests.support.views.reading import buttons
 async def delivered(world):
     """Everything that is owed is sent; the kinds and readers of what was drawn anew."""
     anew = set()
-    while parcels := await world.store.claim(100, world.now, 30):
-        for one in parcels:
+    while messages := await world.store.claim(100, world.now, 30):
+        for one in messages:
             if one.sent_ts:
                 anew.add((one.kind, one.to))
             await world.store.mark_sent(one, f"D{one.to}", one.sent_ts or "1.1")

@@ -146,9 +146,9 @@ async def test_the_note_gives_each_reader_the_interests_that_quorates_minutes_wo
 async def describe_redraft(world, meeting, person):
     """Return the latest message about a new draft, as its reader gets it."""
     *_, sent = (message for message in await world.parcels("minutes-redrafted") if message["to"] == person)
-    parcel = await world.look(lambda tx: tx.parcel(sent["key"]))
-    about, _ = await load_message_data(world.store, parcel)
-    return "\n".join(read(render(parcel.kind, about, parcel.data, (words(),)).blocks))
+    queued = await world.look(lambda tx: tx.message(sent["key"]))
+    about, _ = await load_message_data(world.store, queued)
+    return "\n".join(read(render(queued.kind, about, queued.data, (words(),)).blocks))
 
 
 @pytest.mark.parametrize("is_confidential", [False, True])

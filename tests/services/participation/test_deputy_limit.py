@@ -65,7 +65,7 @@ async def test_between_meetings_the_later_deputy_is_told_and_their_member_is_ask
     await name_both(limited)
     decision = await limited.opened()
     seen = await read(limited, decision, OTHER)
-    (request,) = [parcel for parcel in await limited.parcels("alternate-answered") if parcel["to"] == OTHER]
+    (request,) = [message for message in await limited.parcels("alternate-answered") if message["to"] == OTHER]
     shown = repr(alternate_answered(seen, request["data"], words("en")))
     assert "only 1 can deputise at once" in shown
     assert "vote.for" not in shown
@@ -98,7 +98,7 @@ async def test_a_vote_that_is_displaced_is_set_aside_and_both_people_are_told(li
     assert (await limited.vote(decision, OTHER)).stands
     assert (await limited.vote(decision, COLLEAGUE, Choice.AGAINST)).stands
     assert await list_voted(limited, decision) == [FIRST]
-    told = {parcel["to"]: parcel["data"] for parcel in await limited.parcels("ballot-void")}
+    told = {message["to"]: message["data"] for message in await limited.parcels("ballot-void")}
     assert told.keys() == {OTHER, PEOPLE[SECOND]}
     shown = {to: repr(ballot_void(await read(limited, decision, to), told[to], words("en"))) for to in told}
     assert "Your vote no longer counts." in shown[OTHER]
@@ -113,9 +113,9 @@ async def test_at_a_meeting_the_deputy_named_first_takes_the_place_on_arriving(l
     motion = (await put(limited, meeting)).decision
     assert (await limited.vote(motion, OTHER)).stands
     await here(limited, meeting, COLLEAGUE)
-    assert OTHER in {parcel["to"] for parcel in await limited.parcels("ballot-void")}
+    assert OTHER in {message["to"] for message in await limited.parcels("ballot-void")}
     refused(await limited.vote(motion, OTHER), "too-many-deputies")
-    told = next(parcel["data"] for parcel in await limited.parcels("ballot-void") if parcel["to"] == PEOPLE[SECOND])
+    told = next(message["data"] for message in await limited.parcels("ballot-void") if message["to"] == PEOPLE[SECOND])
     assert "vote.for" not in repr(ballot_void(await read(limited, motion, PEOPLE[SECOND]), told, words("en")))
     assert (await limited.vote(motion, COLLEAGUE)).stands
     assert so_far(await read(limited, motion, COLLEAGUE), words("en")) == "1 of 6 has voted"
@@ -146,7 +146,7 @@ async def begin_first_cover(world):
 
 
 async def list_asked_instead(world):
-    return [parcel for parcel in await world.parcels("alternate-answered") if parcel["to"] == PEOPLE[SECOND]]
+    return [message for message in await world.parcels("alternate-answered") if message["to"] == PEOPLE[SECOND]]
 
 
 async def test_the_deputy_named_first_has_the_place_although_their_cover_starts_later(limited):
@@ -184,7 +184,7 @@ async def test_a_deputy_named_in_advance_displaces_a_vote_on_being_asked(limited
     decision = await limited.opened()
     assert (await limited.vote(decision, OTHER)).stands
     await limited.do(nominate_alternate, NominateAlternate, PEOPLE[FIRST], decision=decision, person=COLLEAGUE)
-    assert {parcel["to"] for parcel in await limited.parcels("ballot-void")} == {OTHER, PEOPLE[SECOND]}
+    assert {message["to"] for message in await limited.parcels("ballot-void")} == {OTHER, PEOPLE[SECOND]}
 
 
 async def test_a_result_announced_on_the_earlier_order_still_replays(limited, monkeypatch):
@@ -234,8 +234,8 @@ async def test_how_it_was_decided_shows_a_vote_that_was_set_aside(limited, has_m
 
 async def list_requests(world, decision, deputy):
     """Render the requests to vote that a deputy has been sent, other than the one that gave them the cover."""
-    seen, parcels = await read(world, decision, deputy), await world.parcels("reminder")
-    return [repr(reminder(seen, parcel["data"], words("en"))) for parcel in parcels if parcel["to"] == deputy]
+    seen, messages = await read(world, decision, deputy), await world.parcels("reminder")
+    return [repr(reminder(seen, message["data"], words("en"))) for message in messages if message["to"] == deputy]
 
 
 async def free_by_voting(world, decision):
@@ -278,7 +278,7 @@ async def test_a_deputys_vote_that_was_set_aside_counts_again_when_a_place_is_fr
     decision = await displace(limited)
     await limited.vote(decision, FIRST)
     assert not await list_requests(limited, decision, OTHER)
-    assert {parcel["to"] for parcel in await limited.parcels("vote-restored")} == {OTHER, PEOPLE[SECOND]}
+    assert {message["to"] for message in await limited.parcels("vote-restored")} == {OTHER, PEOPLE[SECOND]}
     assert (await limited.look(lambda tx: tx.live_ballot(decision, SECOND))).cast_by == OTHER
     assert SET_ASIDE not in await explain_closed(limited, decision)
 

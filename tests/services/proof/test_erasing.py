@@ -43,8 +43,8 @@ async def test_words_are_gone_from_everything_that_is_kept_and_the_log_still_hol
 
 async def test_what_was_sent_about_it_is_drawn_anew(world):
     await told(world)
-    while parcels := await world.store.claim(100, world.now, 30):
-        for one in parcels:
+    while messages := await world.store.claim(100, world.now, 30):
+        for one in messages:
             await world.store.mark_sent(one, f"D{one.to}", "1.1")
     await erased(world)
     again = {one.kind for one in await world.store.claim(100, world.now, 30)}

@@ -132,7 +132,7 @@ async def test_a_veto_ends_it_until_the_days_have_passed(world, off, vetoed):
     outcome = (await world.brief(decision)).outcome
     assert outcome.result is (Result.VETOED if vetoed else Result.CARRIED)
     assert Waiting.SIGNATURE not in outcome.waiting_for
-    assert (TALKS in [parcel["to"] for parcel in await world.parcels("signature-given")]) is vetoed
+    assert (TALKS in [message["to"] for message in await world.parcels("signature-given")]) is vetoed
     assert ("Vetoed by" if vetoed else "Not vetoed in the time allowed") in (await read(world, "result", decision)).text
     again = await world.do(sign, Sign, SIGNATORY, decision=decision, signed=True)
     refused(again, "no-signature-wanted" if vetoed else "veto-too-late")

@@ -32,7 +32,7 @@ async def test_everybody_who_has_not_answered_is_reminded_at_once_also_late_in_t
     assert set(answer.people) == set(silent)
     assert sorted(await owed(either)) == sorted((person, True) for person in silent)
     sent = await either.store.claim(50, either.now, 60)
-    assert set(silent) <= {parcel.to for parcel in sent if parcel.kind == "reminder"}
+    assert set(silent) <= {message.to for message in sent if message.kind == "reminder"}
     assert "slack:decision:reminded" in await either.events()
 
 

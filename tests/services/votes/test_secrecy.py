@@ -55,21 +55,21 @@ async def _shown(world: World, decision: str, reader: str | None, own: Choice) -
 
 
 async def test_before_the_close_nothing_that_anybody_is_shown_depends_on_a_choice(tmp_path):
-    shown, parcels = [], []
+    shown, messages = [], []
     for choice in (Choice.FOR, Choice.AGAINST, Choice.ABSTAIN):
         async with settled("sqlite", tmp_path) as world:
             decision = await _play(world, choice)
             shown.append([await _shown(world, decision, reader, choice) for reader in READERS])
             owed = [p for p in await world.parcels() if p["kind"] != "receipt"]
-            parcels.append([(p["kind"], p["to"], sorted(p["data"]), p["version"]) for p in owed])
-            said = [repr(parcel["data"]) for parcel in owed]
+            messages.append([(p["kind"], p["to"], sorted(p["data"]), p["version"]) for p in owed])
+            said = [repr(message["data"]) for message in owed]
             assert not [data for data in said for c in Choice if f"'{c.value}'" in data]
             stored = await world.look(lambda tx, of=decision: tx.ballots(of, live_only=False))
             cast_by = {ballot.id: ballot.cast_by for ballot in stored}
             receipts = await world.parcels("receipt")
             assert {p["data"]["ballot"]: p["to"] for p in receipts} == cast_by
     assert shown[0] == shown[1] == shown[2]
-    assert parcels[0] == parcels[1] == parcels[2]
+    assert messages[0] == messages[1] == messages[2]
 
 
 async def test_an_open_brief_names_no_choice_but_the_readers_own(world):

@@ -106,9 +106,9 @@ async def test_words_after_a_vote_count_as_a_signature_only_if_they_are_the_send
 async def posted(world):
     """A decision whose card stands in the channel."""
     decision = await world.opened()
-    for parcel in await world.store.claim(100, world.now + timedelta(seconds=1), 30):
-        if parcel.kind == "card":
-            await world.store.mark_sent(parcel, CHANNEL, CARD)
+    for message in await world.store.claim(100, world.now + timedelta(seconds=1), 30):
+        if message.kind == "card":
+            await world.store.mark_sent(message, CHANNEL, CARD)
     return decision
 
 

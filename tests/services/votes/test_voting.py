@@ -61,9 +61,9 @@ async def test_those_without_a_seat_are_refused_with_the_clause_and_nothing_is_w
     refused(await world.vote(decision, person), "not-entitled" if person in known else "no-seat", "2.2")
     assert await world.rows() == rows
     assert (await world.events())[len(events) :] == ["slack:ballot:refused"]
-    (parcel,) = await world.parcels("refusal")
-    assert parcel["to"] == person
-    assert parcel["data"]["finding"]["clause"] == "2.2"
+    (message,) = await world.parcels("refusal")
+    assert message["to"] == person
+    assert message["data"]["finding"]["clause"] == "2.2"
 
 
 async def test_a_guest_who_holds_the_seat_by_name_may_vote(world):

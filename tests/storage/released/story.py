@@ -64,15 +64,15 @@ class Told(World):
         await self.carry()
 
     async def carry(self):
-        while parcels := await self.store.claim(99, self.now, 30, bucket=TokenBucket(per_second=1e6, size=1e6)):
-            for parcel in parcels:
-                if parcel.sent_ts:
-                    await EditLimit(self.store).reserve(parcel.team, parcel.id, Priority.URGENT)
-                if parcel.kind in GUEST_KINDS:
-                    await invite_or_remove_guest(self.store, self.slack, parcel)
-                channel = parcel.sent_channel or parcel.to.replace("U", "D", 1)
-                ts = parcel.sent_ts or f"{self.now.timestamp():.0f}.{next(self.sent):06}"
-                await self.store.mark_sent(parcel, channel, ts)
+        while messages := await self.store.claim(99, self.now, 30, bucket=TokenBucket(per_second=1e6, size=1e6)):
+            for message in messages:
+                if message.sent_ts:
+                    await EditLimit(self.store).reserve(message.team, message.id, Priority.URGENT)
+                if message.kind in GUEST_KINDS:
+                    await invite_or_remove_guest(self.store, self.slack, message)
+                channel = message.sent_channel or message.to.replace("U", "D", 1)
+                ts = message.sent_ts or f"{self.now.timestamp():.0f}.{next(self.sent):06}"
+                await self.store.mark_sent(message, channel, ts)
 
 
 async def play(world):

@@ -213,5 +213,5 @@ async def amend_vote(world):
 
 async def remind_voters(world, decision):
     await world.do(remind_now, RemindNow, LEAD, decision=decision)
-    card = await world.look(lambda tx: tx.parcel(f"card:{decision}"))
+    card = await world.look(lambda tx: tx.message(f"card:{decision}"))
     assert await world.do(nudge, TypedWords, NURSE, channel=card.sent_channel, thread=card.sent_ts)

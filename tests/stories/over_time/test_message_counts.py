@@ -174,9 +174,9 @@ def read_cluster_alone(demo: Demo, read: Any = Demo._read_story) -> dict[str, An
     return {"bodies": story["bodies"][:1], "decision": story["decision"] | {"votes": []}}
 
 
-async def render_unless_edit(delivery: Delivery, parcel: Any, *given: Any, render: Any = Delivery._render) -> Any:
+async def render_unless_edit(delivery: Delivery, message: Any, *given: Any, render: Any = Delivery._render) -> Any:
     """Skip redraws in Slack. They are most of the work, and never post a message."""
-    return None if parcel.redraw else await render(delivery, parcel, *given)
+    return None if message.redraw else await render(delivery, message, *given)
 
 
 async def play_and_count(folder: Path) -> tuple[dict[str, Counter[str]], dict[str, Counter[str]]]:

@@ -99,12 +99,12 @@ class PostRoom:
 
     async def open_messages(self, person: str) -> list[str]:
         """Return a person's messages as they are now, with the window in place of each confidential one."""
-        desk = HandlerContext(self.world.store, self.slack)
+        context = HandlerContext(self.world.store, self.slack)
         tap = Interaction(act=self.world.act(person, ""), name=OPEN_MESSAGE)
         contents = self.slack.list_contents(person)
         for index, content in enumerate(contents):
             if button := re.search(rf'"{OPEN_MESSAGE}".*?"value": "(\w+)"', content):
-                window = await render_own_message(desk, tap, button[1])
+                window = await render_own_message(context, tap, button[1])
                 contents[index] = json.dumps(window, ensure_ascii=False)
         return contents
 

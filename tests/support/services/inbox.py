@@ -17,13 +17,15 @@ class Inbox:
     async def deliver(self):
         store, now = self.world.store, self.world.now
         while claimed := await store.claim(100, now, 60):
-            for parcel in claimed:
-                if parcel.team == TEAM and parcel.kind in self.kinds:
-                    about, _ = await load_message_data(store, parcel)
-                    if shown := render(parcel.kind, about, parcel.data, (words().at(now),), again=bool(parcel.sent_ts)):
-                        self.sent[parcel.id] = parcel.to, shown
-                        self.parcels[parcel.id] = parcel
-                await store.mark_sent(parcel, *(("D1", "1.0") if parcel.id in self.sent else ("", "")))
+            for message in claimed:
+                if message.team == TEAM and message.kind in self.kinds:
+                    about, _ = await load_message_data(store, message)
+                    if shown := render(
+                        message.kind, about, message.data, (words().at(now),), again=bool(message.sent_ts)
+                    ):
+                        self.sent[message.id] = message.to, shown
+                        self.parcels[message.id] = message
+                await store.mark_sent(message, *(("D1", "1.0") if message.id in self.sent else ("", "")))
 
     async def read_new(self, start=""):
         """Return the reader and notification of each private message since the last call that starts like this."""

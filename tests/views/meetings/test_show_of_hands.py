@@ -114,7 +114,7 @@ async def record(world, decision, by=LEAD):
 
 async def read_receipts(world, decision, person):
     brief = await world.brief(decision, person)
-    queued = [parcel["data"] for parcel in await world.parcels("recorded-receipt") if parcel["to"] == person]
+    queued = [message["data"] for message in await world.parcels("recorded-receipt") if message["to"] == person]
     assert all(RENDER["recorded-receipt"](brief, data, words("cy")) for data in queued)
     messages = [RENDER["recorded-receipt"](brief, data, words()) for data in queued]
     return {read(each.blocks)[1]: [button["text"]["text"] for button in buttons(each.blocks)] for each in messages}
@@ -171,7 +171,7 @@ async def test_everyone_gets_a_receipt_and_the_channel_gets_no_message_for_each(
         f"{recorded} on behalf of {name('medicines')} as For (show of hands)."
     ]
     assert await read_receipts(world, motion, LEAD) == {"You recorded your vote as For (show of hands).": []}
-    assert DENTAL in [parcel["to"] for parcel in await world.parcels("counted")]
+    assert DENTAL in [message["to"] for message in await world.parcels("counted")]
     assert await world.parcels("vote-recorded") == await world.parcels("receipt") == []
 
 
@@ -183,7 +183,7 @@ async def test_a_member_recorded_as_not_voting_is_told_even_if_it_changes_nothin
     fingerprint = (await find(world, decision)).fingerprint
     entered = HandsEntered(fingerprint=fingerprint, most="for", exceptions={"none": ("dental",)}, names_shown=True)
     await world.do(record_show_of_hands, RecordHands, LEAD, decision=decision, entered=entered)
-    assert [parcel["to"] for parcel in await world.parcels("counted")] == [DENTAL]
+    assert [message["to"] for message in await world.parcels("counted")] == [DENTAL]
 
 
 async def test_a_proxy_holder_is_asked_which_vote_is_incorrect(world, motion):

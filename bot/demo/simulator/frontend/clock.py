@@ -12,7 +12,7 @@ from typing import Any
 import aiohttp
 from aiohttp import web
 
-from bot.demo.simulator.errors import DeskError, Json
+from bot.demo.simulator.errors import Json, SimulatedUserError
 from bot.demo.simulator.workspace.world import World
 
 QUEUE = 1000
@@ -116,10 +116,10 @@ class Clock:
     async def move(self, order: Json, *, tell: bool = True) -> Json:
         """Move the bot's clock and return its new state, notifying open pages if `tell` is set.
 
-        Raise DeskError if the bot cannot be reached or refuses.
+        Raise SimulatedUserError if the bot cannot be reached or refuses.
         """
         if self.url is None or self.session is None:
-            raise DeskError("no_clock", "This bot has no clock that can be moved.")
+            raise SimulatedUserError("no_clock", "This bot has no clock that can be moved.")
         world = self.hub.world
         before, world.offset = world.offset, self._predict_offset(order)
         try:
@@ -128,11 +128,11 @@ class Clock:
                 answer = await response.json()
         except (aiohttp.ClientError, TimeoutError, ValueError) as error:
             world.offset = before
-            raise DeskError("no_clock", "Quorate isn’t responding. Check that it’s running.") from error
+            raise SimulatedUserError("no_clock", "Quorate isn’t responding. Check that it’s running.") from error
         if response.status >= 400 or "now" not in answer:  # noqa: PLR2004  # HTTP's line between yes and no
             world.offset = before
             message = answer.get("message") or answer.get("error") or "The clock was not moved."
-            raise DeskError("clock_refused", str(message))
+            raise SimulatedUserError("clock_refused", str(message))
         clock = self._sync(answer)
         if tell:
             self.hub.tell({"type": "clock", **clock}, None)
@@ -191,20 +191,20 @@ class Player:
         return self._task is not None and not self._task.done()
 
     async def play(self, days: Any, step: Any) -> Json:
-        """Start running the clock for `days` days, or resume a paused run. May raise DeskError."""
+        """Start running the clock for `days` days, or resume a paused run. May raise SimulatedUserError."""
         if self.running and self.state == "paused":
             self.state = "playing"
             self._going.set()
             return self._publish()
         if self.running:
-            raise DeskError("already_playing", "The clock is running already.")
+            raise SimulatedUserError("already_playing", "The clock is running already.")
         if not isinstance(days, int) or isinstance(days, bool) or not 0 < days <= MAX_DAYS:
-            raise DeskError("invalid_days", f"A run has from 1 to {MAX_DAYS} days.")
+            raise SimulatedUserError("invalid_days", f"A run has from 1 to {MAX_DAYS} days.")
         if step not in STEPS:
-            raise DeskError("invalid_step", f"A step is one of: {', '.join(STEPS)}.")
+            raise SimulatedUserError("invalid_step", f"A step is one of: {', '.join(STEPS)}.")
         reading = await self.clock.read()
         if reading is None:
-            raise DeskError("no_clock", "This bot has no clock that can be moved.")
+            raise SimulatedUserError("no_clock", "This bot has no clock that can be moved.")
         self.begun = self.now = _read_now(reading)
         self.until = self.now + timedelta(days=days)
         self.state, self.stops, self.trouble = "playing", 0, ""
@@ -213,14 +213,14 @@ class Player:
         return self._publish()
 
     def pause(self) -> Json:
-        """Pause the run after the current stop. Raise DeskError if nothing is running."""
+        """Pause the run after the current stop. Raise SimulatedUserError if nothing is running."""
         self._require_running()
         self.state = "paused"
         self._going.clear()
         return self._publish()
 
     def stop(self) -> Json:
-        """End the run after the current stop. Raise DeskError if nothing is running."""
+        """End the run after the current stop. Raise SimulatedUserError if nothing is running."""
         self._require_running()
         self.state = "stopped"
         self._going.set()
@@ -234,7 +234,7 @@ class Player:
 
     def _require_running(self) -> None:
         if not self.running:
-            raise DeskError("not_playing", "The clock is not running.")
+            raise SimulatedUserError("not_playing", "The clock is not running.")
 
     async def _run(self, reading: Json, step: timedelta) -> None:
         try:
@@ -246,7 +246,7 @@ class Player:
                 self._publish(lightly=True)
             if self.state == "playing":
                 self.state = "done"
-        except DeskError as error:
+        except SimulatedUserError as error:
             self.state, self.trouble = "failed", error.message
         self.clock.hub.tell({"type": "clock", **reading}, None)
         self._publish()
@@ -258,14 +258,14 @@ class Player:
     async def _advance(self, to: datetime | None) -> Json:
         """Move the clock to `to`, and wait until the app has finished the work that became due.
 
-        If the clock is already past that time, continue from where it is. May raise DeskError.
+        If the clock is already past that time, continue from where it is. May raise SimulatedUserError.
         """
         stay: Json = {"seconds": 0, "settle": True}
         order: Json = {"to": to.isoformat(), "settle": True} if to else stay
         for _ in range(MAX_ROUNDS):
             try:
                 reading = await self.clock.move(order, tell=False)
-            except DeskError as error:
+            except SimulatedUserError as error:
                 if error.code != "clock_refused" or order is stay:
                     raise
                 order = stay
@@ -274,7 +274,7 @@ class Player:
             if reading.get("settled", True):
                 return reading
             order = stay
-        raise DeskError("not_settled", "Quorate is still sending messages.")
+        raise SimulatedUserError("not_settled", "Quorate is still sending messages.")
 
     async def _wait_for_events(self) -> None:
         """Wait a limited time for pending events to be delivered. Rejected events go on being retried."""
@@ -302,10 +302,10 @@ def _next_stop(reading: Json, now: datetime, step: timedelta) -> datetime:
 
 
 def _read_now(reading: Json) -> datetime:
-    """Return the current time from a reading of the app's clock. Raise DeskError if it has none."""
+    """Return the current time from a reading of the app's clock. Raise SimulatedUserError if it has none."""
     now = _parse_time(reading.get("now"))
     if now is None:
-        raise DeskError("no_clock", "Quorate didn’t report the time.")
+        raise SimulatedUserError("no_clock", "Quorate didn’t report the time.")
     return now
 
 

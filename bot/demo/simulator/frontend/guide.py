@@ -11,7 +11,7 @@ from typing import Any, Protocol
 
 from aiohttp import web
 
-from bot.demo.simulator.errors import DeskError, Json
+from bot.demo.simulator.errors import Json, SimulatedUserError
 from bot.demo.simulator.frontend.clock import Clock
 from bot.demo.simulator.frontend.routes import answering, body
 from bot.demo.simulator.frontend.users import Hands
@@ -31,7 +31,7 @@ class Cast(Protocol):
         """Prepare for a run of the tour with this title."""
 
     async def perform(self, cue: Cue) -> None:
-        """Raise DeskError if the app refuses."""
+        """Raise SimulatedUserError if the app refuses."""
 
     async def read_facts(self) -> Mapping[str, str]: ...
 
@@ -84,7 +84,7 @@ class Tours:
     async def start(self, title: str) -> None:
         tour = next((tour for tour in self.tours if tour.title == title), None)
         if tour is None:
-            raise DeskError("no_such_tour", "There is no such tour.")
+            raise SimulatedUserError("no_such_tour", "There is no such tour.")
         self.current = None
         await self.cast.begin(title)
         await self.perform(tour.cues)
@@ -183,7 +183,7 @@ class Guide:
             return {"guide": await self._describe() if self.steps else None}
 
     async def act(self, request: web.Request) -> Json:
-        """Perform the current step's actions. May raise DeskError.
+        """Perform the current step's actions. May raise SimulatedUserError.
 
         Instead, `do` can be "again" to restart the demo, "tour" to start the one with this `title`, or "leave" to go to
         the list of tours. An order with the `button` of an earlier step, as from a second window, does nothing.
@@ -191,7 +191,7 @@ class Guide:
         order = await body(request)
         if order.get("do") == "again":
             if self.begin_anew is None:
-                raise DeskError("no_anew", "Stop the demo and start it again.")
+                raise SimulatedUserError("no_anew", "Stop the demo and start it again.")
             self.begin_anew()
             return {}
         async with self._turn:
@@ -280,7 +280,7 @@ class Guide:
                 moment for moment in (clock or {}).get("moments", ()) if re.search(deed["moment"], moment["label"])
             ]
             if not ahead:
-                raise DeskError("no_moment", "That time has already passed.")
+                raise SimulatedUserError("no_moment", "That time has already passed.")
             await self.clock.move({"moment": ahead[0]["id"], "settle": True})
             return
         for user in deed["by"]:
@@ -298,7 +298,7 @@ class Guide:
         channel = self.hands.acts.channel(user, deed["place"])
         matches = [message for message in channel.messages.values() if re.search(deed["on"], message.text)]
         if not matches:
-            raise DeskError("message_not_found", "That message is gone.")
+            raise SimulatedUserError("message_not_found", "That message is gone.")
         return matches[-1]
 
 

@@ -11,7 +11,7 @@ from urllib.parse import urljoin
 import aiohttp
 from aiohttp import web
 
-from bot.demo.simulator.errors import DeskError, Json
+from bot.demo.simulator.errors import Json, SimulatedUserError
 from bot.demo.simulator.fault_injection import presets
 from bot.demo.simulator.frontend import users
 from bot.demo.simulator.frontend.clock import Clock, Hub
@@ -50,9 +50,11 @@ class Faults:
             async with self.clock.session.request(method, url, json=order, timeout=timeout) as response:
                 answer: Json = await response.json()
         except (aiohttp.ClientError, TimeoutError, ValueError) as error:
-            raise DeskError("no_faults", "The bot does not answer, or has nothing that can be broken.") from error
+            raise SimulatedUserError(
+                "no_faults", "The bot does not answer, or has nothing that can be broken."
+            ) from error
         if "error" in answer:
-            raise DeskError("invalid_fault", str(answer["error"]))
+            raise SimulatedUserError("invalid_fault", str(answer["error"]))
         return answer
 
 
@@ -139,14 +141,14 @@ class FrontendRoutes:
         if "view_id" in order:
             view = self.stage.modals.find(order["view_id"])
             if view is None or view.user != user:
-                raise DeskError("view_not_found", "That window is no longer open.")
+                raise SimulatedUserError("view_not_found", "That window is no longer open.")
             await self.acts.press(user, view, None, order, order.get("state"))
         else:
             target = order["message"]
             channel = self.acts.channel(user, target["channel"])
             message = self.stage.world.find(channel, target["ts"], user)
             if message is None:
-                raise DeskError("message_not_found", "That message is gone.")
+                raise SimulatedUserError("message_not_found", "That message is gone.")
             await self.acts.press(user, channel, message, order, order.get("state"))
         return {}
 
@@ -210,7 +212,7 @@ class FrontendRoutes:
         order, world = await body(request), self.stage.world
         channel, action = world.channels.get(str(order.get("channel"))), order.get("what")
         if channel is None or channel.is_im or action not in {"archive", "restore", "share"}:
-            raise DeskError("invalid_deed", "Choose a channel, and what happens to it.")
+            raise SimulatedUserError("invalid_deed", "Choose a channel, and what happens to it.")
         if action == "share":
             world.share(channel)
         elif channel.archived is (action == "restore"):
@@ -221,7 +223,7 @@ class FrontendRoutes:
         try:
             self.stage.weather.change(await body(request))
         except (TypeError, ValueError) as error:
-            raise DeskError("invalid_weather", str(error)) from error
+            raise SimulatedUserError("invalid_weather", str(error)) from error
         self.hub.tell({"type": "weather"}, None)
         return self._describe_conditions()
 
@@ -236,7 +238,7 @@ class FrontendRoutes:
         try:
             since = float(request.query.get("since") or 0)
         except ValueError as error:
-            raise DeskError("invalid_since", "since is a number of seconds since 1970.") from error
+            raise SimulatedUserError("invalid_since", "since is a number of seconds since 1970.") from error
         return {"entries": [entry.as_json() for entry in self.stage.ledger.find(method, since=since)]}
 
     def _describe_view(self, user: str, view: View | None) -> Json | None:
@@ -249,15 +251,15 @@ def page_file(path: Path) -> web.FileResponse:
 
 
 async def body(request: web.Request) -> Json:
-    """Return the request body as a JSON object. Raise DeskError if it is not one."""
+    """Return the request body as a JSON object. Raise SimulatedUserError if it is not one."""
     if request.content_type != "application/json":
-        raise DeskError("invalid_content_type", "The desk takes JSON.")
+        raise SimulatedUserError("invalid_content_type", "The desk takes JSON.")
     try:
         parsed: Any = await request.json()
     except ValueError as error:
-        raise DeskError("invalid_json", "That was no JSON.") from error
+        raise SimulatedUserError("invalid_json", "That was no JSON.") from error
     if not isinstance(parsed, dict):
-        raise DeskError("invalid_json", "The desk takes a JSON object.")
+        raise SimulatedUserError("invalid_json", "The desk takes a JSON object.")
     return parsed
 
 
@@ -275,7 +277,7 @@ def answering(run: Answering) -> Callable[[web.Request], Awaitable[web.StreamRes
         guard(request)
         try:
             return web.json_response({"ok": True, **await run(request)})
-        except DeskError as error:
+        except SimulatedUserError as error:
             return web.json_response({"ok": False, "error": error.code, "message": error.message})
         except KeyError as error:
             message = f"{error.args[0]} is missing."

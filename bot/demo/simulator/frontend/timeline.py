@@ -8,7 +8,7 @@ from typing import Any
 
 from aiohttp import web
 
-from bot.demo.simulator.errors import DeskError, Json
+from bot.demo.simulator.errors import Json, SimulatedUserError
 from bot.demo.simulator.frontend.clock import Player
 from bot.demo.simulator.frontend.routes import PAGE, answering, body, page_file
 from bot.demo.simulator.stage import Stage
@@ -106,7 +106,7 @@ class TimelineRoutes:
         try:
             after = int(request.query.get("after") or 0)
         except ValueError as error:
-            raise DeskError("invalid_after", "after is the number of an entry.") from error
+            raise SimulatedUserError("invalid_after", "after is the number of an entry.") from error
         return {"lines": lines(self.stage, after), "last": len(self.stage.ledger.entries)}
 
     async def state(self, _request: web.Request) -> Json:
@@ -123,4 +123,4 @@ class TimelineRoutes:
             case "stop":
                 return {"play": self.player.stop()}
             case command:
-                raise DeskError("invalid_order", f"The clock can play, pause and stop, and not {command}.")
+                raise SimulatedUserError("invalid_order", f"The clock can play, pause and stop, and not {command}.")

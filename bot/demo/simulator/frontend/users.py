@@ -9,7 +9,7 @@ from typing import Any
 from bot.demo.simulator.api.chat import MAX_TEXT_LENGTH, compose
 from bot.demo.simulator.blocks.elements import elements_of, options_of
 from bot.demo.simulator.deliveries import Answer, Deliveries, Payloads
-from bot.demo.simulator.errors import DeskError, Json, SlackError
+from bot.demo.simulator.errors import Json, SimulatedUserError, SlackError
 from bot.demo.simulator.stage import Stage
 from bot.demo.simulator.workspace.modals import HOLDS, KEPT, Raw, View, as_desk, complaints, fill, settle
 from bot.demo.simulator.workspace.world import Channel, Message, Person
@@ -26,12 +26,12 @@ LINKED = re.compile(r"<@(\w+)(?:\|[^>]*)?>")
 
 
 def invite(stage: Stage, person: Person, place: Channel, words: str) -> None:
-    """Handle `/invite`: add the users or app mentioned in `words` to the channel, or raise DeskError."""
+    """Handle `/invite`: add the users or app mentioned in `words` to the channel, or raise SimulatedUserError."""
     if place.is_im or person.id not in place.members:
-        raise DeskError("not_in_channel", f"Only members of a channel can use {INVITE} in it.")
+        raise SimulatedUserError("not_in_channel", f"Only members of a channel can use {INVITE} in it.")
     named = _find_invitees(stage, words)
     if not named:
-        raise DeskError("user_not_found", f"Whom? For example: {INVITE} @{stage.world.app.name}")
+        raise SimulatedUserError("user_not_found", f"Whom? For example: {INVITE} @{stage.world.app.name}")
     for user in named:
         if user not in place.members:
             stage.world.join(place, user)
@@ -50,26 +50,26 @@ def _find_invitees(stage: Stage, text: str) -> list[str]:
 
 @dataclass(frozen=True, slots=True)
 class Acts:
-    """Performs a user's actions on messages, commands and the Home tab. Impossible ones raise DeskError."""
+    """Performs a user's actions on messages, commands and the Home tab. Impossible ones raise SimulatedUserError."""
 
     stage: Stage
     deliveries: Deliveries
     payloads: Payloads
 
     def person(self, user: str) -> Person:
-        """Return the user with this ID. Raise DeskError if the account is unknown, a bot or deactivated."""
+        """Return the user with this ID. Raise SimulatedUserError if the account is unknown, a bot or deactivated."""
         person = self.stage.world.people.get(user)
         if person is None or person.kind == "bot":
-            raise DeskError("user_not_found", f"No one here has the ID {user}.")
+            raise SimulatedUserError("user_not_found", f"No one here has the ID {user}.")
         if person.kind == "deactivated":
-            raise DeskError("account_inactive", f"{person.real_name}'s account is closed.")
+            raise SimulatedUserError("account_inactive", f"{person.real_name}'s account is closed.")
         return person
 
     def channel(self, user: str, channel: str) -> Channel:
-        """Return the conversation with this ID. Raise DeskError unless the user can see it."""
+        """Return the conversation with this ID. Raise SimulatedUserError unless the user can see it."""
         conversation = self.stage.world.channels.get(channel)
         if conversation is None or not self.stage.world.sees(user, conversation):
-            raise DeskError("channel_not_found", "There is no such conversation for you.")
+            raise SimulatedUserError("channel_not_found", "There is no such conversation for you.")
         return conversation
 
     async def say(self, user: str, channel: str, text: str, thread_ts: str | None = None) -> Message | None:
@@ -80,15 +80,15 @@ class Acts:
         person, place = self.person(user), self.channel(user, channel)
         self._require_composer(place)
         if user not in place.members:
-            raise DeskError("not_in_channel", f"You are not a member of #{place.name}.")
+            raise SimulatedUserError("not_in_channel", f"You are not a member of #{place.name}.")
         if place.archived:
-            raise DeskError("is_archived", f"#{place.name} is archived.")
+            raise SimulatedUserError("is_archived", f"#{place.name} is archived.")
         if not text.strip():
-            raise DeskError("no_text", "There is nothing to send.")
+            raise SimulatedUserError("no_text", "There is nothing to send.")
         if len(text) > MAX_TEXT_LENGTH:
-            raise DeskError("msg_too_long", "That message is too long.")
+            raise SimulatedUserError("msg_too_long", "That message is too long.")
         if thread_ts is not None and thread_ts not in place.messages:
-            raise DeskError("thread_not_found", "That thread is gone.")
+            raise SimulatedUserError("thread_not_found", "That thread is gone.")
         return self.stage.world.post(place, person.id, text, thread_ts=thread_ts)
 
     async def command(self, user: str, channel: str, text: str) -> Answer:
@@ -101,18 +101,18 @@ class Acts:
             return Answer(status=200)
         foreign = person.kind == "stranger"  # commands are for the workspace that installed the app
         if foreign or not self.stage.manifest.knows(name, self.stage.world.app.command):
-            raise DeskError("unknown_command", f"{name} is not a valid command.")
+            raise SimulatedUserError("unknown_command", f"{name} is not a valid command.")
         answer = await self.deliveries.send("slash_commands", self.payloads.command(person, place, name, rest.strip()))
         if not answer.good:
             code, why = FAILURES[answer.reason]
-            raise DeskError(code, f"{name} {why}.")
+            raise SimulatedUserError(code, f"{name} {why}.")
         if answer.body.strip():
             self._show_response(place, person, answer)
         return answer
 
     def _require_composer(self, place: Channel) -> None:
         if place.is_im and self.stage.manifest.messages_read_only:
-            raise DeskError("messages_tab_disabled", "Sending messages to this app has been turned off.")
+            raise SimulatedUserError("messages_tab_disabled", "Sending messages to this app has been turned off.")
 
     def _show_response(self, place: Channel, person: Person, answer: Answer) -> None:
         """Post the app's response to a slash command. It is ephemeral unless `response_type` is "in_channel"."""
@@ -126,7 +126,9 @@ class Acts:
             )
         except SlackError as error:
             self.stage.ledger.refuse("ack:slash_commands", error.code, error.extra or None)
-            raise DeskError("dispatch_failed", f"The app's answer could not be shown ({error.code}).") from error
+            raise SimulatedUserError(
+                "dispatch_failed", f"The app's answer could not be shown ({error.code})."
+            ) from error
         if response.get("response_type") == "in_channel":
             world.post(place, world.app.bot_user, text, blocks=blocks)
         else:
@@ -141,7 +143,7 @@ class Acts:
         """
         person = self.person(user)
         if not self.stage.manifest.interactivity:
-            raise DeskError("dispatch_failed", "This app is not configured to handle interactive responses.")
+            raise SimulatedUserError("dispatch_failed", "This app is not configured to handle interactive responses.")
         blocks = place.blocks if isinstance(place, View) else (message.blocks if message else [])
         block, element = find_element(blocks, action["action_id"], action.get("block_id"))
         value = action.get("value")
@@ -156,7 +158,7 @@ class Acts:
             self.payloads.press(person, place, message, self.payloads.action(block, element, value)),
         )
         if not answer.good:
-            raise DeskError(FAILURES[answer.reason][0], TROUBLE)
+            raise SimulatedUserError(FAILURES[answer.reason][0], TROUBLE)
         return answer
 
     def _store_inputs(self, person: Person, place: Channel | View, message: Message | None, values: Raw) -> None:
@@ -184,14 +186,14 @@ class Acts:
 
 
 def find_element(blocks: list[Json], action_id: str, block_id: str | None = None) -> tuple[Json, Json]:
-    """Return the (block, element) pair with this action ID. Raise DeskError if there is none."""
+    """Return the (block, element) pair with this action ID. Raise SimulatedUserError if there is none."""
     for block in blocks:
         if block_id is not None and block["block_id"] != block_id:
             continue
         for _, element in elements_of(block):
             if element["action_id"] == action_id and (element["type"] == "button" or element["type"] in HOLDS):
                 return block, element
-    raise DeskError("no_such_action", "That is no longer there: the message has changed.")
+    raise SimulatedUserError("no_such_action", "That is no longer there: the message has changed.")
 
 
 @dataclass(frozen=True, slots=True)
@@ -223,12 +225,12 @@ class Forms:
         if "sent_again" in faults:
             answer = await self.acts.deliveries.send("interactive", self.acts.payloads.submission(person, view))
         if not answer.good:
-            raise DeskError(FAILURES[answer.reason][0], TROUBLE)
+            raise SimulatedUserError(FAILURES[answer.reason][0], TROUBLE)
         try:
             return self._apply_response(user, view, answer.as_json())
         except SlackError as error:
             self.acts.stage.ledger.refuse("ack:view_submission", error.code, error.extra or None)
-            raise DeskError("invalid_response", TROUBLE) from error
+            raise SimulatedUserError("invalid_response", TROUBLE) from error
 
     def _apply_response(self, user: str, view: View, answer: Json) -> Outcome:
         """Apply the `response_action` in the app's response to a submission."""
@@ -291,7 +293,7 @@ class Forms:
     def _require_top_view(self, user: str, view_id: str) -> View:
         view = self.acts.stage.modals.top(user)
         if view is None or view.id != view_id:
-            raise DeskError("view_not_found", "That window is no longer open.")
+            raise SimulatedUserError("view_not_found", "That window is no longer open.")
         return view
 
 
@@ -374,7 +376,7 @@ def _describe_message(stage: Stage, user: str, channel: Channel, message: Messag
 
 
 class Hands:
-    """Acts as a simulated user. Methods raise DeskError if the action is impossible or the app fails to respond."""
+    """Acts as a simulated user. An impossible action, or no response from the app, raises SimulatedUserError."""
 
     def __init__(self, stage: Stage, acts: Acts, forms: Forms) -> None:
         self.stage = stage
@@ -405,7 +407,7 @@ class Hands:
         place = self.acts.channel(user, channel)
         message = self.stage.world.find(place, ts, user)
         if message is None:
-            raise DeskError("message_not_found", "That message is gone.")
+            raise SimulatedUserError("message_not_found", "That message is gone.")
         return await self.acts.press(
             user, place, message, _build_action(message.blocks, action_id, block_id, value), state
         )
@@ -416,28 +418,28 @@ class Hands:
         """Press a button or choose an option in the user's top modal, or in the Home tab if `home` is set."""
         view = self.stage.modals.homes.get(user) if home else self.stage.modals.top(user)
         if view is None:
-            raise DeskError("view_not_found", "No window is open.")
+            raise SimulatedUserError("view_not_found", "No window is open.")
         return await self.acts.press(user, view, None, _build_action(view.blocks, action_id, block_id, value))
 
     async def submit(self, user: str, values: dict[str, Any] | None = None) -> Outcome:
         """Submit the user's top modal. `values` maps each block ID to a raw value or {action_id: raw value}."""
         view = self.stage.modals.top(user)
         if view is None:
-            raise DeskError("view_not_found", "No window is open.")
+            raise SimulatedUserError("view_not_found", "No window is open.")
         return await self.forms.submit(user, view.id, spread(view, values or {}))
 
     async def close(self, user: str) -> View | None:
         """Close the user's top modal and return the modal beneath it, if any."""
         view = self.stage.modals.top(user)
         if view is None:
-            raise DeskError("view_not_found", "No window is open.")
+            raise SimulatedUserError("view_not_found", "No window is open.")
         return await self.forms.close(user, view.id)
 
     async def dismiss(self, user: str) -> None:
         """Press the ×, which closes all the user's modals."""
         view = self.stage.modals.top(user)
         if view is None:
-            raise DeskError("view_not_found", "No window is open.")
+            raise SimulatedUserError("view_not_found", "No window is open.")
         await self.forms.dismiss(user, view.id)
 
     async def home(self, user: str) -> Json | None:
@@ -491,7 +493,7 @@ def spread(view: View, values: dict[str, Any]) -> Raw:
             if element["type"] in KEPT
         ]
         if not fields:
-            raise DeskError("no_such_field", f"There is no field in a block {name!r} of this window.")
+            raise SimulatedUserError("no_such_field", f"There is no field in a block {name!r} of this window.")
         if isinstance(value, dict) and set(value) <= set(fields):
             raw[name] = value
         else:

@@ -9,7 +9,7 @@ from typing import Any
 
 from bot.demo.simulator.blocks.elements import elements_of, options_of
 from bot.demo.simulator.blocks.surfaces import add_slack_properties, check_view, name_blocks
-from bot.demo.simulator.errors import DeskError, Json, SlackError
+from bot.demo.simulator.errors import Json, SimulatedUserError, SlackError
 from bot.demo.simulator.workspace.world import World
 
 Raw = dict[str, dict[str, Any]]
@@ -47,7 +47,7 @@ DEPTH = 3
 def settle(element: Json, raw: Any) -> Any:
     """Convert a raw input value to the form that Slack stores for this element.
 
-    An option may be given by its value or as a whole object. Raise DeskError if it is not offered.
+    An option may be given by its value or as a whole object. Raise SimulatedUserError if it is not offered.
     """
     kind = element["type"]
     if raw is None or raw == "":
@@ -66,13 +66,13 @@ def _find_option(element: Json, raw: Any) -> Json:
     for offered in options_of(element):
         if offered["value"] == value:
             return offered
-    raise DeskError("no_such_option", f"{value!r} is not among the choices.")
+    raise SimulatedUserError("no_such_option", f"{value!r} is not among the choices.")
 
 
 def fill(blocks: list[Json], given: Raw, before: Raw | None = None) -> Raw:
     """Return the value of every field, taken from `given`, else `before`, else the field's initial value.
 
-    Earlier choices that are no longer offered are dropped. Raise DeskError if a choice in `given` is not offered.
+    Earlier choices that are no longer offered are dropped. One in `given` raises SimulatedUserError.
     """
     filled: Raw = {}
     for block in blocks:
@@ -102,7 +102,7 @@ def _convert_if_offered(element: Json, value: Any) -> list[Any]:
     """Return the converted value as a list, which is empty if the value is not among the options."""
     try:
         converted = settle(element, value)
-    except DeskError:
+    except SimulatedUserError:
         return []
     return converted if isinstance(converted, list) else [converted]
 

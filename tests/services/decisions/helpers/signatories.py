@@ -12,4 +12,4 @@ async def names(world, by, person=OTHER, **more):
 
 
 async def asked(world, kind="signature-request"):
-    return {parcel["to"] for parcel in await world.parcels(kind)}
+    return {message["to"] for message in await world.parcels(kind)}

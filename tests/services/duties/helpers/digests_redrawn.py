@@ -14,8 +14,8 @@ MINUTE = timedelta(minutes=1)
 async def sends(world, person=GP, on=9):
     """Everything that is owed by now goes out; of somebody's digest of a day, whether it came or was drawn anew."""
     sent = []
-    while parcels := await world.store.claim(100, world.now, 60):
-        for one in parcels:
+    while messages := await world.store.claim(100, world.now, 60):
+        for one in messages:
             if one.key == digest_key(person, day(on)):
                 sent.append("drawn anew" if one.sent_ts else "came")
             await world.store.mark_sent(one, f"D{one.to}", one.sent_ts or "1.1")

@@ -21,7 +21,7 @@ async def load(world, occasion):
 
 
 async def list_asked(world):
-    return [parcel["to"] for parcel in await world.parcels("matter-question")]
+    return [message["to"] for message in await world.parcels("matter-question")]
 
 
 def list_questions(result):

@@ -9,10 +9,10 @@ TIMEOUT_SECONDS = 1800.0
 
 async def played(workspace, days):
     """The run, begun and followed by the desk's own door; then every line of what went out."""
-    async with aiohttp.ClientSession(base_url=workspace.slack.url) as desk:
+    async with aiohttp.ClientSession(base_url=workspace.slack.url) as context:
 
         async def ask(path, order=None):
-            called = desk.get(path) if order is None else desk.post(path, json=order)
+            called = context.get(path) if order is None else context.post(path, json=order)
             async with called as answer:
                 return await answer.json()
 

@@ -15,8 +15,8 @@ FRIENDS = (COLLEAGUE, OTHER, "U21", "U22", "U23", "U24")
 
 async def asked(world, seat):
     """What the member was asked last."""
-    parcels = [p["data"]["sending"] for p in await world.parcels("alternate-noted") if p["to"] == PEOPLE[seat]]
-    return parcels[-1]
+    messages = [p["data"]["sending"] for p in await world.parcels("alternate-noted") if p["to"] == PEOPLE[seat]]
+    return messages[-1]
 
 
 async def answers(world, seat, *, sent=True, by=None):

@@ -9,8 +9,8 @@ async def delivered(world, kind, but=()):
     """Every message of this kind that is owed has come, except to these people."""
     later = world.now + timedelta(days=30)
     sent = []
-    while parcels := await world.store.claim(100, later, 60):
-        for number, one in enumerate(parcels):
+    while messages := await world.store.claim(100, later, 60):
+        for number, one in enumerate(messages):
             if one.kind != kind or one.to in but:
                 await world.store.dead_letter(one, "left out")
             else:
@@ -24,9 +24,9 @@ async def redrawn(world):
     """Who gets anew what they got before."""
     later = world.now + timedelta(days=60)
     again = []
-    while parcels := await world.store.claim(100, later, 60):
-        again += [(one.kind, one.to) for one in parcels if one.sent_ts]
-        for one in parcels:
+    while messages := await world.store.claim(100, later, 60):
+        again += [(one.kind, one.to) for one in messages if one.sent_ts]
+        for one in messages:
             await world.store.mark_sent(one, one.sent_channel or "D", one.sent_ts or "9")
         later += 2 * MINUTE
     return sorted(again)
