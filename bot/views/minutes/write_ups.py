@@ -29,7 +29,7 @@ from bot.views.decisions.own_vote import describe_agreeing
 from bot.views.decisions.status import name_status
 from bot.views.meetings.apologies import describe_answer
 from bot.views.meetings.items import cite_item
-from bot.views.meetings.notice import Data, render_message
+from bot.views.meetings.notice import render_message
 from bot.views.meetings.proxy_votes import render_unused
 from bot.views.minutes.minutes import render_summary
 from bot.views.papers.minute_parts import sort_as_taken
