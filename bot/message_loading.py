@@ -1,4 +1,8 @@
-"""Loads the current data for an outbox message, and its recipient's language, just before it is rendered."""
+"""Loads the current data for an outbox message, and its recipient's language, just before it is rendered.
+
+Anything that goes through `tx.derive_once` is worked out once for all the messages in a `SharedRead`, so it must not
+depend on the reader.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Deletes expired deduplication records, browsers and codes, and the contents of old outbox messages."""
+"""Deletes expired deduplication records, browsers and codes, and the contents of old outbox messages.
+
+A sent outbox row is permanent. It loses its data and its place in Slack, but keeps its key, which stops the message
+from being sent again, and its times, from which services learn who was told and when. A file's row stays whole, so that
+the file can be recalled.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Log in to an SMTP server and send one email within its limits, and decide what to do about each failure."""
+"""Log in to an SMTP server and send one email within its limits, and decide what to do about each failure.
+
+An OAuth token needs only one POST and a cache. MSAL serves only Microsoft, and Authlib would add an HTTP client.
+"""
 
 from __future__ import annotations
 
@@ -301,7 +304,7 @@ class MailTokens:
 
 
 class RefusedError(Exception):
-    """A rejection that won't pass by itself. `why` is a cause from `mail_policy`, and `said` is the server's reply.
+    """A rejection that won't pass by itself. `why` is a cause, such as `RELAY`, and `said` is the server's reply.
 
     Without `why`, the reply is read as the answer to a recipient's address.
     """

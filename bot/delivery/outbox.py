@@ -1,4 +1,9 @@
-"""The delivery loop: claims outbox messages, renders them from current data, sends them and records the outcome."""
+"""The delivery loop: claims outbox messages, renders them from current data, sends them and records the outcome.
+
+A redraw is an edit or nothing. It is rendered after every new message, and skipped if its hash equals the row's
+`sent_hash`. It never posts a deleted message. Unless the change is about its reader, it is rendered with their current
+permissions.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Keep within Slack's rate limits: pace messages, order edits, put votes first and pause a limited workspace."""
+"""Keep within Slack's rate limits: pace messages, order edits, put votes first and pause a limited workspace.
+
+aiolimiter is not used, because it can't give receipts and sign-in codes priority. Edits have their own limit, and if
+Slack refuses one, only edits pause. So show nothing that changes with each item or ballot in a message that every
+member has.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""The retry policy for failed sends: back off, check for a duplicate, or dead-letter and notify the officers."""
+"""The retry policy for failed sends: back off, check for a duplicate, or dead-letter and notify the officers.
+
+tenacity is not used, because retries are stored in the outbox.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Post, update or recall one Slack message, or invite a guest. A retry first searches for a duplicate."""
+"""Post, update or recall one Slack message, or invite a guest. A retry first searches for a duplicate.
+
+The link to a card is added here, because only the outbox knows where the card is. A request waits briefly for a card
+that is being sent. Posting a card marks the messages that link to it, so any that were sent first catch up.
+"""
 
 from __future__ import annotations
 

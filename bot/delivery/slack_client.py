@@ -1,4 +1,7 @@
-"""The Slack Web API clients, and what their errors mean: whether a call took effect, and whether to retry it."""
+"""The Slack Web API clients, and what their errors mean: whether a call took effect, and whether to retry it.
+
+The SDK's own retries are off, because they can post a message twice.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Delivers files: renders them at send time, uploads them in Slack's three steps, and deduplicates retries."""
+"""Delivers files: renders them at send time, uploads them in Slack's three steps, and deduplicates retries.
+
+A transfer times out on silence, not on its length. A slow upload keeps renewing its lease on the outbox row, and does
+not count against the limit on messages being sent at once.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The Bolt app. Middleware parses each request, and a listener runs its handler and then acknowledges it."""
+"""The Bolt app. Middleware parses each request, and a listener runs its handler and then acknowledges it.
+
+Authorization never calls Slack. Bolt's default answers 200 if that call fails, which would acknowledge a vote without
+storing it.
+"""
 
 from __future__ import annotations
 

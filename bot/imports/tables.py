@@ -1,4 +1,8 @@
-"""Split a pasted or saved table into rows and cells within the limits, and read its headings and dates."""
+"""Split a pasted or saved table into rows and cells within the limits, and read its headings and dates.
+
+The standard library's CSV sniffer failed or chose the wrong separator in four of five lists. dateutil, with the day
+first, reads 2027-04-03 as 4 March. So neither is used.
+"""
 
 from __future__ import annotations
 

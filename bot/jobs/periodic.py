@@ -1,6 +1,10 @@
 """Periodic jobs: close due votes, queue reminders, prompt ratification and clean up. `scheduler.py` runs them.
 
 Several processes may run a job at once. Each step is its own transaction, and does nothing if it is no longer due.
+
+The job for reminders also closes due votes, under a lock that covers only the closing, so a long round of reminders
+delays no deadline. A committee is checked only if something may be due or its audit log has grown, so idle committees
+cost almost nothing.
 """
 
 from __future__ import annotations

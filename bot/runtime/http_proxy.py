@@ -1,6 +1,8 @@
 """Chooses the HTTP proxy for an outgoing request.
 
 The Slack SDK reads HTTPS_PROXY but ignores NO_PROXY, and aiohttp reads neither, so it is chosen here for each URL.
+
+aiohttp's option to read the environment stays off, because it would also read .netrc.
 """
 
 from __future__ import annotations

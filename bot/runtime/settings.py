@@ -1,6 +1,8 @@
 """Read and validate the settings, from the environment or the files that `NAME_FILE` variables point to.
 
 Errors name each invalid setting and never show a secret.
+
+The values are gathered here, because none of pydantic-settings' sources reads `NAME_FILE`.
 """
 
 from __future__ import annotations

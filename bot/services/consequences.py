@@ -1,6 +1,9 @@
 """Work out what follows from a transaction, so that a service only has to store and log its facts.
 
 Each part compares what is owed with what exists, so running it again changes nothing and sends nothing.
+
+The periodic check covers what time alone changes. Nothing follows during the hold after a restore. Call one of the
+parts yourself only if the rest of the act needs its result, and say why.
 """
 
 from __future__ import annotations

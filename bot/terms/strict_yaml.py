@@ -1,4 +1,7 @@
-"""Read YAML strictly as plain data with line numbers, even if it was pasted, and write it for people to edit."""
+"""Read YAML strictly as plain data with line numbers, even if it was pasted, and write it for people to edit.
+
+With `yaml.safe_load`, clause 3.10 would become 3.1, NO would become false, and a repeated key would be accepted.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Load a language's Fluent catalogue and format its messages."""
+"""Load a language's Fluent catalogue and format its messages.
+
+A language is not parsed as one Fluent resource, because for English that takes 0.85 s at each start.
+"""
 
 from __future__ import annotations
 

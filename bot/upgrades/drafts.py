@@ -1,4 +1,8 @@
-"""Turn a draft that an earlier release built from questions into one that is changed on "Your rules"."""
+"""Turn a draft that an earlier release built from questions into one that is changed on "Your rules".
+
+A draft that awaits approval must stay as it was sent. Its step stays pending, and the handlers that send it back run
+it.
+"""
 
 from __future__ import annotations
 

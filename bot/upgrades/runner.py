@@ -1,4 +1,9 @@
-"""Run the upgrade steps that are pending."""
+"""Run the upgrade steps that are pending.
+
+`quorate serve` calls `upgrade_data` before it takes requests, and then every minute. The commands `migrate`, `restore`,
+`erase`, `file` and `publish` call it too, but run only the steps that store minutes, headings and announced states. The
+others wait for the server, because `migrate` also runs on a backup that has not been put on hold yet.
+"""
 
 from __future__ import annotations
 

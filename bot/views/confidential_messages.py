@@ -1,4 +1,9 @@
-"""Keep confidential words out of the messages that last in Slack. A button opens them in a window."""
+"""Keep confidential words out of the messages that last in Slack. A button opens them in a window.
+
+`render_to_keep` reduces a direct message to its notification or its public part. The window renders the outbox row
+again for its reader, so a view needs no care, except over its `text`. A message that stores a title needs a reader in
+`bot.services.briefs.messages`.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Keep a Socket Mode connection open, replace it when it breaks or falls silent, and reroute very long answers."""
+"""Keep a Socket Mode connection open, replace it when it breaks or falls silent, and reroute very long answers.
+
+Bolt's Socket Mode handler is not used. It closes a connection that Slack may still use, did not recover from a failed
+handshake, and does not handle Slack's limit on a frame.
+"""
 
 from __future__ import annotations
 

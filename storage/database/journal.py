@@ -4,6 +4,9 @@ Before 3.51.3, SQLite has the "WAL-reset bug": if a commit restarts the WAL just
 checkpoint, later commits may never reach the database file. With the lock held, no process can commit at that moment.
 SQLite's own ways to checkpoint are not safe. Automatic checkpoints take no write lock, and the FULL, RESTART and
 TRUNCATE modes carry on without it if it is busy. The checkpoint on closing is safe, because it locks the whole file.
+
+So a connection that writes must come from `open_database`, which turns automatic checkpoints off, or lock the whole
+file.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Queries for decisions, and for the electorate that is frozen when each one opens."""
+"""Queries for decisions, and for the electorate that is frozen when each one opens.
+
+A motion without a title is stored and hashed under its item's name, and is read here with its wording as its `title`.
+Use `stored_title` for hashes, exports, new agenda items and comparisons with other business.
+"""
 
 from __future__ import annotations
 

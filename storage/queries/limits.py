@@ -1,4 +1,8 @@
-"""Keeps the counts for Slack's rate limits, which apply to all processes together."""
+"""Keeps the counts for Slack's rate limits, which apply to all processes together.
+
+An edit is counted in its own transaction, and a new message in the claim that leases it. A ballot touches neither
+count.
+"""
 
 from __future__ import annotations
 

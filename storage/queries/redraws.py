@@ -1,6 +1,11 @@
 """Messages follow their subject: a transaction marks the sent messages about whatever it has changed.
 
 Marking is cheap and generous. Delivery renders each marked message again, and edits it only if it is now different.
+
+The marks extend to the other decisions on the same matter, the meetings that list them, and a meeting's unsettled
+decisions. A change to who takes part, the register or a budget marks all the committee's unfinished business. A change
+to a closed decision also marks the committee's unsigned requests, which show a balance. The kinds with `Edits.HISTORY`
+are never marked.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Build an email with plain text and HTML versions, attachments, and folded headers."""
+"""Build an email with plain text and HTML versions, attachments, and folded headers.
+
+Headers are folded here, because the standard library turns a long committee name with a comma into two senders.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Check an uploaded paper's type by its content, and join PDFs into a pack. Call these functions in a thread."""
+"""Check an uploaded paper's type by its content, and join PDFs into a pack. Call these functions in a thread.
+
+Pillow is not used for images. It would replace about 25 lines, and not the check of HEIC.
+"""
 
 from __future__ import annotations
 

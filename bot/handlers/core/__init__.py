@@ -1,1 +1,4 @@
-"""What all handlers share: the parsed `Interaction`, the `HandlerContext`, incident reporting and common answers."""
+"""What all handlers share: the parsed `Interaction`, the `HandlerContext`, incident reporting and common answers.
+
+Start with `context` and `interactions`.
+"""

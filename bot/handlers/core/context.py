@@ -399,7 +399,7 @@ def find_origin(interaction: Interaction) -> str:
 
 
 def restore_slack_ids(interaction: Interaction, answer: Mapping[str, Any]) -> dict[str, Any]:
-    """Give the fields in a form's answer the block IDs that they have in Slack (see `choices`).
+    """Give the fields in a form's answer the block IDs that they have in Slack (see `strip_suffixes`).
 
     A replacement view also keeps the marker that shows where it was opened.
     """

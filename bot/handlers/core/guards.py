@@ -1,4 +1,7 @@
-"""Answer requests that no handler should get: from an unknown workspace, on hold after a restore, or out of date."""
+"""Answer requests that no handler should get: from an unknown workspace, on hold after a restore, or out of date.
+
+Slack keeps a select's choice, so a menu in a modal is also cleared here after it is used.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Parse a Slack payload into an `Interaction`: a button press, a submitted form, a command or an event."""
+"""Parse a Slack payload into an `Interaction`: a button press, a submitted form, a command or an event.
+
+`from_action` reduces two open-ended kinds of action ID to registered ones. A suffix from "~" onwards only tells one
+copy of a control from another. In a menu of commands, the chosen option's value is an action ID, then "|", then a
+button's value.
+"""
 
 from __future__ import annotations
 
@@ -277,7 +282,7 @@ class Interaction:
     text: str = ""
     """What was typed after the subcommand."""
     typed: str = ""
-    """The person's own words from a command, on their way to its form. See `typed_words`."""
+    """The person's own words from a command, on their way to its form. See `bot.handlers.core.commands`."""
     trigger: str = ""
     channel: str = ""
     message: str = ""
@@ -287,7 +292,7 @@ class Interaction:
     response_url: str = ""
     view: Payload = field(default_factory=dict)
     marks: Mapping[str, str] = field(default_factory=dict)
-    """The block ID of each field whose ID in Slack differs from its name. See `choices` and `pickers`."""
+    """The block ID of each field whose ID in Slack differs from its name. See `strip_suffixes`."""
     picker_errors: Mapping[str, str] = field(default_factory=dict)
     """The message key for each field of a submitted form whose two lists of people hold too many or too few."""
     unanswered: tuple[str, ...] = ()

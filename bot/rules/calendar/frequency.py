@@ -1,4 +1,7 @@
-"""Work out by when a body must next meet, and propose dates from its usual day and its notice period."""
+"""Work out by when a body must next meet, and propose dates from its usual day and its notice period.
+
+dateutil's recurrence rules are not used, because they would replace only the step to the nth weekday.
+"""
 
 from __future__ import annotations
 

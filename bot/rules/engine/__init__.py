@@ -1,5 +1,5 @@
 """The entry point for deciding an outcome, including when some facts are still uncertain.
 
-`decide` applies `bot.rules.decision` to the ways in which those facts could turn out. The other modules reduce the
-number of ways that it has to try.
+Start with `decide`, which applies `bot.rules.decision` to the ways in which those facts could turn out. `scenarios`
+reduces the number of ways that it has to try.
 """

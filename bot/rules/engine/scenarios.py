@@ -1,4 +1,9 @@
-"""Choose the scenarios to try when answers are missing, or when a vote was recorded as three numbers."""
+"""Choose the scenarios to try when answers are missing, or when a vote was recorded as three numbers.
+
+Every combination of up to six missing answers is tried. With more, the engine only checks whether all give the same
+result, grouping roles that no rule distinguishes. For a count without names, it tries each assignment that a rule can
+tell apart, and keeps only what is true of all.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Parse email addresses and the names beside them, as typed or as copied from an email's headers."""
+"""Parse email addresses and the names beside them, as typed or as copied from an email's headers.
+
+email-validator is not used, because it refuses addresses that end in ".local".
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Parse dates, and a body's usual meeting day, in English or Welsh."""
+"""Parse dates, and a body's usual meeting day, in English or Welsh.
+
+dateutil is not used. With the day first, it reads 2027-04-03 as 4 March, and it refuses Welsh.
+"""
 
 from __future__ import annotations
 

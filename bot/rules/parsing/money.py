@@ -1,4 +1,7 @@
-"""Parse currencies, amounts of money and thresholds for spending, without rounding or guessing."""
+"""Parse currencies, amounts of money and thresholds for spending, without rounding or guessing.
+
+Babel's parser is not used, because it refuses "£5,000", "5k" and "five thousand".
+"""
 
 from __future__ import annotations
 

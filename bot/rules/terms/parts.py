@@ -282,7 +282,7 @@ class Terms:
     consensus: ConsensusForm | None
     classes: Mapping[str, DecisionClass]
     channels: Mapping[Channel, ChannelForm]
-    supports: Mapping[str, Rule]  # Rules on joint requests by members. See `supporting`.
+    supports: Mapping[str, Rule]  # Rules on joint requests by members. See `build_supports`.
     signature: SignatureForm | None
     ratification: RatificationForm | None
     deferral: Said | None

@@ -1,4 +1,7 @@
-"""Trace the business that followed from an item or a decision, and pass its confidentiality on to it."""
+"""Trace the business that followed from an item or a decision, and pass its confidentiality on to it.
+
+Marking spreads forwards, and opening does not. Each item and decision stores its own reason.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,9 @@
 """Store which heading each sub-item is under, and keep them together when either is carried over.
 
 A number suggests the heading once. After that, safeguards follow what is stored.
+
+Only `set_heading` stores a heading, which may be a removed item or one at an earlier meeting. A heading's
+confidentiality is copied to its parts, so that no reader can forget to look for it.
 """
 
 from __future__ import annotations

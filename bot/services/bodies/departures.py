@@ -1,4 +1,7 @@
-"""End a leaver's deputies and proxies, and correct open votes and meetings if the departure was entered late."""
+"""End a leaver's deputies and proxies, and correct open votes and meetings if the departure was entered late.
+
+A vote's electorate is frozen, so a late departure is stored beside it, and `tx.electorate` allows for that.
+"""
 
 from __future__ import annotations
 

@@ -49,7 +49,7 @@ _FALLEN = REJECTED | NO_DECISION | SUPERSEDED | {State.WITHDRAWN, State.DECLINED
 
 # Work out where everyone sits after a change of office, and which place a new member takes. Read-only.
 # An office is a seat in the terms, so a member who takes one moves there, and the outgoing officer moves to another. If
-# that would change whom someone represents, the office moves instead: see `office_moves`.
+# that would change whom someone represents, the office moves instead: see `move_office`.
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,6 +1,9 @@
 """Draft corrections to a meeting's record, see what they would do, and save them with a reason.
 
 A correction to a motion's wording, type or cost has the same checks as when the motion was put.
+
+The log keeps every version. A decision's row holds its latest result, and the database lets that change only while a
+correction is being applied.
 """
 
 from __future__ import annotations

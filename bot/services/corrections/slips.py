@@ -2,6 +2,10 @@
 
 A slip is the recorder's own entry, which no one else has been sent or has acted on. If a silent correction would differ
 from entering it rightly in the first place, the change is an ordinary correction.
+
+`is_slip` locks the held messages, so that no sender can claim them meanwhile. A motion that a slip removes is in no
+list, and is found only by its ID or with `tx.removed_motions`. A slip can delete a motion's step to confirm, and no
+other. A motion's form logs what joining two matters changed, so that a slip can separate them.
 """
 
 from __future__ import annotations

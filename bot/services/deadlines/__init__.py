@@ -1,5 +1,6 @@
-"""Services that scheduled jobs run when a decision's time is up.
+"""Services that scheduled jobs run when a time is up.
 
-`decisions` closes or extends a vote, `decisions` ends a veto period, and `decisions` passes an undecided matter to the
-parent body. They combine several lower layers. The close itself is in `bot.services.decisions.closing`.
+Start with `decisions`, which closes or extends a vote, ends a veto period and passes an undecided matter to the parent
+body. `cover_periods` acts when a deputy's or proxy's period begins or ends. The close itself is in
+`bot.services.decisions.closing`.
 """

@@ -1,6 +1,9 @@
 """Keep each committee's tasks for Home, the task list and digests, so that only those that change are worked out again.
 
 An entry has everyone's tasks, or one reader's. Home uses either, and works out the second because that is quicker.
+
+An entry lasts until the committee's or its parent's audit log grows, or a deadline, meeting or midnight passes, and for
+an hour at most.
 """
 
 from __future__ import annotations

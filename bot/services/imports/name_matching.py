@@ -329,7 +329,7 @@ class KnownPlaces:
         return next((self._numbered[name] for name in longest_first if job_lists.is_kind_of(typed, name)), "")
 
     def find_officer(self, officer: str) -> str:
-        """Return a name of the role that an officer has, such as "head teacher" for `role_words.HEAD`, or ""."""
+        """Return a name of the role that an officer has, such as "head teacher" for `job_lists.HEAD`, or ""."""
         return next((name for name in self._named if job_lists.find_officer(name) == officer), "")
 
     def is_voting_seat(self, place: Place) -> bool:

@@ -2,6 +2,8 @@
 
 Budgets, the financial log, minutes, reports and cards all read these. A figure counts only the decisions that its
 reader may read.
+
+After changing a result, call `redraw_earlier`, which announces the change to earlier versions of the proposal.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Read the interests that were declared in a matter, or shared by its heading, and the ruling on each."""
+"""Read the interests that were declared in a matter, or shared by its heading, and the ruling on each.
+
+Both belong to the matter, so they survive when business comes back. Each vote records those that applied, so that it
+can be recounted.
+"""
 
 from __future__ import annotations
 

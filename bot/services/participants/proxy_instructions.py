@@ -1,4 +1,8 @@
-"""Work out how a member votes by proxy on each item, although the agenda may have changed since they said so."""
+"""Work out how a member votes by proxy on each item, although the agenda may have changed since they said so.
+
+An instructed vote belongs to its member, whoever holds the proxy. On a decision it is stored as `binding`, so the rules
+count it instead of a deputy's, and earlier results recount as they did.
+"""
 
 from __future__ import annotations
 

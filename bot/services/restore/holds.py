@@ -1,4 +1,9 @@
-"""Put on hold each committee that lost something, tell its people, and make its requests and messages wait."""
+"""Put on hold each committee that lost something, tell its people, and make its requests and messages wait.
+
+`pass_gate` is asked before every handler, Home, web page, calendar and new message. It finds the committee from the
+request's IDs, reference or channel. A request that it lets through carries `Act.paused`, so that no list of committees
+has a held one. The audit log also refuses writes, and `require_no_hold` refuses documents.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,9 @@
 """How a decision stands: its state, the steps that are outstanding, and whether anyone may act on it.
 
 That can depend on a member's report of spending, and on whether the body has rejected the matter before.
+
+Every read model of a decision has it as `status`, and a service calls `read_status`. SQL may narrow a search, but never
+decides a status. Signing, ratifying and the ledger read the outcome instead.
 """
 
 from __future__ import annotations
@@ -47,7 +50,7 @@ FOLLOWING = frozenset({Waiting.SIGNATURE, Waiting.RATIFICATION})
 
 # How a decision stands: its state, the steps that are outstanding, and whether anyone may act on it.
 # Every screen, message and file reads this. `derive_status` is pure, so a read model offers the status as a property of
-# its outcome, dispute and `Conditions`. `bot.services.results.status` reads those from the record.
+# its outcome, dispute and `Conditions`. `read_status` reads those from the record.
 # `docs/contributing/recipes.md` says how to add a state.
 
 

@@ -1,1 +1,4 @@
-"""Services for the members' web page: signing in, and finding a person's own messages."""
+"""Services for the members' web page: signing in, changing an email address, and finding a person's own messages.
+
+Start with `sign_in` and `pages`.
+"""

@@ -1,1 +1,4 @@
-"""The "Run meeting" screen, and the forms that only it opens."""
+"""The "Run meeting" screen, and the forms that only it opens.
+
+Start with `screen`.
+"""

@@ -39,7 +39,7 @@ _CHOICES = frozenset(choice.value for choice in Choice)
 
 @dataclass(frozen=True, slots=True)
 class Address:
-    """`path` is Home, a decision, a meeting or a message. `kept` is the ID of a page in `kept_pages`."""
+    """`path` is Home, a decision, a meeting or a message. `kept` is the ID of a page in `KeptPages`."""
 
     path: str
     steps: tuple[str, ...] = ()

@@ -40,7 +40,7 @@ View = dict[str, Any]
 ENTERED = "entered"
 """The key in a view that holds what its fields contain, as lists of values."""
 ANSWERED = "answered"
-"""The key in a view that lists the fields on its earlier pages. See `questions`."""
+"""The key in a view that lists the fields on its earlier pages. See `find_page_end`."""
 UNSENT = "unsent"
 """The key in a view that lists the changed fields that its handlers have not yet heard of."""
 OFFERED = "offered"

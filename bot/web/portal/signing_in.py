@@ -1,4 +1,7 @@
-"""The sign-in pages: type an address, get a code by email, type the code. No link carries any authority."""
+"""The sign-in pages: type an address, get a code by email, type the code. No link carries any authority.
+
+No session library is used, because sessions are stored so that they can be ended.
+"""
 
 from __future__ import annotations
 

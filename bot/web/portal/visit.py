@@ -1,4 +1,8 @@
-"""Serve one request from a signed-in browser: show a page, or handle a press and show what came of it."""
+"""Serve one request from a signed-in browser: show a page, or handle a press and show what came of it.
+
+A press is answered with a redirect, which makes Back and Reload safe. An answer that has no address of its own is
+stored in the inbox table for the redirect to fetch, encrypted with a key that comes from the browser's cookie.
+"""
 
 from __future__ import annotations
 

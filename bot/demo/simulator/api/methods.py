@@ -192,7 +192,7 @@ def method(
     write: bool = False,
     token: str = "bot",  # noqa: S107  # which kind of token, not a token
 ) -> Callable[[Method], Method]:
-    """Return a decorator that registers a Web API method. See `arguments.declare` for the argument syntax."""
+    """Return a decorator that registers a Web API method. See `declare` for the argument syntax."""
 
     def enter(run: Method) -> Method:
         METHODS[name] = Spec(run=run, arguments=declare(arguments), scope=scope, write=write, token=token)

@@ -1,4 +1,8 @@
-"""Collect a PDF page's characters and marks as pdfminer draws them, and arrange them into lines of text."""
+"""Collect a PDF page's characters and marks as pdfminer draws them, and arrange them into lines of text.
+
+Lines are collected so that crossed-out text can be left out. The few instructions and encodings that pdfminer gets
+wrong are corrected here.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Read a file or pasted text into a `Document`, or raise `UnreadableDocumentError`. Nothing is ever truncated."""
+"""Read a file or pasted text into a `Document`, or raise `UnreadableDocumentError`. Nothing is ever truncated.
+
+The reader quotes faithfully or warns. Tick boxes and raised digits stay in the text, and anything doubtful becomes a
+caveat. It does not notice white text, or text hidden under a shape.
+"""
 
 from __future__ import annotations
 

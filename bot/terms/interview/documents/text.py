@@ -1,4 +1,7 @@
-"""Read plain text and Markdown into paragraphs."""
+"""Read plain text and Markdown into paragraphs.
+
+No Markdown parser is used, because pasted text is seldom valid Markdown.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Read a Word file into paragraphs, with its automatic numbers, as it would look with tracked changes accepted."""
+"""Read a Word file into paragraphs, with its automatic numbers, as it would look with tracked changes accepted.
+
+python-docx drops automatic numbers and tracked insertions, and docx2python keeps crossed-out text, so neither is used.
+"""
 
 from __future__ import annotations
 

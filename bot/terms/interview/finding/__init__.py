@@ -1,1 +1,4 @@
-"""Find the sentences that state each rule."""
+"""Find the sentences that state each rule.
+
+Start with `find`.
+"""
