@@ -192,15 +192,15 @@ INTEREST_READERS = {
     # The answers: a matter's interests, who is ruled out, what awaits a ruling, and the engine's input.
     *("matters/interests", "participants/recusals", "results/rules_input", "participants/confidentiality"),
     # They store entries and rulings, or keep the requests up to date.
-    *("conflicts/subjects", "matters/interests", "agenda/items", "shared_writes/ruling_requests"),
-    *("decisions/interests", "decisions/interests", "decisions/chairs_action"),
-    *("corrections/interests", "participants/presiding", "agenda/sub_items", "shared_writes/ruling_requests"),
-    *("corrections/drafts", "corrections/slips", "corrections/slips", "meetings/same_matter"),
+    *("conflicts/subjects", "agenda/items", "shared_writes/ruling_requests"),
+    *("decisions/interests", "decisions/chairs_action"),
+    *("corrections/interests", "participants/presiding", "agenda/sub_items"),
+    *("corrections/drafts", "corrections/slips", "meetings/same_matter"),
     # They show or prefetch the record.
     *("interests/register", "interests/publication", "duties/snapshot", "participants/attendance_history"),
-    *("briefs/items", "briefs/editions", "briefs/editions", "briefs/meeting_details"),
+    *("briefs/items", "briefs/editions", "briefs/meeting_details"),
     *("participants/batch_reads", "registers/release_checks"),
-    *("results/status", "registers/registers", "registers/release_checks", "registers/registers"),
+    *("results/status", "registers/registers"),
 }
 
 
