@@ -47,7 +47,15 @@ def test_the_channel_hears_what_the_member_said_and_the_result_that_follows(lang
     assert "<@U0MEDICINES>" in drawn.text
 
 
-def test_panel_and_minutes_name_whom_no_member_has_confirmed():
-    for blocks in (AT_MEETINGS["meeting-panel"](said(), {}, SAY).blocks, minutes_blocks(said(made=closed()), SAY)):
-        assert "Not yet confirmed by the member" in " ".join(read(blocks))
-    assert "not confirmed" not in " ".join(read(minutes_blocks(said(True, closed()), SAY)))
+def test_the_panel_names_whom_no_member_has_confirmed():
+    assert "Not yet confirmed by the member" in " ".join(read(AT_MEETINGS["meeting-panel"](said(), {}, SAY).blocks))
+
+
+@pytest.mark.parametrize(
+    ("answer", "is_needed", "is_noted"), [(None, True, True), (None, False, False), (True, True, False)]
+)
+def test_the_minutes_name_an_unconfirmed_deputy_whom_the_quorum_needs(answer, is_needed, is_noted):
+    meeting = closed()
+    minuted = dataclasses.replace(meeting.minuted, needs_unconfirmed_deputy=is_needed)
+    minutes = " ".join(read(minutes_blocks(said(answer, dataclasses.replace(meeting, minuted=minuted)), SAY)))
+    assert ("The quorum depends on" in minutes, "yet to confirm" in minutes) == (is_noted, is_noted)
