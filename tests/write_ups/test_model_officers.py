@@ -7,10 +7,10 @@ import pytest
 from bot.rules.facts.findings import Result
 from bot.rules.facts.record import Channel, Ruling
 from bot.services.bodies.appointments import EndAppointment, end_appointment
-from bot.services.briefs.register import may_open_in
 from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision
+from bot.services.decisions.opening_options import may_open_in
 from bot.services.meetings.officer_cover import RecordAbsence, record_absence
 from tests.write_ups.meetings.committees import ANN, BEN, CAT
 from tests.write_ups.meetings.playing import SECRETARY, identify

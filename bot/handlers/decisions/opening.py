@@ -27,7 +27,7 @@ from bot.handlers.decisions.proposals import Files, list_dropped, read_paper_opt
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel
 from bot.services.briefs.available_actions import list_openings, read_routes
-from bot.services.briefs.register import BodiesQuery, BriefQuery, FollowedBrief, bodies_to_open_in, brief, read_followed
+from bot.services.briefs.register import BriefQuery, FollowedBrief, brief, read_followed
 from bot.services.checks.fields import FieldErrors, pick_details
 from bot.services.decisions.chairs_action import ActionHeld
 from bot.services.decisions.confidentiality import Disclose, disclose
@@ -54,6 +54,7 @@ from bot.services.decisions.opening import (
     take_action,
     withdraw_decision,
 )
+from bot.services.decisions.opening_options import BodiesQuery, bodies_to_open_in
 from bot.services.meetings.calling import CallingQuery, call_drafted_meeting, calling, get_drafted_values
 from bot.services.petitions.meeting_requests import (
     AskForMeeting,

@@ -24,7 +24,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.papers import CheckedFile
 from bot.services.briefs.documents import Document, DocumentQuery
 from bot.services.briefs.papers import VotePapersQuery, read_vote_papers
-from bot.services.briefs.register import BodiesQuery, BriefQuery, bodies_to_open_in, brief
+from bot.services.briefs.register import BriefQuery, brief
 from bot.services.checks.fields import FieldErrors
 from bot.services.decisions.costs import MONEY
 from bot.services.decisions.editing import (
@@ -36,7 +36,8 @@ from bot.services.decisions.editing import (
     read_change_options,
     remove_vote_paper,
 )
-from bot.services.decisions.opening import Opened
+from bot.services.decisions.opening import Opened, get_proposed_deadline, start_proposal
+from bot.services.decisions.opening_options import BodiesQuery, bodies_to_open_in
 from bot.services.decisions.proposals import (
     ANSWERS,
     DeclineProposal,
@@ -49,7 +50,6 @@ from bot.services.decisions.proposals import (
     withdraw_proposal,
 )
 from bot.services.documents.downloads import AskFile, ask_file
-from bot.services.proposal_starting import get_proposed_deadline, start_proposal
 from bot.services.results.earlier_matters import FIELD_PREFIX
 from bot.services.shared_writes.files import ORIGINAL
 from bot.services.votes.petitions import ToBeSeconded

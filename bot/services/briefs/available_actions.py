@@ -10,10 +10,10 @@ from bot.rules.conduct.meetings import sets_agenda
 from bot.rules.facts.record import Channel
 from bot.services.alternates.chairs_deputy import can_propose_deputy
 from bot.services.bodies.practice import check_may_practise
-from bot.services.briefs.register import BodiesQuery, bodies_to_open_in, may_open_in
 from bot.services.checks.permissions import PERMISSIONS, Phase, Role
 from bot.services.checks.visibility import Shown, can_see
 from bot.services.decisions.form_data import OpeningBrief
+from bot.services.decisions.opening_options import BodiesQuery, bodies_to_open_in, may_open_in
 from bot.services.meetings.calling import CallingBrief, CallingQuery, calling, list_draft_recipients, may_call
 from bot.services.participants.body_roles import TermsQuery, bodies_of, rank_committees, roles_in
 from bot.services.participants.meeting_roles import days_off, list_arranging_actors, load_meeting, out_of_phase

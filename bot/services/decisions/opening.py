@@ -53,9 +53,10 @@ from bot.services.decisions.form import (
     read_draft,
     with_files_stored,
 )
-from bot.services.decisions.form_data import Draft, OpenDecision, as_kept, as_typed
+from bot.services.decisions.form_data import Draft, OpenDecision, OpeningBrief, as_kept, as_typed
 from bot.services.decisions.interests import apply_to_decision, join_matters
-from bot.services.decisions.proposals import check_unanswered, take_up
+from bot.services.decisions.opening_options import BodiesQuery, bodies_to_open_in
+from bot.services.decisions.proposals import ProposalQuery, build_opening, check_unanswered, take_up
 from bot.services.decisions.reminders import ask_members, with_discussion
 from bot.services.decisions.reopening import (
     again_of,
@@ -114,6 +115,7 @@ from bot.services.votes.full_votes import start_as_vote_if_contested
 from bot.services.votes.petitions import ToBeSeconded, await_seconders
 from storage.facts import Act, Body, Decision, DecisionState, Elector
 from storage.facts.matter_questions import MatterQuestion
+from storage.facts.proposals import BY_MEETING, BY_URGENT_VOTE, Proposal
 from storage.queries.inbox import service_result
 from storage.transaction import Transaction
 
@@ -730,3 +732,40 @@ def take_action(tx: Transaction, command: TakeAction) -> Taken:
         return refuse_unknown("no-such-decision")
     form = as_typed(checked.form, command.act)
     return open_decision(tx, replace(form, can_ask=checked.form["can_ask"], withdrawal_reason=command.reason))
+
+
+# Start the vote on a proposal as it was proposed, without a form.
+
+
+def start_proposal(
+    tx: Transaction, command: ProposalQuery
+) -> Opened | ToBeSeconded | ActionHeld | Refusal | FieldErrors:
+    """Open the proposal's decision. Field errors say why it can no longer be started as it is."""
+    proposal = tx.get(Proposal, command.proposal)
+    if proposal is None or proposal.route == BY_MEETING:
+        return refuse_unknown("no-such-offer")
+    (opening,) = bodies_to_open_in(tx, BodiesQuery(act=command.act, body=proposal.body))
+    if not opening.may_open.met:
+        return refuse_in(tx, "decision", opening.may_open, body=proposal.body)
+    form = build_opening(opening.terms, proposal, command.act)
+    deadline = get_proposed_deadline(proposal, opening) or _choose_deadline(proposal, opening)
+    form = replace(form, date=deadline.get("date", ""), time=deadline.get("time", ""), zone=opening.zone)
+    return open_decision(tx, form)
+
+
+def get_proposed_deadline(proposal: Proposal, opening: OpeningBrief) -> dict[str, str]:
+    """Return the date and time that the proposer chose, in the committee's time zone. Empty if they chose none."""
+    closes_at = proposal.get_answer("closes_at")
+    return _split(datetime.fromisoformat(closes_at), opening.zone) if closes_at else {}
+
+
+def _choose_deadline(proposal: Proposal, opening: OpeningBrief) -> dict[str, str]:
+    """An urgent vote has no usual deadline, so the person who starts it is asked."""
+    if proposal.route == BY_URGENT_VOTE or opening.usual is None:
+        return {}
+    return _split(opening.usual, opening.zone)
+
+
+def _split(moment: datetime, zone: str) -> dict[str, str]:
+    local = moment.astimezone(ZoneInfo(zone))
+    return {"date": local.date().isoformat(), "time": f"{local:%H:%M}"}

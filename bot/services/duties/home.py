@@ -14,7 +14,7 @@ from bot.rules.schema.calendar import OWN
 from bot.rules.terms.parts import Terms
 from bot.services.briefs.decision import DecisionBrief
 from bot.services.briefs.decision_for_reader import brief_of
-from bot.services.briefs.register import may_open_in
+from bot.services.decisions.opening_options import may_open_in
 from bot.services.duties.decision_duties import Awaited
 from bot.services.duties.duty import NO_DAY, Duty, has_list_of
 from bot.services.duties.lists import DutyLine, build_lines, list_task_bodies, load_names, merge_owners, select_for_home

@@ -10,8 +10,8 @@ from bot.rules.facts.record import Channel
 from bot.rules.terms.titles import titled
 from bot.services.alternates.chairs_deputy import describe_own_request
 from bot.services.alternates.messages import told_of
-from bot.services.briefs.register import may_open_in
 from bot.services.checks.visibility import Shown, can_see
+from bot.services.decisions.opening_options import may_open_in
 from bot.services.decisions.proposals import describe_proposal
 from bot.services.duties.decision_duties import ADD_TO_AGENDA, VOTE_AGAIN
 from bot.services.duties.duty import Duty, is_chasing_deputy

@@ -18,7 +18,6 @@ from bot.rules.schema.calendar import OpenFor
 from bot.rules.terms.titles import elsewhere_of
 from bot.services.agenda.confidentiality import set_confidentiality
 from bot.services.agenda.items import is_item_pending
-from bot.services.briefs.register import may_open_in
 from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, copy_details
 from bot.services.checks.permissions import not_met
 from bot.services.conflicts.subjects import load_item, load_vote
@@ -28,6 +27,7 @@ from bot.services.decisions.chairs_action import withdraw_action
 from bot.services.decisions.costs import NONE, SOME
 from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_decision, take_back
+from bot.services.decisions.opening_options import may_open_in
 from bot.services.decisions.signature import signatories
 from bot.services.ledger.spending import NO_BUDGET
 from bot.services.matters.headings import label_items

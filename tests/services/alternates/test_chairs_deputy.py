@@ -17,10 +17,10 @@ from bot.services.alternates.chairs_deputy import (
 )
 from bot.services.alternates.mandate_answers import AnswerMandate, EndMandate, answer_mandate, end_mandate
 from bot.services.briefs.available_actions import read_routes
-from bot.services.briefs.register import BodiesQuery
 from bot.services.checks.permissions import check_role
 from bot.services.decisions import spending_notices
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
+from bot.services.decisions.opening_options import BodiesQuery
 from bot.services.decisions.proposals import Propose, propose
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.duties.lists import RemindOwners, remind_owners

@@ -9,7 +9,7 @@ import pytest
 from bot.rules.facts.record import Choice
 from bot.services.bodies.parents import NameParent, name_parent
 from bot.services.briefs.meeting import meeting_of_item
-from bot.services.briefs.register import BodiesQuery, bodies_to_open_in
+from bot.services.decisions.opening_options import BodiesQuery, bodies_to_open_in
 from bot.services.documents.downloads import OfferQuery, offered
 from bot.services.ledger.budgets import budgets_of
 from bot.services.meetings.chairing import Begin, begin

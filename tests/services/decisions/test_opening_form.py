@@ -8,10 +8,10 @@ from datetime import timedelta
 import pytest
 
 from bot.rules.facts.record import Channel
-from bot.services.briefs.register import BodiesQuery, bodies_to_open_in
 from bot.services.checks.fields import FieldErrors
 from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import Opened, check_opening
+from bot.services.decisions.opening_options import BodiesQuery, bodies_to_open_in
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.meetings.calling import DatesQuery, where_to_call
 from tests.support.examples import each

@@ -7,10 +7,10 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from bot.services.briefs.register import BodiesQuery, bodies_to_open_in
 from bot.services.checks.fields import FieldErrors
 from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import Opened, check_opening
+from bot.services.decisions.opening_options import BodiesQuery, bodies_to_open_in
 from tests.support.services.world import CHANNEL, PEOPLE, terms_data
 
 BEFORE_CHRISTMAS = datetime(2026, 12, 23, 10, 0, tzinfo=UTC)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 
 from bot.services.checks.fields import FieldErrors
+from bot.services.decisions.opening import start_proposal
 from bot.services.decisions.proposals import (
     DeclineProposal,
     ProposalQuery,
@@ -12,7 +13,6 @@ from bot.services.decisions.proposals import (
     proposal_to_open,
     withdraw_proposal,
 )
-from bot.services.proposal_starting import start_proposal
 from tests.services.votes.helpers.proposals import GP, LEAD, owed, proposes
 from tests.support.services.planning import PCPG, planning_group
 from tests.support.services.world import ATTENDING, SECRETARY, refused

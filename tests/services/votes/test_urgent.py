@@ -3,9 +3,9 @@ from __future__ import annotations
 import json
 
 from bot.rules.facts.record import Channel, Choice
-from bot.services.briefs.register import BodiesQuery, bodies_to_open_in
 from bot.services.checks.fields import FieldErrors
 from bot.services.decisions.opening import Withdrawn
+from bot.services.decisions.opening_options import BodiesQuery, bodies_to_open_in
 from bot.services.votes.my_votes import MeantQuery, VotesQuery, meant, my_votes
 from bot.services.votes.statements import ShareViews, share_views
 from tests.support.services.meetings.following import signs
