@@ -1,5 +1,5 @@
 # The demo's first steps follow one decision from a vote to its ratification. Each says what to do, as whom and where.
-# The guide shows the first step whose `when` matches the facts in demo_tours.py, and offers the tours if none does.
+# The guide shows the first step whose `when` matches the facts in tours.py, and offers the tours if none does.
 # So `when` must check everything that the step needs or claims. Its patterns are regular expressions.
 # A step with `with_email` is only for a demo with, or without, a member who takes part by email. `with_history` works
 # in the same way.

@@ -1,6 +1,6 @@
 # The past of the demo's committees. All of it is sample data. Days are counted from the day on which the demo starts.
 # `dates` replaces blanks in demo.yaml, and `meetings` its meetings, so that the tours don't take the clock past them.
-# Each of the `events` is a cue for `Cast`, in demo_cast.py.
+# Each of the `events` is a cue for `Cast`, in history.py.
 bodies:
   cluster:
     set_up: -56

@@ -1,5 +1,5 @@
-# The demo's tours. A tour's `cues` create its business, and a step's are performed by its `button`: see demo_cast.py.
-# The guide shows the last step whose `when` matches the facts in demo_tours.py. The patterns are regular expressions.
+# The demo's tours. A tour's `cues` create its business, and a step's are performed by its `button`: see history.py.
+# The guide shows the last step whose `when` matches the facts in tours.py. The patterns are regular expressions.
 # A step with no `number` is an ending. A visitor may not do as told, so an ending claims only what its `when` checks.
 - title: Declare an interest
   who: U0GP

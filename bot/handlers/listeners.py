@@ -137,7 +137,7 @@ class ParseInteraction(AsyncMiddleware):
     """
 
     def __init__(self, context: HandlerContext) -> None:
-        self._desk = context
+        self._context = context
 
     async def async_process(
         self,
@@ -159,9 +159,9 @@ class ParseInteraction(AsyncMiddleware):
             except interactions.PARSE_ERRORS as error:
                 return reject_malformed(error)
             organisation, wide = req.context.enterprise_id or "", bool(req.context.is_enterprise_install)
-            interaction = await resolve_workspace(self._desk, interaction, organisation, organisation_wide=wide)
+            interaction = await resolve_workspace(self._context, interaction, organisation, organisation_wide=wide)
             req.context["interaction"] = interaction
-            await select_workspace(self._desk, interaction.act.team, organisation)
+            await select_workspace(self._context, interaction.act.team, organisation)
         return await next()
 
 
@@ -173,11 +173,11 @@ class AuthorizeLocally(AsyncAuthorize):
     """
 
     def __init__(self, context: HandlerContext) -> None:
-        self._desk = context
+        self._context = context
 
     async def __call__(self, *, context: AsyncBoltContext, **_ids: Any) -> AuthorizeResult:
         return AuthorizeResult(
-            enterprise_id=context.enterprise_id, team_id=context.team_id, bot_token=self._desk.client.token
+            enterprise_id=context.enterprise_id, team_id=context.team_id, bot_token=self._context.client.token
         )
 
 

@@ -32,7 +32,7 @@ class StumbleError(Exception):
     pass
 
 
-async def stumble(_desk, _tap):
+async def stumble(_context, _interaction):
     raise StumbleError
 
 
@@ -99,14 +99,14 @@ def test_a_row_that_the_database_did_not_take_is_left_out_of_the_log(capfd):
 async def test_a_form_without_a_field_is_answered_with_a_page(workspace, monkeypatch, capfd):
     tap = type("T", (), {"act": type("A", (), {"via": "form", "team": "T", "person": "U"}), "name": "x", "view": {}})
 
-    class Desk:
+    class Context:
         def recorded(self):
             return False
 
         async def words(self, _tap):
             raise OSError("the database is away")
 
-    answer = await report_incident(Desk(), tap, StumbleError())
+    answer = await report_incident(Context(), tap, StumbleError())
     assert answer["response_action"] == "update"
     assert NUMBER.search(str(answer["view"]))[1] in _numbers(capfd)
 

@@ -60,7 +60,7 @@ def seen(monkeypatch):
     calls = []
     for table in PAYLOADS:
 
-        async def probe(_desk, interaction, table=table):
+        async def probe(_context, interaction, table=table):
             calls.append((table, TEAM.get(), interaction.text))
 
         monkeypatch.setitem(getattr(handlers, table), "probe", probe)
@@ -89,7 +89,7 @@ async def test_each_kind_of_request_passes_bolts_middleware_and_reaches_its_own_
 async def test_nothing_is_acknowledged_before_its_handler_has_finished(desk, monkeypatch, table):
     entered, committed = asyncio.Event(), asyncio.Event()
 
-    async def commit(_desk, _interaction):
+    async def commit(_context, _interaction):
         entered.set()
         await committed.wait()
 

@@ -13,7 +13,7 @@ from storage.facts import Act
 
 
 class Reader:
-    """A desk that knows the language of whoever types, and no body."""
+    """A handler context that knows the language of whoever types, and no body."""
 
     def __init__(self, language="en"):
         self.said = words(language)
@@ -30,7 +30,7 @@ async def taken(name, text="", language="en"):
     found = []
 
     def by(verb):
-        async def handler(_desk, tap):
+        async def handler(_context, tap):
             found.append((verb, tap.name, tap.text))
 
         return handler

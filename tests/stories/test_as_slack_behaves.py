@@ -66,7 +66,7 @@ async def test_slackbot_cannot_be_a_deputy(demo):
 async def test_quorate_does_not_answer_a_file_that_it_shared(demo, monkeypatch):
     answered = []
 
-    async def answer(_desk, tap):
+    async def answer(_context, tap):
         answered.append(tap.act.person)
 
     monkeypatch.setattr("bot.handlers.votes.voting.answer_direct_message", answer)

@@ -2,6 +2,8 @@
 
 An act that changes a result, money, membership or confidentiality is in `UNDONE`, in `CONFIRMED` or in both.
 Every other act is in `OTHERS`. The manual's version of this list is docs/guides/mistakes.md.
+
+The check does not cover a new branch inside a listed service, or the `quorate` command.
 """
 
 from __future__ import annotations

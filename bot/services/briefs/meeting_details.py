@@ -151,7 +151,7 @@ class Around:
 
 
 def load_details(tx: Transaction, meeting: MeetingFacts, then: MeetingFacts) -> Around:
-    """Return the part of `around` that does not depend on the reader. Nothing in it is redacted."""
+    """Return the part of `Around` that does not depend on the reader. Nothing in it is redacted."""
     is_open = meeting.sitting.state in (SittingState.CALLED, SittingState.SITTING)
     attendance = load_attendance_list(tx, meeting.meeting.id, meeting.holders)
     changes = tx.date_and_venue_changes(meeting.meeting.id)
