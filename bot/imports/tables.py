@@ -90,7 +90,7 @@ _JOINED = "\u200d"
 
 
 class UnreadableError(Exception):
-    """A file cannot be read as a table. `why` is a code for the reason; `sheet` and `row` say where, if that is known."""
+    """A file cannot be read as a table. `why` is the reason's code; `sheet` and `row` say where, if that is known."""
 
     def __init__(self, why: str, *, sheet: str = "", row: int = 0) -> None:
         self.why = why
