@@ -26,7 +26,7 @@ NOT_TYPED_BY_NAME = {
     """,
     "It holds dates or times.": """
         action_ts agenda_posts card_ts closes_as_entered deferred_until due end_time ends_on holds_from link_dates
-        done_meeting position result_ts sent_ts since stamp start_time until
+        done_meeting first_day position result_ts sent_ts since stamp start_time until
     """,
     "It holds a hash or a secret.": """
         commitment digest electorate_sha interview_digest leaf lookup mark prev root salt seal sent_hash sha sha256
