@@ -52,6 +52,7 @@ from bot.services.shared_writes.meeting_messages import send_missed_notices
 from bot.services.shared_writes.messages import notify_about_body
 from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
 from bot.services.shared_writes.ruling_requests import forward_body_requests
+from bot.services.shared_writes.set_aside_votes import end_set_aside
 from storage.facts import Act, Body, Decision, DecisionState, Mandate, MandateKind, Nomination, OfferState
 from storage.facts.absences import Absence, CoverAnswer, CoverChoice
 from storage.message_keys import make_key
@@ -559,7 +560,8 @@ def is_ended_with(tx: Transaction, decision: Decision, nomination: Nomination, m
 def _end_on_decision(tx: Transaction, decision: Decision, mandate: Mandate, why: str, *, keeps_votes: bool) -> None:
     """End a mandate's effect on one open decision.
 
-    An alternate's vote stands, though they can no longer change it. So does an instructed vote.
+    An alternate's vote stands, though they can no longer change it. So does an instructed vote. A free proxy's vote
+    is kept or ended in the same way whether or not a ruling has set it aside.
     """
     for nomination in tx.nominations(decision=decision.id):
         is_single = why == ENDED_ON_REQUEST and is_ended_with(tx, decision, nomination, mandate)
@@ -575,6 +577,8 @@ def _end_on_decision(tx: Transaction, decision: Decision, mandate: Mandate, why:
         is_kept = proxy.instruction is not None or (keeps_votes and proxy.id in chosen)
         if proxy.mandate == mandate.id and proxy.state in LIVE_OFFER_STATES and not is_kept:
             end_proxy(tx, decision, proxy, why)
+    if not keeps_votes and (given := {proxy.id for proxy in tx.proxies(decision.id) if proxy.mandate == mandate.id}):
+        end_set_aside(tx, decision, {vote.id for vote in tx.proxy_votes_ever(decision.id) if vote.proxy in given}, why)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -321,7 +321,7 @@ def _is_still_given(tx: Transaction, decision: Decision, proxy: LodgedProxy) -> 
     if mandate is None:
         return False
     is_held = mandate.state is OfferState.ACCEPTED or mandate.why in (MEMBER_LEFT, HOLDER_LEFT)
-    if not (is_held or (proxy.instruction and mandate.keeps_votes and mandate.why != WITHDRAWN)):
+    if not (is_held or (mandate.keeps_votes and mandate.why != WITHDRAWN)):
         return False
     if tabled is None:
         return True

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import pytest
 
+from bot.rules.facts.findings import Refusal
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.conflicts.declaring_and_ruling import (
     AnswerWithdrawal,
@@ -18,6 +19,7 @@ from bot.services.conflicts.declaring_and_ruling import (
     rule_on_item,
     withdraw_interest,
 )
+from bot.services.meetings.absences import ComeBack, come_back
 from bot.services.meetings.attendance import NoteActing, note_acting
 from bot.services.votes.consensus import AnswerConsensus, ConsensusAnswered, answer_consensus
 from bot.services.votes.proxies import RevokeProxy, revoke_proxy
@@ -231,6 +233,39 @@ async def test_a_proxy_that_she_withdrew_does_not_come_back(world, tmp_path):
     await rule(world, interest, Ruling.WITHDRAW)
     await rule(world, interest, CLEARED)
     assert await count(world, decision, tmp_path) == LOST
+
+
+async def return_early(world, cover):
+    return await world.do(come_back, ComeBack, PEOPLE[MEMBER], mandate=cover.mandate)
+
+
+@pytest.mark.parametrize("barred", [None, MEMBER, HOLDER])
+@pytest.mark.parametrize(("end_cover", "result"), [(return_early, CARRIED), (naming.end, LOST)])
+async def test_a_reversed_bar_does_not_change_what_ending_a_free_proxy_does(world, tmp_path, barred, end_cover, result):
+    decision = await open_with_eight(world)
+    cover = await naming.lodge(world, HOLDER, MEMBER)
+    await naming.answer(world, cover, HOLDER)
+    (proxy,) = await world.look(lambda tx: tx.proxies_of(world.body))
+    accepted(await choose(world, proxy.id))
+    interest = barred and await rule_in_turn(world, decision, barred, Ruling.WITHDRAW)
+    accepted(await end_cover(world, cover))
+    if interest:
+        accepted(await rule(world, interest, CLEARED))
+    assert isinstance(await choose(world, proxy.id, Choice.AGAINST), Refusal)
+    assert await count(world, decision, tmp_path) == result
+
+
+@pytest.mark.parametrize("barred", [MEMBER, COLLEAGUE])
+async def test_a_deputys_vote_comes_back_although_their_cover_ended_meanwhile(world, tmp_path, barred):
+    decision = await open_with_eight(world)
+    cover = await naming.name(world, COLLEAGUE, MEMBER)
+    await naming.answer(world, cover)
+    accepted(await world.vote(decision, COLLEAGUE))
+    interest = await rule_in_turn(world, decision, barred, Ruling.WITHDRAW)
+    accepted(await naming.end(world, cover))
+    accepted(await rule(world, interest, CLEARED))
+    assert isinstance(await world.vote(decision, COLLEAGUE, Choice.AGAINST), Refusal)
+    assert await count(world, decision, tmp_path) == CARRIED
 
 
 async def test_a_recorded_vote_that_she_disowned_meanwhile_does_not_come_back(world, tmp_path):
