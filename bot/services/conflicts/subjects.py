@@ -40,6 +40,8 @@ from bot.services.participants.presiding import (
     seen_at,
 )
 from bot.services.results.facts import get_body
+from bot.services.results.rules_input import load_facts
+from bot.services.results.voters import find_member_covered, get_voter, is_only_response
 from bot.services.shared_writes.messages import notify, notify_about_body
 from bot.services.shared_writes.refusals import refuse, refuse_at
 from bot.services.shared_writes.ruling_requests import describe_interest
@@ -363,7 +365,19 @@ class ItemSubject:
         data |= {"parts": len(parts)} if (parts := list_part_entries(self.tx, entry)) else {}
         data |= {"restored": list(effect.restored)} if effect.restored else {}
         data |= {"lodged": effect.lodged} if effect.lodged else {}
+        if ruling is Ruling.TAKE_PART and (deputy := self._find_deputy_who_voted(entry)):
+            data |= {"deputy": deputy}
         notify_about_body(self.tx, "item-ruled", self.meeting.body, entry.declared_by, key, data=data)
+
+    def _find_deputy_who_voted(self, entry: ItemConflict) -> str:
+        """Return the deputy whose vote for this member on an open motion stands, as it does at a meeting."""
+        for motion in list_governed_motions(self.tx, self.record):
+            if motion.state is DecisionState.OPEN:
+                facts = load_facts(self.tx, motion)
+                vote = (facts.consensus if facts.consenting else facts.answered).get(entry.seat)
+                if vote and find_member_covered(self.tx, motion, vote) == entry.declared_by:
+                    return "" if is_only_response(self.tx, motion, vote) else get_voter(vote)
+        return ""
 
     def tell_recorded(self, entry: ItemConflict, not_before: datetime | None = None) -> None:
         """Send a member the receipt for an interest that the actor recorded in their name."""

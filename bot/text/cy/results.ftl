@@ -403,6 +403,7 @@ ruled-still-barred = Ni chewch bleidleisio o hyd.
 ruled-another = Mae { $who } wedi clirio un o’ch buddiannau, ond mae’r dyfarniad ar un arall yn dal mewn grym.
 ruled-unknown = Mae dyfarniad ar eich buddiant.
 ruled-void = Nid yw eich pleidlais gynharach yn cyfrif mwyach.
+ruled-deputy-stands = Mae { $who } eisoes wedi pleidleisio ar eich rhan ar y cynnig sydd ar agor. Mae’r bleidlais honno’n sefyll, felly ni allwch bleidleisio arno.
 ruled-lodged-set-aside = Mae’r bleidlais a gofnodwyd i chi ar y mater hwn wedi’i diystyru.
 ruled-lodged-restored = Mae’r bleidlais a gofnodwyd i chi ar y mater hwn yn cyfrif eto.
 ruled-take-part-by = Pleidleisiwch cyn { $moment }.

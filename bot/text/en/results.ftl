@@ -434,6 +434,7 @@ ruled-still-barred = You still can’t vote.
 ruled-another = { CAP($who) } has cleared one of your interests, but the ruling on another still applies.
 ruled-unknown = There is a ruling on your interest.
 ruled-void = Your earlier vote no longer counts.
+ruled-deputy-stands = { $who } has already voted for you on the open motion. That vote stands, so you can’t vote on it.
 ruled-lodged-set-aside = Your lodged vote on this matter is set aside.
 ruled-lodged-restored = Your lodged vote on this matter counts again.
 ruled-take-part-by = Vote by { $moment }.

@@ -172,6 +172,8 @@ def ruled(about: object, data: Data, words: Words) -> Message | None:
         return None
     title, footer = own(text_of(data, "title"), TITLE), _name_meeting(data, words)
     votes = list_vote_effects(data, words)
+    if text_of(data, "deputy"):
+        votes.append(words.say("ruled-deputy-stands", who=_name_person(data, "deputy", words)))
     blocks = [section(strong(outcome), title, effect, *votes, *([] if withdrawal else _describe_parts(data, words)))]
     if data.get("can_withdraw"):
         blocks.append(actions("in-error", render_ask_button(text_of(data, "conflict"), words)))

@@ -366,7 +366,9 @@ async def test_at_a_meeting_the_vote_of_a_deputy_who_voted_meanwhile_stands(worl
     accepted(await world.do(note_acting, NoteActing, PEOPLE["lead"], meeting=meeting, seat=MEMBER, person=COLLEAGUE))
     accepted(await world.vote(motion, COLLEAGUE, Choice.AGAINST))
     await world.do(rule_on_item, RuleOnItem, PEOPLE["lead"], conflict=interest.conflict, ruling=CLEARED)
-    assert "counts again" not in await read_last(world, "item-ruled", MEMBER)
+    told = await read_last(world, "item-ruled", MEMBER)
+    assert "counts again" not in told
+    assert f"@{COLLEAGUE} has already voted for you on the open motion. That vote stands" in told
     assert await count(world, motion, tmp_path, at_meeting=True) == ("lost", 8, 1)
 
 
