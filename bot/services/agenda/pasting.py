@@ -18,6 +18,7 @@ from bot.services.agenda.items import (
     is_place_for_minutes,
     lies_ahead,
 )
+from bot.services.agenda.later_business import is_open_by_choice
 from bot.services.agenda.line_matching import Match, is_about_decision, list_line_headings, normalise_title
 from bot.services.agenda.order import arrange_lines, gather_parts, is_listed, store_order
 from bot.services.agenda.sub_items import adopt_current_numbering, set_heading, store_pasted_headings
@@ -41,7 +42,7 @@ from bot.services.matters.headings import (
 )
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import load_meeting, roles_at
-from storage.facts import Act, AgendaItem, ItemKind, ItemState, StandingItem
+from storage.facts import Act, AgendaItem, Decision, ItemKind, ItemState, StandingItem
 from storage.transaction import Transaction
 
 MAX_ITEMS = 100
@@ -370,15 +371,17 @@ def _is_reusable(item: AgendaItem) -> bool:
     return bool(item.title) and not item.decision
 
 
-def resume_matter(tx: Transaction, item: AgendaItem, matter: str) -> None:
-    """Give an item the last motion and the confidentiality of the matter that it is about to join."""
+def resume_matter(tx: Transaction, item: AgendaItem, earlier: AgendaItem | Decision) -> None:
+    """Give an item the confidentiality of the business that it is about to join, and any unfinished motion."""
     meeting = load_meeting(tx, item.meeting)
-    if meeting is None or matter == item.matter or not lies_ahead(item):
+    if meeting is None or earlier.matter == item.matter or not lies_ahead(item):
         return
-    earlier = find_namesake(tx, meeting, lambda other: other.matter == matter)
-    if earlier is None:
-        return
-    if not item.decision:
-        tx.update_item(item.id, decision=last_tried(tx, earlier))
-    if item.confidential is None and (reason := get_carried_confidentiality(earlier, item.meeting)):
+    unfinished = find_namesake(tx, meeting, lambda other: other.matter == earlier.matter)
+    if unfinished is None:
+        reason = None if is_open_by_choice(tx, item) else earlier.confidential
+    else:
+        reason = get_carried_confidentiality(unfinished, item.meeting)
+        if not item.decision:
+            tx.update_item(item.id, decision=last_tried(tx, unfinished))
+    if item.confidential is None and reason:
         set_confidentiality(tx, meeting, item, reason)

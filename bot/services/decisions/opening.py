@@ -620,7 +620,7 @@ def answer_matter_question(tx: Transaction, command: AnswerMatterQuestion) -> Ma
         send_question(tx, body, question, question.typed_by, outcome=outcome)
     elif later is not None and question.same and not is_linked:
         for item in filter(None, map(tx.item, dict.fromkeys(other.later for other in (question, *covered)))):
-            resume_matter(tx, item, earlier.matter)
+            resume_matter(tx, item, earlier)
         join_matters(tx, later.matter, earlier.matter)
     if question.conflicted and later is not None:
         tx.changed(decision=later.id)

@@ -118,7 +118,7 @@ def _link_matter(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, links
     """Join the item's matter to the one that it is said to continue, so that it has the history of both."""
     record_links(tx, meeting.body, links, item, tx.act.person)
     if links.matter:
-        resume_matter(tx, item, links.matter)
+        resume_matter(tx, item, links.same[0].occasion)
         join_matters(tx, item.matter, links.matter)
 
 

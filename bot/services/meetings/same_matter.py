@@ -302,7 +302,7 @@ def join_item(tx: Transaction, item: AgendaItem, links: Links) -> str:
     before = _read_contents(tx, [item.matter, *(earlier.id for earlier in links.same)])
     posted = tx.posted_keys()
     for earlier in links.same:
-        resume_matter(tx, item, earlier.id)
+        resume_matter(tx, item, earlier.occasion)
     matter = join_linked(tx, links, item.matter)
     if item.proposed_by:  # It takes the place of any item that was carried over, with the proxy votes on that.
         update_agendas(tx, item.body)

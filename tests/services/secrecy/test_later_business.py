@@ -14,7 +14,7 @@ from bot.services.decisions.editing import CorrectDecision, correct_decision
 from bot.services.decisions.form_data import OpenDecision
 from bot.services.meetings.chairing import Begin, begin
 from bot.services.petitions.supporting import Join, join
-from bot.services.results.earlier_matters import RESCINDS
+from bot.services.results.earlier_matters import RESCINDS, SAME
 from bot.text import words
 from bot.views.meetings.confidentiality import describe_marking
 from tests.support.outside.post_room import open_post_room
@@ -105,6 +105,26 @@ async def test_a_later_motion_is_hidden_with_its_own_item_and_earlier_business_i
     await mark(world, item)
     assert (await stored(world, rescission)).confidential == REASON
     assert await world.look(lambda tx: [tx.item(ident).confidential for ident in (second, other)]) == [REASON, None]
+
+
+@pytest.mark.parametrize("reason", [REASON, None], ids=["by default", "public by choice"])
+async def test_a_motion_on_the_same_matter_as_finished_confidential_business_is_hidden(room, reason):
+    world = room.world
+    item, motion, later = await dismiss(world)
+    await mark(world, item)
+    second = (await add(world, later, "lead", "Second thoughts")).item
+    if reason is None:
+        await mark(world, second)
+        await mark(world, second, "")
+    await start_meeting(world, later)
+    wording = {"title": f"Nurse {WORD}", "text": f"That Nurse {WORD} be dismissed with a reference."}
+    answers = {(await stored(world, motion)).matter: SAME}
+    again = accepted(await put(world, later, item=second, can_ask=True, same_matter=answers, **wording)).decision
+    assert (await stored(world, again)).matter == (await stored(world, motion)).matter
+    assert (await stored(world, again)).confidential == reason
+    assert await world.look(lambda tx: tx.item(second).confidential) == reason
+    if reason:
+        assert await list_in_channel(room) == []
 
 
 @pytest.mark.parametrize("is_taken", [False, True])
