@@ -69,7 +69,7 @@ async def test_each_lost_ruling_and_declaration_on_a_vote_is_named_but_not_in_a_
             "Changes to interests in cluster-2026-1:",
             f"The ruling that @{PHARMACIST} must withdraw.{KEPT}",
             f"The ruling that @{GP} can speak but not vote.{KEPT}",
-            f"The interest that @{DENTIST} declared. It had no ruling yet.{LOST}",
+            f"The interest that @{DENTIST} declared. It had no ruling yet.{KEPT}",
         ]
     assert "dressings" not in str(database.rows("outbox", kind="restore-redo"))
     assert PHARMACIST not in capsys.readouterr().out

@@ -14,6 +14,7 @@ from bot.evidence.verifier.main import verify
 from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.services.alternates.stand_ins import NameVoteStandIn, name_vote_stand_in
 from bot.services.checks.fields import FieldErrors
+from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, declare_on_item
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
 from bot.services.participants.confidentiality import can_read_decision, can_read_item
@@ -216,6 +217,33 @@ async def test_a_decision_that_was_voted_on_again_is_stopped_until_an_officer_wi
         accepted(await world.do(confirm_restored, ConfirmRestored, SECRETARY, decision=decision))
         assert (await read_status(world, decision)).allows_action
         assert [row["to"] for row in await world.parcels(SPENDING_NOTICE)].count(SIGNATORY) == 2
+
+
+@pytest.mark.parametrize("is_item_kept", [True, False], ids=["on an item in the backup", "on a lost item"])
+async def test_an_officer_whose_lost_declaration_awaits_a_ruling_cannot_confirm(database, is_item_kept):
+    async with open_world(database) as before:
+        await before.adopt(meetings=())
+        decision = await before.opened()
+        await before.votes(decision, SEATS)
+        await before.close(decision)
+        if is_item_kept:
+            await called(before, date="2027-02-10")
+        await database.back_up()
+        if not is_item_kept:
+            await called(before, date="2027-02-10")
+        accepted(await before.do(sign, Sign, SIGNATORY, decision=decision, signed=True))
+        (item,) = await before.look(lambda tx: tx.matter_items(tx.decision(decision).matter))
+        interest = {"item": item.id, "kind": "financial", "nature": "My practice gets the money"}
+        accepted(await before.do(declare_on_item, DeclareOnItem, LEAD, **interest))
+
+    async with restored(database, before) as world:
+        accepted(await accept(world))
+        refused(await world.do(confirm_restored, ConfirmRestored, LEAD, decision=decision), "restore-interest")
+        accepted(await world.do(confirm_restored, ConfirmRestored, SECRETARY, decision=decision))
+        assert (await world.brief(decision)).outcome.votes_for == 12
+        if not is_item_kept:
+            await called(world, date="2027-02-10")
+        assert {row["to"] for row in await world.parcels("item-ruling")} == {SECRETARY}
 
 
 async def test_without_the_old_database_the_answers_are_checked_and_applied(database):

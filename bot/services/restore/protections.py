@@ -14,6 +14,7 @@ from bot.services.agenda.confidentiality import set_confidentiality
 from bot.services.bodies.erasure import ERASED, PAPER_ERASED, Erase, ErasePaper
 from bot.services.bodies.profiles import unlink_account
 from bot.services.decisions.chairs_action import withdraw_action
+from bot.services.decisions.interests import request_rulings
 from bot.services.decisions.opening import take_back
 from bot.services.decisions.ratification import record_answer
 from bot.services.decisions.signature import store_signature
@@ -135,7 +136,10 @@ def _end_ways_in(tx: Transaction, command: Protections) -> list[tuple[str, str, 
 
 def _keep_bars(tx: Transaction, command: Protections) -> list[tuple[str, str, str]]:
     with tx.without_messages():  # The members were told at the time, and no one has to rule again.
-        return [(subject.body, "bar", subject.matter) for bar in command.bars for subject in keep_bar(tx, bar)]
+        kept = [(bar, subject) for bar in command.bars for subject in keep_bar(tx, bar)]
+    for matter in sorted({subject.matter for bar, subject in kept if bar.ruling is None}):
+        request_rulings(tx, matter)
+    return [(subject.body, "bar", subject.matter) for _, subject in kept]
 
 
 def _stop_feeds(tx: Transaction, command: Protections) -> list[tuple[str, str, str]]:

@@ -1,4 +1,4 @@
-"""Find the rulings and declarations that a restore lost. Bars are put back, and officers enter the rest again."""
+"""Find the rulings and declarations that a restore lost. Those that could stop someone acting are put back."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import NOT_DESCRIBED, UNSTATED
 from bot.services.agenda.items import is_item_pending
 from bot.services.conflicts.subjects import Subject, load_item, load_vote
-from bot.services.decisions.interests import record_ruling
+from bot.services.decisions.interests import apply_interests, record_ruling
 from bot.services.matters.headings import label_items
 from bot.services.matters.interests import find_entry, list_interests
 from bot.services.participants.confidentiality import AWAY
 from bot.services.participants.decision_roles import seats_of
 from bot.services.participants.presiding import choose_ruler
 from bot.services.restore.sent_messages import name_decision
-from storage.facts import AgendaItem, Decision, DecisionState, InError
+from storage.facts import AgendaItem, Conflict, Decision, DecisionState, InError, ItemConflict
 from storage.snapshot import Row, Snapshot
 from storage.transaction import Transaction
 
@@ -36,7 +36,8 @@ class Bar:
     """A ruling on one person's interest. Only the old database can give the fields that have defaults."""
 
     person: str
-    ruling: Ruling
+    ruling: Ruling | None
+    """None if the interest still awaits one. Until then, its person can't confirm a decision on the matter."""
     ruled_by: str
     occasions: tuple[str, ...]
     """The votes and agenda items in the backup that are about the matter."""
@@ -54,7 +55,7 @@ def keep_bar(tx: Transaction, bar: Bar) -> list[Decision | AgendaItem]:
     return [subject.record for subject in subjects if _apply(tx, subject, bar)]
 
 
-def is_in_force(tx: Transaction, occasion: str, person: str, ruling: str) -> bool:
+def is_in_force(tx: Transaction, occasion: str, person: str, ruling: str | None) -> bool:
     record = tx.decision(occasion) or tx.item(occasion)
     interests = list_interests(tx, record.matter) if record else ()
     return any(interest.declared_by == person and interest.ruling == ruling for interest in interests)
@@ -83,24 +84,43 @@ def _apply(tx: Transaction, subject: Subject[Any], bar: Bar) -> bool:
     record = subject.record
     if is_in_force(tx, record.id, bar.person, bar.ruling):
         return False
+    if bar.ruling is None:
+        return _declare_again(tx, subject, bar)
     own = (interest for interest in list_interests(tx, record.matter) if interest.declared_by == bar.person)
     entry = next((find_entry(tx, interest.id) for interest in own if interest.in_error is not InError.AGREED), None)
     if entry is None:
-        seat = bar.seat or find_seat(tx, subject, bar.person)
-        if seat not in subject.terms.seat_ids:
-            return False
-        entry = subject.make_entry(seat, bar.person, bar.kind, bar.nature)
-        entry = replace(entry, declared_at=bar.declared_at or entry.declared_at, raised_by=bar.raised_by)
-        if _is_closed(subject):  # An entry of the vote's own would change how it is counted.
-            entry = replace(entry, is_later=True, ruling=bar.ruling, ruled_by=bar.ruled_by, ruled_at=tx.now())
-            tx.add(entry)
-        else:
-            subject.store(entry, choose_ruler(subject.load_occasion(), entry))
-    record_ruling(tx, record, entry, bar.ruling, by=bar.ruled_by)
+        entry = _add_entry(tx, subject, bar)
+    if entry is not None:
+        record_ruling(tx, record, entry, bar.ruling, by=bar.ruled_by)
+    return entry is not None
+
+
+def _declare_again(tx: Transaction, subject: Subject[Any], bar: Bar) -> bool:
+    """An item that is over takes no declaration, because its minutes would say that it was made at the meeting."""
+    is_over = isinstance(subject.record, AgendaItem) and not _is_ahead(tx, subject)
+    if is_over or _add_entry(tx, subject, bar) is None:
+        return False
+    apply_interests(tx, subject.record.matter)
     return True
 
 
-# Find the rulings and declarations that a restore has lost. Bars are put back, and officers enter the rest again.
+def _add_entry(tx: Transaction, subject: Subject[Any], bar: Bar) -> Conflict | ItemConflict | None:
+    seat = bar.seat or find_seat(tx, subject, bar.person)
+    if seat not in subject.terms.seat_ids:
+        return None
+    entry: Conflict | ItemConflict = subject.make_entry(seat, bar.person, bar.kind, bar.nature)
+    entry = replace(entry, declared_at=bar.declared_at or entry.declared_at, raised_by=bar.raised_by)
+    if isinstance(entry, Conflict) and _is_closed(subject):  # An entry of the vote's own would change its count.
+        entry = replace(entry, is_later=True)
+        if bar.ruling is not None:
+            entry = replace(entry, ruling=bar.ruling, ruled_by=bar.ruled_by, ruled_at=tx.now())
+        tx.add(entry)
+    else:
+        subject.store(entry, choose_ruler(subject.load_occasion(), entry))
+    return entry
+
+
+# Find the rulings and declarations that a restore has lost. Those that could stop someone acting are put back.
 # The two databases' records are compared, and not their events, so a ruling that was changed twice is named once.
 
 
@@ -175,12 +195,12 @@ class _Interests:
 
 
 def list_lost_bars(team: str, restored: Snapshot, replaced: Snapshot) -> Iterator[Bar]:
-    """Yield the rulings that barred someone in the replaced database, where the backup says otherwise."""
+    """Yield the replaced database's bars and interests with no ruling, where the backup says otherwise."""
     backup, later = _Interests(team, restored), _Interests(team, replaced)
     # A heading's ruling reaches its parts, so a declaration goes before its copies.
     for entry, _ in sorted(_find_changes(backup, later), key=lambda change: change[0]["interest"] != change[0]["id"]):
         ruling = later.get_ruling_now(entry)
-        if ruling is not None and ruling.recuses and _get_state(entry, ruling) != IN_ERROR and not entry.get("part"):
+        if (ruling is None or ruling.recuses) and _get_state(entry, ruling) != IN_ERROR and not entry.get("part"):
             occasions = later.list_occasions(entry["occasion"], backup.occasions)
             details = {name: entry[name] for name in _BAR_COLUMNS if name in entry}
             yield Bar(
@@ -289,8 +309,9 @@ def describe_rulings(tx: Transaction, rulings: Iterable[LostRuling], reader: str
             # A name is stored only if the backup lacks the person, so that erasing them later leaves none behind.
             name = "" if tx.person(ruling.person) else ruling.name
             member = {"person": ruling.person, "name": name, "state": ruling.state}
-            is_bar = ruling.state in (*AWAY, Ruling.SPEAK)
-            is_kept = is_bar and any(is_in_force(tx, other, ruling.person, ruling.state) for other in ruling.kept_on)
+            is_bar = ruling.state in (*AWAY, Ruling.SPEAK, UNRULED)
+            given = None if ruling.state == UNRULED else ruling.state
+            is_kept = is_bar and any(is_in_force(tx, other, ruling.person, given) for other in ruling.kept_on)
             facts = {"lacks_declaration": ruling.lacks_declaration and not is_kept, "is_kept": is_kept}
             listed[ruling.occasion]["members"].append({**member, **facts})
     return list(listed.values())
