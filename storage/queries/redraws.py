@@ -209,9 +209,14 @@ _MARK_ANNOUNCED = (
 
 def _prepare_mark_quoting() -> Sql:
     decisions = (_decisions.team == _team, among(_decisions.id, "by_subjects"))
+    of_decisions = select(_decisions.body).where(*decisions)
+    of_items = select(_items.body).where(_items.team == _team, among(_items.id, "by_subjects"))
+    reports = t.table_of(t.SentUps).c  # A report quotes its sender's decisions, and its answer the parent's item.
     bodies = union_all(
-        select(_decisions.body).where(*decisions),
-        select(_items.body).where(_items.team == _team, among(_items.id, "by_subjects")),
+        of_decisions,
+        of_items,
+        select(reports.parent).where(reports.team == _team, reports.body.in_(of_decisions)),
+        select(reports.body).where(reports.team == _team, reports.parent.in_(of_items)),
     )
     made_confidential = select(_decisions.id).where(*decisions, _decisions.confidential.is_not(None))
     is_quoting = or_(

@@ -15,6 +15,7 @@ from bot.services.agenda.items import is_automatic, lies_ahead
 from bot.services.agenda.order import gather_parts, is_listed, place_item, store_letters
 from bot.services.checks.fields import clean_text
 from bot.services.matters.headings import find_motion_scope, find_scope, label_items, list_headings, list_parts
+from bot.services.participants.confidentiality import list_cited_refs
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import load_meeting
 from bot.services.results.earlier_matters import REPLACES, REPLACES_OTHER, RESCINDS, Links
@@ -24,6 +25,7 @@ from bot.services.shared_writes.meeting_messages import report_confidential_item
 from bot.services.shared_writes.messages import refresh_result, send_confidential_copies
 from bot.services.votes.petitions import hide_petition
 from storage.facts import AgendaItem, Decision, DecisionState, ItemKind, ItemState
+from storage.facts.between import SentUp
 from storage.facts.petitions import Petition
 from storage.transaction import Transaction
 
@@ -237,6 +239,18 @@ def _hide_business(tx: Transaction, source: MeetingFacts, business: Business, re
     for petition in list_petitions_about(tx, source.body.id, business.decisions.values()):
         hide_petition(tx, source.body, petition, reason)
     recall_files_about(tx, source.body.id, business.items.values(), business.decisions.values())
+    _hide_reports(tx, source.body.id, {decision.ref for decision in business.decisions.values()}, reason)
+
+
+def _hide_reports(tx: Transaction, body: str, refs: set[str], reason: str) -> None:
+    """Mark the items on a parent committee's agendas that have the text of a report on these decisions."""
+    for sent in tx.all(SentUp, body=body) if refs else ():
+        latest = tx.item(sent.item) if sent.item and not refs.isdisjoint(list_cited_refs(sent)) else None
+        for copy in tx.matter_items(latest.matter) if latest else ():
+            is_report = copy.id == sent.item or copy.words == sent.words
+            meeting = load_meeting(tx, copy.meeting) if is_report else None
+            if meeting is not None and (item := tx.item(copy.id)) is not None and item.confidential is None:
+                mark_everywhere(tx, meeting, item, reason, is_inherited=False)
 
 
 def _mark_with_parts(

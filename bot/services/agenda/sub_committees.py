@@ -15,6 +15,7 @@ from bot.services.agenda.schedule import ComingMeeting, Schedule, list_coming_me
 from bot.services.agenda.unfinished_business import find_links_unasked, is_unfinished
 from bot.services.checks.fields import TITLE_LIMIT
 from bot.services.participants.body_roles import in_charge
+from bot.services.participants.confidentiality import find_report_confidentiality
 from bot.services.participants.duty_dates import list_deadlines
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.parents import children, goes_up
@@ -48,7 +49,8 @@ def take_from_below(tx: Transaction, house: MeetingFacts, now: datetime) -> None
             is_new_request = sent.asks is Asks.APPROVE and not matter
             links = find_links_unasked(tx, house, sent.title, words) if is_new_request else NO_LINKS
             matter = matter or links.matter
-            item = enter_item(tx, house, now, title=title, words=words, late=is_late(house, now), matter=matter)
+            late, reason = is_late(house, now), find_report_confidentiality(tx, sent)
+            item = enter_item(tx, house, now, title=title, words=words, late=late, matter=matter, confidential=reason)
             record_links(tx, house.body, links, item, sent.sent_by)
         tx.update(SentUp, sent.id, item=item.id)
 

@@ -57,6 +57,7 @@ from bot.services.participants.confidentiality import (
     can_read_decision,
     can_read_item,
     decision_told,
+    find_report_confidentiality,
     is_item_hidden,
     item_told,
     marks_told,
@@ -109,6 +110,7 @@ from storage.facts import (
     OutboxMessage,
 )
 from storage.facts.acting import ASSUMED
+from storage.facts.between import SentUp
 from storage.facts.matter_questions import MatterQuestion
 from storage.facts.matters import Marked
 from storage.facts.meeting_entries import MeetingEntry
@@ -654,6 +656,24 @@ def _read_mark(tx: Transaction, message: OutboxMessage, person: str) -> Data:
     return message.data if mark is None else {**message.data, "title": marks_told(tx, [mark], person)[0].title}
 
 
+def _read_report(tx: Transaction, message: OutboxMessage, person: str) -> Data:
+    """The parent's officers can still read a report that has become confidential, unless its item is kept from them."""
+    sent = tx.get(SentUp, get_subject(message.key))
+    if sent is None:
+        return message.data
+    is_shut_out = not (person and privy(tx, sent.parent, person)) and find_report_confidentiality(tx, sent) is not None
+    is_hidden = is_shut_out or is_item_hidden(tx, sent.item, person)
+    return {**message.data, "title": WITHHELD, "text": ""} if is_hidden else message.data
+
+
+def _read_report_answer(tx: Transaction, message: OutboxMessage, _person: str) -> Data:
+    """No sub-committee is told what its parent said in confidence."""
+    data, sent = message.data, tx.get(SentUp, get_subject(message.key))
+    if sent is not None and find_report_confidentiality(tx, sent) is not None:
+        data = {**data, "title": WITHHELD}
+    return {**data, "note": "", "decided": ""} if sent is not None and is_item_hidden(tx, sent.item, "") else data
+
+
 def _read_task(tx: Transaction, message: OutboxMessage, _person: str) -> Data:
     """No one's task has a confidential title. Its key has the ID of what it is about."""
     is_confidential = any(_is_confidential(tx, ident) for ident in _get_text(message.data, "task").split(":")[2:])
@@ -691,6 +711,8 @@ _READERS: Mapping[str, _Reader] = {
     **dict.fromkeys(("petition", "petition-due"), _read_petition),
     "meeting-draft-sent": _read_meeting_draft,
     "matter-marked": _read_mark,
+    "report-came": _read_report,
+    "report-answered": _read_report_answer,
     "task-reminder": _read_task,
     RETURNED: _read_returned,
 }

@@ -19,13 +19,13 @@ from bot.services.briefs.meeting import MeetingBrief, as_held, meeting_brief
 from bot.services.briefs.meeting_details import list_open_actions
 from bot.services.briefs.redacted import actions_shown
 from bot.services.checks.permissions import check_role
-from bot.services.checks.visibility import Readers, Shown
+from bot.services.checks.visibility import WITHHELD, Readers, Shown
 from bot.services.decisions.editing import check_may_change_papers, is_party_to
 from bot.services.ledger.budgets import BudgetBrief, sum_unbudgeted
 from bot.services.ledger.spending import is_restated
 from bot.services.meetings.quorum import quorum_at
 from bot.services.participants.body_roles import get_officer_roles, in_charge
-from bot.services.participants.confidentiality import can_read_decision, can_read_item
+from bot.services.participants.confidentiality import can_read_decision, can_read_item, find_report_confidentiality
 from bot.services.participants.meeting_facts import MeetingQuery, list_held
 from bot.services.participants.meeting_roles import load_meeting
 from bot.services.participants.parents import above
@@ -132,6 +132,8 @@ def report(tx: Transaction, asked: Asked, about: str) -> ReportBrief | None:
     sent = next((entry for entry in known if entry.id == about), None)
     if to is None or (about and sent is None):
         return None
+    if sent is not None and sent.own is None and find_report_confidentiality(tx, sent) is not None:
+        sent = replace(sent, title=WITHHELD, words="")  # Any other report lists its decisions afresh.
     until = sent.at if sent is not None else asked.now
     last = sent or next((entry for entry in reversed(known) if entry.asks is not Asks.APPROVE), None)
     since = began(tx, asked.body.id, kind_of(last.duty, last.asks) if last is not None else ("", False), until)

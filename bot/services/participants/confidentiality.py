@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
 
 from bot.rules.facts.record import Ruling
@@ -14,12 +15,14 @@ from bot.services.participants.meeting_roles import list_covered_on_decision, li
 from bot.services.participants.seats import signs_for
 from bot.services.participants.viewers import get_viewer_roles
 from storage.facts import AgendaItem, Conflict, Decision, DecisionState, ItemConflict
+from storage.facts.between import SentUp
 from storage.facts.matters import Marked
 from storage.message_keys import make_key
 from storage.transaction import Transaction
 
 AWAY = frozenset({Ruling.WITHDRAW, Ruling.SEND_ALTERNATE})
 """Rulings that exclude a member from a matter, including its discussion."""
+_MAY_BE_REF = re.compile(r"(?:[^\W_]+-)+\d+")
 
 
 def can_read_decision(tx: Transaction, decision: Decision, person: str | None = None) -> bool:
@@ -74,6 +77,17 @@ def is_item_hidden(tx: Transaction, item_id: str, person: str) -> bool:
     tabled = () if item.motion_covers is None else tx.tabled_at(item.meeting)
     motions = filter(None, (tx.decision(row.decision) for row in tabled if row.item == item.id))
     return any(not can_read_decision(tx, motion, person) for motion in motions)
+
+
+def list_cited_refs(sent: SentUp) -> list[str]:
+    """Return what may be a decision's reference in a report. Quorate gives one with each decision that it quotes."""
+    return list(dict.fromkeys(_MAY_BE_REF.findall(f"{sent.title}\n{sent.words}")))
+
+
+def find_report_confidentiality(tx: Transaction, sent: SentUp) -> str | None:
+    """Return why a report to a parent committee is confidential: it cites a decision that is. Otherwise None."""
+    cited = filter(None, map(tx.decision_by_ref, list_cited_refs(sent)))
+    return next((decision.confidential for decision in cited if decision.confidential is not None), None)
 
 
 def can_read_shared_paper(tx: Transaction, items: Iterable[AgendaItem], person: str) -> bool:
