@@ -40,8 +40,7 @@ from bot.imports.earlier_layout import (
     suggests_unfinished,
 )
 from bot.imports.earlier_table import Table, choose_columns, find_table, list_totals, settle_cells, settle_days
-from bot.imports.people import word_set
-from bot.imports.tables import Cell, Sheet, folded
+from bot.imports.tables import Cell, Sheet, folded, word_set
 from bot.rules.parsing.days import DateOrder
 from bot.rules.parsing.money import STERLING, sum_typed
 

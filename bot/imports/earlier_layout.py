@@ -12,7 +12,7 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import NamedTuple
 
-from bot.imports.tables import Vocabulary, folded
+from bot.imports.tables import Vocabulary, folded, word_set
 from bot.rules.parsing.money import SIGN, STERLING, replace_own_marks
 
 POUNDS = "pounds"
@@ -116,90 +116,86 @@ class Part(StrEnum):
     BUDGETS = "budgets"
 
 
-def _words(text: str) -> frozenset[str]:
-    return frozenset(text.split())
-
-
 STATUS, CLOSED, UNIT = "status", "closed", "unit"
 """Columns that are not stored, but say whether a row is still current or what its amounts are in."""
 CONFIDENTIAL = "confidential"
 """Columns that are not stored, but say which rows must be left out."""
 _SHEETS = {
-    Part.DECISIONS: _words("decision decisions penderfyniad penderfyniadau"),
-    Part.MINUTES: _words("minutes cofnodion"),
-    Part.ACTIONS: _words("action actions gweithredu gweithredoedd"),
-    Part.INTERESTS: _words("interest interests buddiant buddiannau"),
-    Part.BUDGETS: _words("budget budgets cyllideb cyllidebau"),
+    Part.DECISIONS: word_set("decision decisions penderfyniad penderfyniadau"),
+    Part.MINUTES: word_set("minutes cofnodion"),
+    Part.ACTIONS: word_set("action actions gweithredu gweithredoedd"),
+    Part.INTERESTS: word_set("interest interests buddiant buddiannau"),
+    Part.BUDGETS: word_set("budget budgets cyllideb cyllidebau"),
 }
-_STATUS, _UNIT = _words("status state statws"), _words("currency unit units cyfred uned unedau")
+_STATUS, _UNIT = word_set("status state statws"), word_set("currency unit units cyfred uned unedau")
 COLUMNS: Mapping[Part, Vocabulary] = {
     Part.DECISIONS: {
         UNIT: _UNIT,
-        "ref": _words("reference ref number no id cyfeirnod rhif"),
-        "day": _words("day date dyddiad"),
-        "result": _words("result outcome canlyniad"),
-        "amount": _words("amount sum cost costs money value funding price spend swm arian gwerth cyllid pris"),
-        "title": _words("decision title what resolution motion proposal penderfyniad teitl beth cynnig"),
-        "": _words(
+        "ref": word_set("reference ref number no id cyfeirnod rhif"),
+        "day": word_set("day date dyddiad"),
+        "result": word_set("result outcome canlyniad"),
+        "amount": word_set("amount sum cost costs money value funding price spend swm arian gwerth cyllid pris"),
+        "title": word_set("decision title what resolution motion proposal penderfyniad teitl beth cynnig"),
+        "": word_set(
             "ex inc vat estimated approved awarded granted requested made minute net gross"
             " gymeradwywyd cymeradwywyd dyfarnwyd gofynnwyd"
         ),
     },
     Part.MINUTES: {
         STATUS: _STATUS,
-        CLOSED: _words("approved signed cymeradwywyd"),
-        "link": _words("link url where kept dolen ble"),
-        "day": _words("meeting day date held cyfarfod dyddiad cynhaliwyd"),
+        CLOSED: word_set("approved signed cymeradwywyd"),
+        "link": word_set("link url where kept dolen ble"),
+        "day": word_set("meeting day date held cyfarfod dyddiad cynhaliwyd"),
     },
     Part.ACTIONS: {
         STATUS: _STATUS,
-        CLOSED: _words("done complete completed closed finished cwblhawyd cwblhau gorffen"),
-        "who": _words("who whom name owner lead responsible assigned assignee person pwy enw cyfrifol perchennog"),
-        "due": _words("when due deadline target timescale erbyn pryd terfyn targed cau"),
-        "day": _words("agreed meeting noted raised cytunwyd cyfarfod nodwyd codwyd"),
-        "title": _words("action task what beth gweithredu gam cam tasg"),
-        "": _words("by required completion officer date dyddiad"),
+        CLOSED: word_set("done complete completed closed finished cwblhawyd cwblhau gorffen"),
+        "who": word_set("who whom name owner lead responsible assigned assignee person pwy enw cyfrifol perchennog"),
+        "due": word_set("when due deadline target timescale erbyn pryd terfyn targed cau"),
+        "day": word_set("agreed meeting noted raised cytunwyd cyfarfod nodwyd codwyd"),
+        "title": word_set("action task what beth gweithredu gam cam tasg"),
+        "": word_set("by required completion officer date dyddiad"),
     },
     Part.INTERESTS: {
         STATUS: _STATUS,
-        CLOSED: _words("left resigned gadawodd ymddiswyddodd"),
-        "kind": _words("kind type category math categori"),
-        "organisation": _words("organisation organization company employer sefydliad cwmni cyflogwr"),
-        "declared": _words("declared registered datganwyd datgan"),
-        "begins": _words("since from start started first ers dechrau"),
-        "ends": _words("until end ended ceased last hyd tan diwedd"),
-        "who": _words("name who member members person trustee enw pwy aelod"),
-        "title": _words("interest interests what nature buddiant buddiannau beth natur"),
-        "": _words("date day full dyddiad"),
+        CLOSED: word_set("left resigned gadawodd ymddiswyddodd"),
+        "kind": word_set("kind type category math categori"),
+        "organisation": word_set("organisation organization company employer sefydliad cwmni cyflogwr"),
+        "declared": word_set("declared registered datganwyd datgan"),
+        "begins": word_set("since from start started first ers dechrau"),
+        "ends": word_set("until end ended ceased last hyd tan diwedd"),
+        "who": word_set("name who member members person trustee enw pwy aelod"),
+        "title": word_set("interest interests what nature buddiant buddiannau beth natur"),
+        "": word_set("date day full dyddiad"),
     },
     Part.BUDGETS: {
         STATUS: _STATUS,
         UNIT: _UNIT,
-        "decided": _words(
+        "decided": word_set(
             "decided spent spend spending expenditure committed commitments used penderfynwyd gwariwyd gwariant"
             " ymrwymwyd benderfynu actual actuals"
         ),
-        "source": _words("source funder whom ffynhonnell cyllidwr bwy oddi wrth"),
-        "begins": _words("first begins start starts cyntaf dechrau"),
-        "ends": _words("last ends end until olaf diwedd gorffen"),
-        "amount": _words("amount total sum value allocation allocated swm cyfanswm gwerth dyraniad"),
-        "title": _words("budget name fund title cyllideb enw cronfa"),
-        "": _words("date day so far funding approved original revised dyddiad diwrnod hyn yn hyd gan"),
+        "source": word_set("source funder whom ffynhonnell cyllidwr bwy oddi wrth"),
+        "begins": word_set("first begins start starts cyntaf dechrau"),
+        "ends": word_set("last ends end until olaf diwedd gorffen"),
+        "amount": word_set("amount total sum value allocation allocated swm cyfanswm gwerth dyraniad"),
+        "title": word_set("budget name fund title cyllideb enw cronfa"),
+        "": word_set("date day so far funding approved original revised dyddiad diwrnod hyn yn hyd gan"),
     },
 }
 """For each sheet, the words that identify a column. The first match wins. Words under "" identify nothing."""
-_DESCRIPTION = _words("description details disgrifiad manylion")
+_DESCRIPTION = word_set("description details disgrifiad manylion")
 _FALLBACKS: Mapping[Part, Vocabulary] = {
     Part.DECISIONS: {
         "result": _STATUS,
-        "amount": _words("total pounds cyfanswm"),
-        "day": _words("decided agreed taken meeting when penderfynwyd cytunwyd cyfarfod"),
-        "title": _DESCRIPTION | _words("subject item summary pwnc eitem"),
+        "amount": word_set("total pounds cyfanswm"),
+        "day": word_set("decided agreed taken meeting when penderfynwyd cytunwyd cyfarfod"),
+        "title": _DESCRIPTION | word_set("subject item summary pwnc eitem"),
     },
-    Part.MINUTES: {"day": _words("minutes cofnodion")},
-    Part.ACTIONS: {"due": _words("completion"), "title": _DESCRIPTION},
-    Part.INTERESTS: {"title": _DESCRIPTION, "ends": _words("to")},
-    Part.BUDGETS: {"begins": _words("from"), "ends": _words("to"), "title": _DESCRIPTION},
+    Part.MINUTES: {"day": word_set("minutes cofnodion")},
+    Part.ACTIONS: {"due": word_set("completion"), "title": _DESCRIPTION},
+    Part.INTERESTS: {"title": _DESCRIPTION, "ends": word_set("to")},
+    Part.BUDGETS: {"begins": word_set("from"), "ends": word_set("to"), "title": _DESCRIPTION},
 }
 """Vaguer words, which identify a column only if the sheet has no better one."""
 NEEDED = {
@@ -212,9 +208,9 @@ NEEDED = {
 DAYS, SUMS = frozenset({"day", "due", "begins", "ends", "declared"}), frozenset({"amount", "decided"})
 MAX_LINES = 2_000
 """The most records that one sheet may have. Titles, headings, examples and totals are not counted."""
-_FILLERS = _words("of the in on at to and or a for held y yr r o ar yn i ir wedi wedii neu")
+_FILLERS = word_set("of the in on at to and or a for held y yr r o ar yn i ir wedi wedii neu")
 _KNOWN = {part: _FILLERS.union(*COLUMNS[part].values(), *_FALLBACKS[part].values()) for part in Part}
-_NOTES = _words("notes nodiadau")
+_NOTES = word_set("notes nodiadau")
 _MAX_HEADING_LENGTH = 100
 
 

@@ -7,18 +7,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
-from bot.imports.people import (
-    DEPUTY,
-    MEMBER_WORDS,
-    STATUS,
-    Columns,
-    column_kind,
-    columns_of,
-    is_nobody,
-    is_whole_name,
-    word_set,
-)
-from bot.imports.tables import FIRST, OTHER, PERSON, PLACE, folded, is_day
+from bot.imports.people import DEPUTY, MEMBER_WORDS, STATUS, Columns, column_kind, columns_of, is_nobody, is_whole_name
+from bot.imports.tables import FIRST, OTHER, PERSON, PLACE, folded, is_day, word_set
 
 if TYPE_CHECKING:
     from bot.imports.tables import Row

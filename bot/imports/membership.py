@@ -28,7 +28,6 @@ from bot.imports.people import (
     is_non_voting_heading,
     names_voters,
     says_non_voting,
-    word_set,
 )
 from bot.imports.tables import (
     COMMENTS,
@@ -44,6 +43,7 @@ from bot.imports.tables import (
     folded,
     is_day,
     list_day_readings,
+    word_set,
 )
 
 UNCALCULATED = "#FORMULA"

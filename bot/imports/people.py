@@ -7,8 +7,21 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from itertools import zip_longest
 
-from bot.imports.tables import EMAIL, FIRST, LAST, OTHER, PERSON, PLACE, ROSTER, SINCE, Row, folded, is_day, kind_of
-from bot.rules.parsing.addresses import EMAIL as ADDRESS
+from bot.imports.tables import (
+    EMAIL,
+    FIRST,
+    LAST,
+    OTHER,
+    PERSON,
+    PLACE,
+    ROSTER,
+    SINCE,
+    Row,
+    folded,
+    is_day,
+    kind_of,
+    word_set,
+)
 from bot.rules.parsing.addresses import EMAIL as EMAIL_PATTERN
 from bot.rules.parsing.addresses import find_split_start
 
@@ -65,11 +78,6 @@ _VOTE_HEADING = re.compile(
     r"(?: (?:rights?|member|status))?(?: y n| yes no)?"
 )
 _MAX_HEADING_WORDS = 15
-
-
-def word_set(text: str) -> frozenset[str]:
-    """Split a space-separated list of folded words."""
-    return frozenset(text.split())
 
 
 DEPUTY_WORDS = (
@@ -264,16 +272,12 @@ def columns_of(
     return columns, below
 
 
-def _is_date(cell: str) -> bool:
-    return is_day(cell)
-
-
 def _is_address(cell: str) -> bool:
-    return "@" in cell and ADDRESS.search(cell) is not None
+    return "@" in cell and EMAIL_PATTERN.search(cell) is not None
 
 
 def _is_words(cell: str) -> bool:
-    return any(map(str.isalpha, cell)) and not _is_date(cell)
+    return any(map(str.isalpha, cell)) and not is_day(cell)
 
 
 @dataclass(slots=True)
@@ -306,8 +310,8 @@ class _Chooser:
             self._take(PERSON, unrecognised[0] if len(unrecognised) == 1 else None)
 
     def _choose_dates(self) -> None:
-        self._take(SINCE, self._best(self._headed(SINCE), _is_date, needed=0))
-        dates = [at for at in sorted(self._unheaded() + self._headed(DATE)) if any(map(_is_date, self.samples[at]))]
+        self._take(SINCE, self._best(self._headed(SINCE), is_day, needed=0))
+        dates = [at for at in sorted(self._unheaded() + self._headed(DATE)) if any(map(is_day, self.samples[at]))]
         if dates and SINCE not in self.kinds:
             self._take(SINCE, dates.pop(0))
         for at in dates:

@@ -230,34 +230,35 @@ def iso_day(cell: object) -> str:
     return cell.isoformat(sep=" ", timespec="minutes") if isinstance(cell, datetime) else str(cell)
 
 
-def _words(text: str) -> frozenset[str]:
+def word_set(text: str) -> frozenset[str]:
+    """Split a space-separated list of folded words."""
     return frozenset(text.split())
 
 
 ROSTER: Vocabulary = {
-    OTHER: _words(
+    OTHER: word_set(
         "deputy deputies deputising alternate alternates substitute dirprwy dirprwyon until end ends ended expires"
         " ending expiry hyd tan diwedd organisation organization organisations employer practice company sefydliad"
         " cluster cyflogwr practis cwmni clwstwr phone telephone mobile tel ffon symudol notes note comments comment"
         " remarks nodiadau nodyn sylwadau no number nr rhif attendance apologies pronouns rhagenwau vote voting status"
     ),
-    EMAIL: _words("email emails mail ebost bost"),
-    SINCE: _words(
+    EMAIL: word_set("email emails mail ebost bost"),
+    SINCE: word_set(
         "since from start started starts starting began begins appointed appointment elected joined ers dechrau"
         " dechreuodd penodwyd penodi etholwyd ymunodd"
     ),
-    FIRST: _words("first forename forenames given christian cyntaf"),
-    LAST: _words("surname last family cyfenw"),
-    PLACE: _words(
+    FIRST: word_set("first forename forenames given christian cyntaf"),
+    LAST: word_set("surname last family cyfenw"),
+    PLACE: word_set(
         "place places role roles post position seat seats office capacity job title representing representation"
         " rol rolau swydd swyddi sedd seddi lle safle swyddogaeth teitl cynrychioli"
     ),
-    PERSON: _words(
+    PERSON: word_set(
         "name names member members person people holder postholder who representative nominee full"
         " enw enwau aelod aelodau person pobl deiliad pwy cynrychiolydd llawn"
     ),
 }
-_FILLERS = _words("of the in on at to and or a e for held date day address dyddiad cyfeiriad y yr r o ar yn i neu")
+_FILLERS = word_set("of the in on at to and or a e for held date day address dyddiad cyfeiriad y yr r o ar yn i neu")
 """Filler words that may appear in a heading but identify nothing."""
 _MAX_HEADING_LENGTH = 60
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from bot.documents.writers.letterhead import MAX_BYTES, unfit
 from bot.handlers.bodies.members import ask_in_a_body, not_recorded
-from bot.handlers.core.answers import render_refusal_page, respond_to_form
+from bot.handlers.core.answers import reject_file, render_refusal_page, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.uploaded_files import (
@@ -28,7 +28,6 @@ from bot.services.checks.fields import FieldErrors, LocalTimeQuery, read_local_t
 from bot.services.documents.letterheads import KeepLetterhead, LetterheadQuery, keep_letterhead, letterhead_of
 from bot.services.interests.publication import BodyRequest
 from bot.services.registers.public_site import preview_site
-from bot.text import plainly
 from bot.views.bodies import erasure, letterheads, publishing
 from bot.views.components import form, pages
 from bot.views.components.blocks import note
@@ -142,14 +141,14 @@ async def _keep(context: HandlerContext, interaction: Interaction) -> Answer:
     if interaction.entered("what") != letterheads.ENDED:
         file = get_uploaded_file(interaction)
         if file is None:
-            return _reject_file(words.say("letterhead-missing"))
+            return reject_file(words.say("letterhead-missing"))
         name = str(file.get("name", ""))
         try:
             data = await read_file(context, file, MAX_BYTES)
         except NotHandedOverError:
-            return _reject_file(words.say("file-not-read"))
+            return reject_file(words.say("file-not-read"))
         if problems := await asyncio.to_thread(unfit, data):
-            return _reject_file(" ".join(letterheads.refused(problems, name, words)))
+            return reject_file(" ".join(letterheads.refused(problems, name, words)))
     result = await context.run(
         keep_letterhead, KeepLetterhead(act=interaction.act, body=interaction.value, name=name, data=data)
     )
@@ -158,10 +157,6 @@ async def _keep(context: HandlerContext, interaction: Interaction) -> Answer:
     brief = await context.read(letterhead_of, LetterheadQuery(act=interaction.act, body=result.body))
     text = letterheads.kept(brief.body.name if brief else "", name, words, shown=bool(result.shown))
     return await context.confirm(interaction, note([text]))
-
-
-def _reject_file(message: str) -> Answer:
-    return {"response_action": "errors", "errors": {"file": plainly(message)}}
 
 
 ACTIONS = {

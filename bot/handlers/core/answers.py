@@ -23,7 +23,7 @@ from bot.services.ledger.budgets import OverspendingQuery, read_overspending
 from bot.services.participants.viewers import Seated, SeatedQuery, seated
 from bot.services.results.earlier_matters import FIELD_PREFIX
 from bot.services.shared_writes.rehearsal import make_rehearsal
-from bot.text import Words
+from bot.text import Words, plainly
 from bot.views.components import pages
 from bot.views.components.blocks import Message, note
 from bot.views.components.form import CHECK, Check, join_boxes, read_boxes, render_check
@@ -80,6 +80,11 @@ def make_modal_handler(draw: Draw) -> Handler:
         return None
 
     return handle
+
+
+def reject_file(message: str) -> Answer:
+    """Keep a form open, with the message under its file field."""
+    return {"response_action": "errors", "errors": {"file": plainly(message)}}
 
 
 async def ask_about_spending(context: HandlerContext, interaction: Interaction, result: object) -> Answer:

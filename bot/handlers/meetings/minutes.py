@@ -10,6 +10,7 @@ from typing import Any, cast
 
 from bot.documents.model import Paper
 from bot.documents.writers import plain
+from bot.handlers.core.answers import reject_file
 from bot.handlers.core.context import Answer, HandlerContext, get_meeting_below
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
@@ -54,7 +55,7 @@ from bot.services.minutes.corrections import (
 )
 from bot.services.minutes.minutes import APPROVED_ALREADY, RecordWitnessed, WitnessRecord, witness_record
 from bot.services.participants.meeting_facts import MeetingQuery
-from bot.text import Words, plainly
+from bot.text import Words
 from bot.text import words as get_words
 from bot.views.components import pages
 from bot.views.components.blocks import Block, section
@@ -269,7 +270,7 @@ async def _upload(context: HandlerContext, interaction: Interaction) -> Answer:
     words, correction = await context.words(interaction), interaction.value.partition(" ")[2]
     file = await _read_file(context, interaction, ENDINGS, "minutes-file-type")
     if file is None or isinstance(file, str):
-        return _reject(file or words.say("finding-minutes-file-type"))
+        return reject_file(file or words.say("finding-minutes-file-type"))
     command = UseOwnMinutes(
         act=interaction.act,
         meeting=_get_meeting(interaction),
@@ -294,10 +295,6 @@ async def _read_file(
     if str(file.get("name", "")).strip().rpartition(".")[2].lower() not in endings:
         return words.say(f"finding-{wrong_type}")
     return await read_paper(context, file, words)
-
-
-def _reject(message: str) -> Answer:
-    return {"response_action": "errors", "errors": {"file": plainly(message)}}
 
 
 async def _answer_upload(
@@ -399,7 +396,7 @@ async def upload_public_copy(context: HandlerContext, interaction: Interaction) 
 
 async def _upload_public_copy(context: HandlerContext, interaction: Interaction) -> Answer:
     if isinstance(file := await _read_file(context, interaction, ("pdf",), "public-copy-type"), str):
-        return _reject(file)
+        return reject_file(file)
     command = AddPublicCopy(
         act=interaction.act, meeting=interaction.value, file=file, confirmed=interaction.entered("confirmed")
     )

@@ -8,7 +8,7 @@ from datetime import date
 from functools import partial
 from typing import Any
 
-from bot.handlers.core.answers import render_refusal_page, respond_to_form
+from bot.handlers.core.answers import reject_file, render_refusal_page, respond_to_form
 from bot.handlers.core.context import Answer, HandlerContext
 from bot.handlers.core.interactions import Interaction
 from bot.handlers.core.meeting_answers import (
@@ -42,7 +42,6 @@ from bot.services.checks.fields import LocalTimeQuery, read_local_time
 from bot.services.documents.downloads import AskFile, OfferQuery, ask_file, offered
 from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.shared_writes.files import ORIGINAL, Tongue
-from bot.text import plainly
 from bot.views.components import pages
 from bot.views.components.blocks import Block
 from bot.views.meetings import papers
@@ -63,7 +62,7 @@ async def add(context: HandlerContext, interaction: Interaction) -> Answer:
     facts = {name: interaction.entered(name) for name in ("item", "title", "link")}
     words, file = await context.words(interaction), get_uploaded_file(interaction)
     if "file" in interaction.all_entered and (file is None) != bool(facts["link"].strip()):
-        return _reject(words.say("upload-missing" if file is None else "upload-both"))
+        return reject_file(words.say("upload-missing" if file is None else "upload-both"))
     if file is not None:
 
         def render(errors: list[str]) -> Mapping[str, Any]:
@@ -80,7 +79,7 @@ async def add(context: HandlerContext, interaction: Interaction) -> Answer:
 async def _upload(context: HandlerContext, interaction: Interaction, file: Mapping[str, Any]) -> Answer:
     words = await context.words(interaction)
     if isinstance(paper := await read_paper(context, file, words), str):
-        return _reject(paper)
+        return reject_file(paper)
     item, title = interaction.entered("item"), interaction.entered("title")
     command = UploadPaper(
         act=interaction.act, item=item, title=title, ending=paper.ending, data=paper.data, pages=paper.pages
@@ -91,10 +90,6 @@ async def _upload(context: HandlerContext, interaction: Interaction, file: Mappi
         lines = [words.say("upload-added-separately"), words.say(f"upload-{result.left_out}")]
         return {"response_action": "update", "view": pages.page(words, "paper", lines)}
     return await respond_to_meeting_form(context, interaction, result, "paper-added-done")
-
-
-def _reject(message: str) -> Answer:
-    return {"response_action": "errors", "errors": {"file": plainly(message)}}
 
 
 async def out(context: HandlerContext, interaction: Interaction) -> Answer:

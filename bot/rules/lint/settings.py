@@ -21,7 +21,7 @@ from bot.rules.schema.form import TermsForm
 from bot.rules.schema.membership import OfficeForm
 from bot.rules.terms.bands import is_below_bands
 from bot.rules.terms.checking import rules_of, said_in
-from bot.rules.terms.checking_rules import parts_of
+from bot.rules.terms.checking_rules import list_thresholds, parts_of
 from bot.rules.terms.parts import DecisionClass, Terms
 
 _MORE_THAN = re.compile(
@@ -101,7 +101,7 @@ def _check_blanks(form: TermsForm, filled: frozenset[str]) -> Iterator[Remark]:
     """Report unfilled blanks, and gaps in a clause's wording that no blank declares."""
     needed = {office.seat.blank for office in form.offices if isinstance(office.seat, BlankRef)}
     for _, comparison, _ in _list_comparisons(form):
-        needed |= {threshold.blank for threshold in _list_thresholds(comparison) if isinstance(threshold, BlankRef)}
+        needed |= {threshold.blank for threshold in list_thresholds(comparison) if isinstance(threshold, BlankRef)}
     for index, blank in enumerate(form.blanks):
         leaves_gap = blank.kind in ("text", "date") or not (blank.optional or blank.kind == "choice")
         if blank.name not in filled and leaves_gap:
@@ -121,10 +121,6 @@ def _walk_comparisons(condition: ConditionForm, path: Path) -> Iterator[tuple[Pa
         yield path, condition
     for step, part in parts_of(condition):
         yield from _walk_comparisons(part, (*path, *step))
-
-
-def _list_thresholds(comparison: ConditionForm) -> list[object]:
-    return [value for op in Op if (value := getattr(comparison, op.value)) is not None]
 
 
 def _check_thresholds(form: TermsForm) -> Iterator[Remark]:

@@ -56,9 +56,7 @@ def _check_condition(form: TermsForm, path: Path, condition: ConditionForm, sets
         return
     if condition.count is not None:
         yield from _check_comparison(form, path, condition, sets)
-    elif any(
-        (condition.who, condition.of, condition.of_who, *_list_modifiers(condition), *_list_thresholds(condition))
-    ):
+    elif any((condition.who, condition.of, condition.of_who, *_list_modifiers(condition), *list_thresholds(condition))):
         yield Problem(path, f"a comparison does not go beside {ways[0]}; put it inside")
     for step, part in parts_of(condition):
         yield from _check_condition(form, (*path, *step), part, sets)
@@ -69,7 +67,7 @@ def _list_modifiers(condition: ConditionForm) -> tuple[object, ...]:
     return (*adjustments, condition.each, condition.by, condition.each_organisation_at_most)
 
 
-def _list_thresholds(condition: ConditionForm) -> list[object]:
+def list_thresholds(condition: ConditionForm) -> list[object]:
     return [value for op in Op if (value := getattr(condition, op.value)) is not None]
 
 
@@ -86,7 +84,7 @@ def _check_comparison(
                 yield Problem((*path, name), hint, part, near(part, known))
         if len({part in HEADS for part in parts}) > 1:
             yield Problem((*path, name), "mixes attendance and votes", ", ".join(parts))
-    thresholds = _list_thresholds(condition)
+    thresholds = list_thresholds(condition)
     if len(thresholds) != 1:
         yield Problem(path, "must say exactly one of: " + ", ".join(op.value for op in Op))
     elif isinstance(thresholds[0], str) is not (condition.of is not None):

@@ -74,6 +74,7 @@ from bot.services.participants.meeting_roles import (
     list_agreeing_seats,
     list_covered_offices,
     load_meeting,
+    lock_item,
     out_of_phase,
     unfit_at,
 )
@@ -359,9 +360,7 @@ def check_may_agree(tx: Transaction, house: MeetingFacts, person: str) -> Findin
 
 def leave_out(tx: Transaction, command: LeaveOut) -> LeftOut | Refusal:
     """Leave an item off the agenda, and notify the person who proposed it."""
-    item = tx.item(command.item)
-    meeting = load_meeting(tx, item.meeting) if item else None
-    item = tx.item(command.item)
+    item, meeting = lock_item(tx, command.item)
     if item is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = check_may_agree(tx, meeting, command.act.person) or out_of_phase(meeting, Phase.OPEN)

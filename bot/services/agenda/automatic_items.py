@@ -38,6 +38,7 @@ from bot.services.agenda.unfinished_business import (
     was_to_be_confirmed,
 )
 from bot.services.agenda.yearly_business import plan_yearly_moves
+from bot.services.checks.fields import entry_error
 from bot.services.participants.meeting_facts import TOGETHER, MeetingFacts
 from bot.services.participants.meeting_roles import load_meeting, unsettled
 from bot.services.participants.seats import judged_as_of
@@ -486,15 +487,15 @@ def check_minutes_date(tx: Transaction, meeting: MeetingFacts, typed: str) -> Fi
     try:
         day = date.fromisoformat(typed)
     except ValueError:
-        return _build_error("minutes-date-late")
+        return entry_error("minutes-date-late")
     if not takes_other_business(meeting):
-        return _build_error("minutes-not-here")
+        return entry_error("minutes-not-here")
     if not _FIRST_DAY <= day < day_of(meeting.meeting.held_at, zone) or day > day_of(tx.now(), zone):
-        return _build_error("minutes-date-late")
+        return entry_error("minutes-date-late")
     for other in (*tx.meetings(body), *tx.earlier_meetings(body)):
         sitting = tx.sitting(other.id) if day_of(other.held_at, zone) == day else None
         if sitting is not None and (sitting.began_at is not None or sitting.minutes is not MinutesState.NONE):
-            return _build_error("minutes-known")
+            return entry_error("minutes-known")
     return None
 
 
@@ -528,7 +529,3 @@ def remove_outside_minutes(tx: Transaction, meeting: MeetingFacts, item: AgendaI
     tx.update(Sitting, item.decision, minutes=MinutesState.NONE, minutes_sent_at=None)
     tx.log(meeting.body.id, "slack:minutes:unlisted", {"meeting": item.decision})
     drop_minutes_items(tx, meeting.body, item.decision)
-
-
-def _build_error(code: str) -> Finding:
-    return Finding(code=code, met=False, reading="entry")

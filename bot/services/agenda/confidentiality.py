@@ -25,7 +25,7 @@ from bot.services.checks.permissions import Phase, Role, check_role, not_met
 from bot.services.matters.headings import list_parts
 from bot.services.participants.confidentiality import can_read_decision, is_item_hidden
 from bot.services.participants.meeting_facts import MeetingFacts
-from bot.services.participants.meeting_roles import load_meeting, out_of_phase, roles_at
+from bot.services.participants.meeting_roles import lock_item, out_of_phase, roles_at
 from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
 from storage.facts import Act, AgendaItem, SittingState
 from storage.message_keys import make_key
@@ -67,9 +67,7 @@ def keep_confidential(tx: Transaction, command: KeepConfidential) -> Kept | Refu
 
     Those who run the meeting can do this, and so can the item's proposer until they leave.
     """
-    item = tx.item(command.item)
-    meeting = load_meeting(tx, item.meeting) if item else None
-    item = tx.item(command.item)
+    item, meeting = lock_item(tx, command.item)
     if item is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
     roles = roles_at(tx, meeting, command.act.person)

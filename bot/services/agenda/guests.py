@@ -14,7 +14,7 @@ from bot.services.checks.permissions import INVITERS, Role, not_met
 from bot.services.participants.confidentiality import is_item_hidden
 from bot.services.participants.contacts import select_outside
 from bot.services.participants.meeting_facts import MeetingFacts, MeetingQuery, find_current_meeting
-from bot.services.participants.meeting_roles import load_meeting, roles_at, unfit_at
+from bot.services.participants.meeting_roles import load_meeting, lock_item, roles_at, unfit_at
 from bot.services.shared_writes.meeting_messages import tell_at
 from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
 from storage.facts import Act, AgendaItem, Invitation, PersonKind, SittingState
@@ -68,9 +68,7 @@ class TakenBack:
 
 def invite(tx: Transaction, command: Invite) -> Invited | Refusal:
     """Invite a guest to an agenda item that has not been taken yet, and notify them."""
-    item = tx.item(command.item)
-    meeting = load_meeting(tx, item.meeting) if item else None
-    item = tx.item(command.item)
+    item, meeting = lock_item(tx, command.item)
     if item is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = check_may_invite(tx, meeting, command.act.person, item.id)

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.days.dates import begins
 from bot.rules.facts.findings import Finding
 from bot.rules.terms.parts import Terms
-from bot.services.checks.fields import FieldErrors, read_day
+from bot.services.checks.fields import FieldErrors, read_day, reject_field
 from storage.facts import Body, Mandate
 from storage.transaction import Transaction
 
@@ -59,12 +59,12 @@ def read_span(tx: Transaction, body: Body, form: SpanForm, now: datetime, *, sta
         return (
             Span(meeting=form.meeting)
             if form.meeting in meeting_ids
-            else _build_error("meeting", code="meeting-unknown")
+            else reject_field("meeting", code="meeting-unknown")
         )
     if form.scope == PERIOD:
         return _read_period(terms, form, now)
     if not standing or form.scope not in (STANDING, NAMED, UNTIL_BACK):
-        return _build_error("scope", code="scope-unknown")
+        return reject_field("scope", code="scope-unknown")
     return _read_open_period(terms, form, now) if form.scope == UNTIL_BACK else Span(only_when_away=form.scope == NAMED)
 
 
@@ -129,14 +129,14 @@ def _get_bounds(tx: Transaction, span: Span) -> tuple[datetime | None, datetime 
 
 def _read_period(terms: Terms, form: SpanForm, now: datetime) -> Span | FieldErrors:
     if not form.last:
-        return _build_error("last", code="last-day-missing")
+        return reject_field("last", code="last-day-missing")
     today = now.astimezone(ZoneInfo(terms.time_zone)).date()
     first, last = (read_day(form.first) if form.first else today), read_day(form.last)
     errors = {name: day for name, day in (("first", first), ("last", last)) if isinstance(day, Finding)}
     if isinstance(first, Finding) or isinstance(last, Finding):
         return FieldErrors(errors=errors)
     if last < today and first <= today:
-        return _build_error("last", code="last-day-passed")
+        return reject_field("last", code="last-day-passed")
     if last < first:
         facts = {"first": first.isoformat()}
         finding = Finding(code="last-day-before-first", met=False, facts=facts, reading="entry")
@@ -148,7 +148,3 @@ def _read_period(terms: Terms, form: SpanForm, now: datetime) -> Span | FieldErr
 def _get_day_start(day: date, terms: Terms) -> datetime:
     """Return the start of a day in the body's time zone."""
     return begins(day, ZoneInfo(terms.time_zone))
-
-
-def _build_error(field: str, *, code: str) -> FieldErrors:
-    return FieldErrors(errors={field: Finding(code=code, met=False, reading="entry")})

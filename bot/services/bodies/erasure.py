@@ -24,7 +24,15 @@ from bot.services.agenda.papers import (
     note_paper_change,
 )
 from bot.services.bodies.profiles import unlink_account
-from bot.services.checks.fields import REASON_LIMIT, TEXT_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.checks.fields import (
+    REASON_LIMIT,
+    TEXT_LIMIT,
+    FieldErrors,
+    check_words,
+    clean_text,
+    entry_error,
+    wrong_fields,
+)
 from bot.services.checks.permissions import check_role
 from bot.services.decisions.editing import record_changed_papers, tell_of_change
 from bot.services.minutes.stored import Erasure, erase_from_minutes, erase_from_paper, find_in_minutes
@@ -262,7 +270,7 @@ def erase(tx: Transaction, command: Erase) -> WordsErased | FieldErrors | Refusa
         return prepared
     preview = prepared.preview
     if command.token not in ("", preview.token):
-        return FieldErrors(errors={"words": _error(code="erase-changed")})
+        return FieldErrors(errors={"words": entry_error(code="erase-changed")})
 
     for tree in (tree for trees in prepared.papers.values() for tree in trees):
         tx.forget_text(tree)
@@ -298,7 +306,7 @@ def _prepare(tx: Transaction, body: Body, command: Erase) -> _Prepared | FieldEr
     target = tx.describe_target(body.id, words, command.person, command.instead)
     if target.names.is_in(reason):
         if tx.act.person:
-            return FieldErrors(errors={"reason": _error(code="erase-repeated")})
+            return FieldErrors(errors={"reason": entry_error(code="erase-repeated")})
         # A script cannot correct its reason, and earlier versions accepted one with the name in it.
         reason = target.names.replace(reason, ELLIPSIS)
         target = replace(target, instead=target.names.replace(target.instead, ELLIPSIS))
@@ -309,7 +317,7 @@ def _prepare(tx: Transaction, body: Body, command: Erase) -> _Prepared | FieldEr
     minutes = {ident: find_in_minutes(tx, ident, erasure) for ident, erasure in erasures.items()}
     places = list_places(tx, plan, minutes, sum(map(len, papers.values())))
     if not places:
-        code = _error(code="erase-only-in-log") if plan.log_entries else _error(code="erase-nothing")
+        code = entry_error(code="erase-only-in-log") if plan.log_entries else entry_error(code="erase-nothing")
         return FieldErrors(errors={"words": code})
     preview = ErasurePreview(
         body=body.id,
@@ -356,23 +364,19 @@ def _check_fields(tx: Transaction, words: str, person: str, reason: str) -> Fiel
     if words or not person:
         errors["words"] = check_words(words, name="words", limit=TEXT_LIMIT)
         if errors["words"] is None and len(words) < FEWEST and not _may_be_name(words):
-            errors["words"] = _error(code="erase-too-short")
+            errors["words"] = entry_error(code="erase-too-short")
     if errors.get("words") is None and Phrase(words).is_in(reason):
-        errors["reason"] = _error(code="erase-repeated")
+        errors["reason"] = entry_error(code="erase-repeated")
     # Someone who was entered by address would lose their only way to a role that is coming, or to a single meeting.
     is_expected = tx.addresses_ever(person) and any(has_active_part(tx, body.id, person) for body in tx.bodies())
     if person and (is_expected or bodies_for(tx, person)):
-        errors["person"] = _error(code="erase-still-here")
+        errors["person"] = entry_error(code="erase-still-here")
     return wrong_fields(errors)
 
 
 def _may_be_name(text: str) -> bool:
     """Return whether a short text could be a name, such as Ann, Huw or Li. Some scripts have no capitals."""
     return len(text) > 1 and text.isalpha() and not text[0].islower() and not _COMMON_WORD.fullmatch(text)
-
-
-def _error(*, code: str) -> Finding:
-    return Finding(code=code, met=False, reading="entry")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

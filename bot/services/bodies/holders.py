@@ -30,7 +30,6 @@ from bot.services.bodies.seating import (
     list_coming_elections,
     list_coming_moves,
     list_requests_beside,
-    outlasts_office,
 )
 from bot.services.corrections.confirming import forward_correction_requests
 from bot.services.decisions.interests import reseat_interests
@@ -49,7 +48,7 @@ from bot.services.participants.cover import list_current_cover
 from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.participants.meeting_facts import TOGETHER, dispersed, list_held
 from bot.services.participants.meeting_roles import load_meeting, open_at
-from bot.services.participants.seats import BY_TERMS, find_start, signing_office
+from bot.services.participants.seats import BY_TERMS, find_start, outlasts_office, signing_office
 from bot.services.petitions.meeting_requests import reassign_requests
 from bot.services.results.signatories import naming_of
 from bot.services.shared_writes.confirmations import forward_rule_requests

@@ -17,7 +17,14 @@ from bot.rules.parsing.text import beginning
 from bot.services.alternates.address_checks import list_confirmers, list_waiting
 from bot.services.bodies.channels import person_left
 from bot.services.bodies.departures import end_closed_accounts_cover
-from bot.services.checks.fields import FieldErrors, check_words, clean_text, explain_bad_email
+from bot.services.checks.fields import (
+    FieldErrors,
+    check_words,
+    clean_text,
+    entry_error,
+    explain_bad_email,
+    wrong_fields,
+)
 from bot.services.checks.visibility import Shown, can_see
 from bot.services.participants.body_roles import bodies_for, find_people_of, has_part, in_charge, roles_in
 from bot.services.participants.contacts import (
@@ -259,8 +266,7 @@ def check_new_person(tx: Transaction, command: ForNewPerson[Any]) -> FieldErrors
         command.field: check_words(name, name="name", limit=NAME_LIMIT) or namesake,
         f"{command.field}.email": _check_address(tx, body, name, command.email) if body else None,
     }
-    errors = {field: finding for field, finding in findings.items() if finding is not None}
-    return FieldErrors(errors=errors) if errors else None
+    return wrong_fields(findings)
 
 
 def _list_known(tx: Transaction, body: Body) -> dict[str, Person]:
@@ -283,22 +289,18 @@ def _check_address(tx: Transaction, body: Body, name: str, typed: str) -> Findin
     actor, email = tx.act.person, email_typed(typed).lower()
     if not email:
         is_mistyped = find_unsendable(typed) or has_stray_words(typed)
-        return explain_bad_email(typed) if is_mistyped else _error(code="address-unreadable")
+        return explain_bad_email(typed) if is_mistyped else entry_error(code="address-unreadable")
     own, taken = tx.address_of(actor), tx.address_by_email(email)
     if own is not None and _TAG.sub("", own.email) == _TAG.sub("", email):
-        return _error(code="address-own")
+        return entry_error(code="address-own")
     is_in_charge = can_see(Shown.ADDRESSES, roles_in(tx, body, actor))
     if taken is None:
         entered = tx.addresses_entered_by(actor, tx.now() - ALLOWANCE_PERIOD)
         is_over = not is_in_charge and sum(address.person != actor for address in entered) >= MAX_NEW_ADDRESSES
-        return _error(code="address-allowance", limit=MAX_NEW_ADDRESSES) if is_over else None
+        return entry_error(code="address-allowance", limit=MAX_NEW_ADDRESSES) if is_over else None
     holder = tx.person(taken.person)
     if holder is not None and plain_name(holder.name) == plain_name(name):
         return None
     if holder is not None and is_in_charge and holder.id in find_people_of(tx, body, actor):
-        return _error(code="address-held", holder_name=holder.name)
-    return _error(code="address-in-use")
-
-
-def _error(*, code: str, **facts: str | int) -> Finding:
-    return Finding(code=code, met=False, facts=facts, reading="entry")
+        return entry_error(code="address-held", holder_name=holder.name)
+    return entry_error(code="address-in-use")

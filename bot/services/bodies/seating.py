@@ -25,6 +25,7 @@ from bot.rules.terms.reading import TermsError, read_terms
 from bot.rules.terms.titles import find_role_group, label_seats
 from bot.services.participants.body_roles import as_written, list_ordinary_seats
 from bot.services.participants.decision_roles import SECRETARIAT
+from bot.services.participants.seats import outlasts_office
 from bot.services.results.status import NO_DECISION, REJECTED, SUPERSEDED, State, read_status
 from storage.facts import Appointment, AppointmentState, Body, PlaceKind, SittingState
 from storage.facts.bodies import Handover
@@ -134,11 +135,6 @@ def find_promised(terms: Terms, posts: Sequence[Appointment]) -> dict[str, str]:
     elections = list_coming_elections(terms, posts)
     coming = (post for post in posts if post.state is AppointmentState.COMING and post.kind is PlaceKind.SEAT)
     return {post.place: post.person for post in coming if post not in elections}
-
-
-def outlasts_office(post: Appointment, day: str) -> bool:
-    """Return whether someone whose office has run out by `day` is still a member then."""
-    return post.member_until is not None and not post.ended_why and day <= (post.member_until or day)
 
 
 def find_free_seat(terms: Terms, holders: Holders, promised: Collection[str] = (), *, after: str) -> str | None:

@@ -145,10 +145,7 @@ def _can_read_edition(tx: Transaction, edition: Edition, person: str) -> bool:
     """Apply today's rulings and markings, which may be stricter than those at the time of storing."""
     if edition.part_two and not person:
         return False
-    decisions = filter(None, map(tx.decision, edition.decisions))
-    return not any(is_item_hidden(tx, item, person) for item in edition.items) and all(
-        can_read_decision(tx, decision, person) for decision in decisions
-    )
+    return _can_read_file(tx, edition, person)
 
 
 def _withhold_natures(tx: Transaction, copy: Copy) -> Copy:
@@ -225,7 +222,7 @@ def describe_file(tx: Transaction, stored: StoredMinutes | None, reader: Reader)
     )
 
 
-def _can_read_file(tx: Transaction, file: MinutesFile, person: str) -> bool:
+def _can_read_file(tx: Transaction, file: MinutesFile | Edition, person: str) -> bool:
     decisions = filter(None, map(tx.decision, file.decisions))
     return not any(is_item_hidden(tx, item, person) for item in file.items) and all(
         can_read_decision(tx, decision, person) for decision in decisions

@@ -14,7 +14,7 @@ from typing import Any
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from bot.rules.days.dates import Meant, meant
-from bot.rules.facts.findings import Finding
+from bot.rules.facts.findings import Fact, Finding
 from bot.rules.parsing.addresses import find_unsendable, has_stray_words
 from bot.rules.parsing.agendas import MAX_TITLE
 from bot.rules.parsing.days import DateOrder, day_typed
@@ -100,6 +100,15 @@ def pick_details(values: Mapping[str, str]) -> dict[str, Any]:
 def copy_details(source: object) -> dict[str, Any]:
     """Return the details that are set in a draft or a stored decision."""
     return {name: value for name in DETAIL_FIELDS if (value := getattr(source, name))}
+
+
+def entry_error(code: str, **facts: Fact) -> Finding:
+    """Return the finding that something entered in a form is invalid."""
+    return Finding(code=code, met=False, facts=facts, reading="entry")
+
+
+def reject_field(name: str, code: str) -> FieldErrors:
+    return FieldErrors(errors={name: entry_error(code)})
 
 
 def wrong_fields(found: Mapping[str, Finding | None]) -> FieldErrors | None:

@@ -43,7 +43,7 @@ from bot.services.meetings.running import (
 )
 from bot.services.meetings.same_matter import list_replaceable, separate_item
 from bot.services.participants.confidentiality import is_item_hidden
-from bot.services.participants.meeting_roles import load_meeting, open_at, unfit_at
+from bot.services.participants.meeting_roles import load_meeting, lock_item, open_at, unfit_at
 from bot.services.results.earlier_matters import DIFFERENT, REPLACES, REPLACES_OTHER, SAME
 from bot.services.results.outcomes import ended, list_motions, outcome_now
 from bot.services.results.rules_input import load_facts
@@ -303,9 +303,7 @@ def can_undo_deferral(item: AgendaItem, *, has_result: bool) -> bool:
 
 def undo_deferral(tx: Transaction, command: OpenItem) -> ItemTaken | Refusal:
     """Put a deferred item back as it was, still to be taken."""
-    item = tx.item(command.item)
-    meeting = load_meeting(tx, item.meeting) if item else None
-    item = tx.item(command.item)
+    item, meeting = lock_item(tx, command.item)
     if item is None or meeting is None or is_item_hidden(tx, item.id, command.act.person):
         return refuse_unknown("no-such-meeting-here")
     if (finding := unfit_at(tx, "item", meeting, command.act.person)) is not None:
@@ -339,9 +337,7 @@ def can_date_minutes(item: AgendaItem, earlier: Meeting | None, *, has_business:
 
 def date_minutes(tx: Transaction, command: DateMinutes) -> ItemTaken | Refusal | FieldErrors:
     """Make the item the one that approves those minutes, and open it. It keeps its number, title and notes."""
-    item = tx.item(command.item)
-    meeting = load_meeting(tx, item.meeting) if item else None
-    item = tx.item(command.item)
+    item, meeting = lock_item(tx, command.item)
     if item is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
     if (finding := unfit_at(tx, "item", meeting, command.act.person)) is not None:

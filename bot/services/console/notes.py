@@ -27,7 +27,7 @@ from bot.services.console.steps import find_step
 from bot.services.minutes.corrections import AmendNotes, NotesAmended, amend_notes
 from bot.services.participants.confidentiality import is_item_hidden
 from bot.services.participants.meeting_facts import MeetingFacts
-from bot.services.participants.meeting_roles import load_meeting, unfit_at
+from bot.services.participants.meeting_roles import load_meeting, lock_item, unfit_at
 from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
 from bot.services.votes.show_of_hands import HandsEntered
 from storage.facts import Act, SittingState
@@ -180,9 +180,7 @@ def save_notes(tx: Transaction, command: SaveNotes) -> NotesAmended | Refusal | 
 
     Notes can still be saved after someone else has closed the meeting, until the draft minutes are sent.
     """
-    item = tx.item(command.item)
-    meeting = load_meeting(tx, item.meeting) if item else None
-    item = tx.item(command.item)  # Read it again under the meeting's lock.
+    item, meeting = lock_item(tx, command.item)
     if item is None or meeting is None or is_item_hidden(tx, item.id, command.act.person):
         return refuse_unknown("no-such-meeting-here")
     draft = find_draft(tx, command.act.person, item.meeting, item.id)

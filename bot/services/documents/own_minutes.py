@@ -7,7 +7,7 @@ from functools import partial
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.papers import CheckedFile, save_upload
-from bot.services.checks.fields import FieldErrors, check_words, clean_text
+from bot.services.checks.fields import FieldErrors, check_words, clean_text, reject_field
 from bot.services.checks.permissions import not_met
 from bot.services.documents.minutes import Contents, Renderer, list_contents, store_new_draft
 from bot.services.minutes.corrections import WORDS_LIMIT, AnswerCorrection, answer_correction, list_as_accepted
@@ -86,7 +86,7 @@ def use_own_minutes(
     if error := check_words(summary, name="text", limit=WORDS_LIMIT, required=is_sent and not is_answer):
         return FieldErrors(errors={"summary": error})
     if command.file is not None and command.file.ending not in ENDINGS:
-        return _reject("file", "minutes-file-type")
+        return reject_field("file", "minutes-file-type")
     if command.file is not None and (errors := _check_confirmation(command.confirmed, contents, is_public=False)):
         return errors
 
@@ -128,7 +128,7 @@ def add_public_copy(tx: Transaction, command: AddPublicCopy) -> MinutesFileSaved
         return refuse_at(tx, "minutes-release", not_met(meeting.terms, "minutes-not-approved", "minutes"), meeting)
     source = command.file or tx.upload(file.upload)
     if source is None or source.ending != "pdf":
-        return _reject("file", "public-copy-type")
+        return reject_field("file", "public-copy-type")
     contents = list_contents(tx, meeting)
     if errors := _check_confirmation(command.confirmed, contents, is_public=True):
         return errors
@@ -187,7 +187,7 @@ def _is_open_request(tx: Transaction, command: UseOwnMinutes) -> bool:
 def _check_confirmation(confirmed: str, contents: Contents, *, is_public: bool) -> FieldErrors | None:
     """A confirmation counts only for the list that was shown with it."""
     wanted = contents.name_confirmation(is_public=is_public)
-    return _reject("confirmed", "minutes-file-unconfirmed") if wanted and confirmed != wanted else None
+    return reject_field("confirmed", "minutes-file-unconfirmed") if wanted and confirmed != wanted else None
 
 
 def _store_file(tx: Transaction, meeting: MeetingFacts, file: CheckedFile, contents: Contents) -> MinutesFile:
@@ -205,7 +205,3 @@ def _store_file(tx: Transaction, meeting: MeetingFacts, file: CheckedFile, conte
 
 def _build_refusal(code: str) -> Finding:
     return Finding(code=code, met=False, reading="state")
-
-
-def _reject(field: str, code: str) -> FieldErrors:
-    return FieldErrors(errors={field: Finding(code=code, met=False, reading="entry")})

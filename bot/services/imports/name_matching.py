@@ -11,8 +11,8 @@ from itertools import takewhile
 
 from bot.imports import job_lists
 from bot.imports.job_lists import MAX_LENGTH, find_officer, remove_name
-from bot.imports.people import DEPUTY_WORDS, MEMBER_WORDS, Columns, apart, readings, says_non_voting, word_set
-from bot.imports.tables import Row, folded
+from bot.imports.people import DEPUTY_WORDS, MEMBER_WORDS, Columns, apart, readings, says_non_voting
+from bot.imports.tables import Row, folded, word_set
 from bot.rules.facts.problems import near
 from bot.rules.terms.parts import Seat, Terms
 from bot.rules.terms.titles import RoleGroup, group_roles, names_of

@@ -53,7 +53,7 @@ from bot.services.agenda.sub_items import (
 )
 from bot.services.agenda.unfinished_business import Move, check_carried_over
 from bot.services.agenda.yearly_business import plan_year
-from bot.services.checks.fields import FieldErrors, check_words, clean_text, wrong_fields
+from bot.services.checks.fields import FieldErrors, check_words, clean_text, entry_error, wrong_fields
 from bot.services.checks.permissions import not_met
 from bot.services.meetings.agenda_check import (
     AgendaCheck,
@@ -198,7 +198,7 @@ def _check_form(tx: Transaction, meeting: MeetingFacts, command: AddItems) -> Fi
         return FieldErrors(errors={"titles": error})
     if command.minutes_date:
         return wrong_fields({"minutes_date": check_minutes_date(tx, meeting, command.minutes_date)})
-    return None if lines else FieldErrors(errors={"titles": _build_error("title-empty")})
+    return None if lines else FieldErrors(errors={"titles": entry_error("title-empty")})
 
 
 def _prepare_check(tx: Transaction, meeting: MeetingFacts, command: AddItems) -> AgendaCheck:
@@ -221,7 +221,7 @@ def edit_item(tx: Transaction, command: EditItem) -> AgendaEdited | Refusal | Fi
     details, errors = _read_details(item, command)
     numbers = _list_numbers(tx, item)
     if command.position is not None and command.position not in numbers:
-        errors["position"] = _build_error("position-unknown")
+        errors["position"] = entry_error("position-unknown")
     is_separated = bool(item.heading) and command.leaves_heading == item.heading
     if "label" in details and not is_separated:
         errors["label"] = errors["label"] or _check_number(tx, item, clean_text(command.label or "") or None)
@@ -248,8 +248,8 @@ def edit_item(tx: Transaction, command: EditItem) -> AgendaEdited | Refusal | Fi
 
 def _check_number(tx: Transaction, item: AgendaItem, number: str | None) -> Finding | None:
     if not can_renumber(tx, item, number):
-        return _build_error("heading-fixed")
-    return _build_error("heading-spreads") if would_spread_safeguards(tx, item, number) else None
+        return entry_error("heading-fixed")
+    return entry_error("heading-spreads") if would_spread_safeguards(tx, item, number) else None
 
 
 def _store_details(
@@ -334,7 +334,7 @@ def _read_details(item: AgendaItem, command: EditItem) -> tuple[dict[str, str | 
     if command.label is not None:
         label = clean_text(command.label)
         values["label"] = label or None
-        errors["label"] = _build_error("item-number-unreadable") if label and not is_label(label) else None
+        errors["label"] = entry_error("item-number-unreadable") if label and not is_label(label) else None
     if command.presenter is not None:
         values["presenter"] = command.presenter
     if command.papers is not None:
@@ -345,7 +345,7 @@ def _read_details(item: AgendaItem, command: EditItem) -> tuple[dict[str, str | 
         typed = clean_text(command.minutes)
         values["minutes_allowed"] = allowed.get(typed)
         if typed and typed not in allowed:
-            errors["minutes"] = _build_error("minutes-allowed-unreadable", most=MAX_MINUTES_ALLOWED)
+            errors["minutes"] = entry_error("minutes-allowed-unreadable", most=MAX_MINUTES_ALLOWED)
     return {name: value for name, value in values.items() if value != getattr(item, name)}, errors
 
 
@@ -386,10 +386,6 @@ def _check_removable(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -
     if needs_setter and check_may_agree(tx, meeting, tx.act.person) is not None:
         return not_met(meeting.terms, "removal-needs-setter", "meeting")
     return check_not_in_notice(meeting, item)
-
-
-def _build_error(code: str, **facts: int) -> Finding:
-    return Finding(code=code, met=False, facts=facts, reading="entry")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

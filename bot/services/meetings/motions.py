@@ -70,7 +70,7 @@ from bot.services.participants.meeting_facts import (
     dispersed,
     was_entered_late,
 )
-from bot.services.participants.meeting_roles import actors_at, first_met, load_meeting, open_at, unfit_at
+from bot.services.participants.meeting_roles import actors_at, first_met, load_meeting, lock_item, open_at, unfit_at
 from bot.services.participants.proxy_instructions import list_voted_items
 from bot.services.results.disputes import can_rescind
 from bot.services.results.earlier_matters import (
@@ -231,9 +231,7 @@ def put_decision(tx: Transaction, command: PutDecision) -> DecisionPut | Refusal
 
     A motion agreed by consensus is decided at once. Without a quorum it is refused, and the meeting continues.
     """
-    item = tx.item(command.item)
-    meeting = load_meeting(tx, item.meeting) if item else None
-    item = tx.item(command.item)
+    item, meeting = lock_item(tx, command.item)
     if item is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "tabling", meeting, command.act.person) or _check_item(tx, meeting.at_item(item.id), item)

@@ -15,7 +15,7 @@ from bot.rules.calendar.notice import check_notice
 from bot.rules.days.dates import day_of
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.parts import Terms
-from bot.services.checks.fields import FieldErrors, parse_deadline
+from bot.services.checks.fields import FieldErrors, entry_error, parse_deadline
 from bot.services.checks.permissions import not_met
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import days_off, load_meeting, unfit_at
@@ -153,12 +153,12 @@ def check_past_date(tx: Transaction, meeting: PastMeeting) -> Finding | None:
     zone, body = ZoneInfo(tx.terms(meeting.body.terms).time_zone), meeting.body.id
     day, first_day = day_of(meeting.held_at, zone), day_of(tx.versions(body)[0].entered_at, zone)
     if day < first_day:
-        return _build_error("meeting-before-set-up", earliest=first_day.isoformat())
+        return entry_error("meeting-before-set-up", earliest=first_day.isoformat())
     if meeting.kind not in _get_terms(tx, meeting).meetings.kinds:
-        return _build_error("meeting-kind-newer")
+        return entry_error("meeting-kind-newer")
     that_day = (other for other in tx.meetings(body) if day_of(other.held_at, zone) == day)
     is_known = any(other.kind == meeting.kind or other.held_at == meeting.held_at for other in that_day)
-    return _build_error("meeting-entered-already") if is_known else None
+    return entry_error("meeting-entered-already") if is_known else None
 
 
 def preview_notice(tx: Transaction, meeting: PastMeeting) -> PastNotice:
@@ -213,15 +213,11 @@ def _read_notice_time(tx: Transaction, meeting: PastMeeting) -> datetime | Field
     time = meeting.notice_time if _needs_time(terms, meeting.kind) else "00:00"
     if not meeting.notice_date or not time:
         return FieldErrors(
-            errors={"notice_time" if meeting.notice_date else "notice_date": _build_error("notice-unsaid")}
+            errors={"notice_time" if meeting.notice_date else "notice_date": entry_error("notice-unsaid")}
         )
     given = parse_deadline(meeting.notice_date, time, terms.time_zone, "second")
     if isinstance(given, Finding):
         return FieldErrors(errors={"notice_date": given})
     if given.instant > meeting.held_at:
-        return FieldErrors(errors={"notice_date": _build_error("notice-after-meeting")})
+        return FieldErrors(errors={"notice_date": entry_error("notice-after-meeting")})
     return given.instant
-
-
-def _build_error(code: str, **facts: str) -> Finding:
-    return Finding(code=code, met=False, facts=facts, reading="entry")

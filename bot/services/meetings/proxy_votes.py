@@ -18,7 +18,7 @@ from bot.services.alternates.mandate_answers import presume_accepted
 from bot.services.alternates.mandate_periods import Span
 from bot.services.alternates.mandates import cannot_carry, end, offer_mandate, record_choice
 from bot.services.alternates.messages import list_cut_short, update_own_message
-from bot.services.checks.fields import FieldErrors, read_day
+from bot.services.checks.fields import FieldErrors, entry_error, read_day
 from bot.services.checks.permissions import not_met
 from bot.services.decisions.objections import Deny, deny
 from bot.services.decisions.recorded_attendance import list_business_ids, list_counted_at
@@ -276,15 +276,15 @@ def check_may_record(tx: Transaction, meeting: MeetingFacts, person: str) -> Fin
         return not_met(meeting.terms, "no-proxies", "membership")
     finding = unfit_at(tx, "proxy-recording", meeting, person)
     if finding is None and meeting.sitting.has_approved_minutes:
-        return _build_error("proxy-in-minutes")
+        return entry_error("proxy-in-minutes")
     return finding
 
 
 def _find_absent_seat(meeting: MeetingFacts, command: RecordProxyVotes) -> str | Finding:
     seat = _find_voting_seat(meeting, command.member)
     if seat is None or command.member == command.act.person:
-        return _build_error("absent-not-a-member")
-    return _build_error("proxy-member-present") if command.member in meeting.there.values() else seat
+        return entry_error("absent-not-a-member")
+    return entry_error("proxy-member-present") if command.member in meeting.there.values() else seat
 
 
 def _find_voting_seat(meeting: MeetingFacts, person: str) -> str | None:
@@ -293,7 +293,7 @@ def _find_voting_seat(meeting: MeetingFacts, person: str) -> str | None:
 
 def _read_day_received(tx: Transaction, meeting: MeetingFacts, typed: str) -> date | Finding:
     day, last = read_day(typed), find_last_day(tx, meeting)
-    return _build_error("proxy-received-late") if not isinstance(day, Finding) and day > last else day
+    return entry_error("proxy-received-late") if not isinstance(day, Finding) and day > last else day
 
 
 def find_last_day(tx: Transaction, meeting: MeetingFacts) -> date:
@@ -309,10 +309,10 @@ def _check_answers(
         return FieldErrors(errors={"rest": free})
     if not (recorded or command.is_rest_free or any(command.answers.values())):
         field = next((f"{ITEM_FIELD}{item}" for item in command.answers), "member")
-        return FieldErrors(errors={field: _build_error("proxy-no-votes")})
+        return FieldErrors(errors={field: entry_error("proxy-no-votes")})
     standing = earlier.confirmed.recorded if earlier and not _can_remove(tx, meeting, command.member) else {}
     if removed := [item for item, answer in command.answers.items() if not answer and item in standing]:
-        return FieldErrors(errors={f"{ITEM_FIELD}{item}": _build_error("proxy-vote-stays") for item in removed})
+        return FieldErrors(errors={f"{ITEM_FIELD}{item}": entry_error("proxy-vote-stays") for item in removed})
     return check_items(tx, meeting, command.member, command.answers, recorded)
 
 
@@ -390,7 +390,7 @@ def disown_proxy_votes(tx: Transaction, command: DisownProxyVotes) -> ProxyVotes
     if before is None or not before.recorded:
         return refuse_at(tx, "objection", not_met(meeting.terms, "no-recorded-vote", "membership"), meeting)
     if meeting.sitting.has_approved_minutes:
-        return refuse_at(tx, "objection", _build_error("proxy-in-minutes"), meeting)
+        return refuse_at(tx, "objection", entry_error("proxy-in-minutes"), meeting)
     is_used = _object_where_counted(tx, meeting, before)
     _take_back(tx, meeting, before, list_decided_items(tx, meeting) if is_used else set())
     after = load_instructions(tx, before.mandate, command.meeting)
@@ -433,7 +433,3 @@ def _object_where_counted(tx: Transaction, meeting: MeetingFacts, instructions: 
             deny(tx, Deny(act=tx.act, decision=decision.id, said=Denies.AGREEING))
             is_used = True
     return is_used
-
-
-def _build_error(code: str) -> Finding:
-    return Finding(code=code, met=False, reading="entry")

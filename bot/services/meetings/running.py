@@ -50,6 +50,7 @@ from bot.services.participants.meeting_roles import (
     actors_at,
     first_met,
     load_meeting,
+    lock_item,
     open_at,
     out_of_phase,
     unfit_at,
@@ -358,9 +359,7 @@ def settle_item(tx: Transaction, command: SettleItem) -> ItemSettled | Refusal |
 
     If the result of a vote on the item dictates its outcome, that overrides the chosen one.
     """
-    item = tx.item(command.item)
-    meeting = load_meeting(tx, item.meeting) if item else None
-    item = tx.item(command.item)
+    item, meeting = lock_item(tx, command.item)
     if item is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "item", meeting, command.act.person) or not_yet(tx, meeting)
@@ -427,9 +426,7 @@ def _check_return_day(meeting: MeetingFacts, until: str) -> Finding | None:
 
 def take_item(tx: Transaction, command: TakeItem) -> ItemTaken | Refusal:
     """Make another agenda item the current one."""
-    item = tx.item(command.item)
-    meeting = load_meeting(tx, item.meeting) if item else None
-    item = tx.item(command.item)
+    item, meeting = lock_item(tx, command.item)
     if item is None or meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "item", meeting, command.act.person) or _check_no_open_vote(tx, meeting)

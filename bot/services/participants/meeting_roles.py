@@ -238,6 +238,13 @@ def load_meeting(tx: Transaction, meeting: str, *, lock: bool = True) -> Meeting
     )
 
 
+def lock_item(tx: Transaction, item_id: str) -> tuple[AgendaItem | None, MeetingFacts | None]:
+    """Lock and load an item's meeting, and read the item again under that lock."""
+    item = tx.item(item_id)
+    meeting = load_meeting(tx, item.meeting) if item else None
+    return tx.item(item_id), meeting
+
+
 def without_unconfirmed_nominee(tx: Transaction, meeting: MeetingFacts) -> MeetingFacts:
     """Return the meeting's facts without a nomination that the Chair has yet to confirm."""
     confirmed = put_there(tx, meeting.terms, meeting.meeting.id, meeting.holders, answers=(True,))

@@ -508,9 +508,9 @@ def list_vacated_seats(tx: Transaction, meeting: Meeting) -> frozenset[str]:
     posts = [post for post in tx.appointments(meeting.body) if post.kind is PlaceKind.SEAT]
     ending = (post for post in posts if post.state is AppointmentState.CURRENT and post.until and post.until < day)
     filled = {post.place for post in posts if post.state is AppointmentState.COMING and post.since <= day}
-    return frozenset(post.place for post in ending if not _stays_a_member(post, day)) - filled
+    return frozenset(post.place for post in ending if not outlasts_office(post, day)) - filled
 
 
-def _stays_a_member(post: Appointment, day: str) -> bool:
-    """Return whether only an office ends, so that its holder may still come."""
+def outlasts_office(post: Appointment, day: str) -> bool:
+    """Return whether someone whose office has run out by `day` is still a member then."""
     return post.member_until is not None and not post.ended_why and day <= (post.member_until or day)

@@ -23,7 +23,7 @@ from bot.services.bodies.profiles import (
     store_person,
     unlink_account,
 )
-from bot.services.checks.fields import FieldErrors, check_words, clean_text
+from bot.services.checks.fields import FieldErrors, check_words, clean_text, entry_error
 from bot.services.checks.permissions import check_role
 from bot.services.decisions.reminders import repeat_requests
 from bot.services.participants.body_roles import get_officer_roles, has_part, in_charge, list_bodies_with, may_sit
@@ -122,10 +122,10 @@ def answer_address_change(tx: Transaction, command: AnswerAddressChange) -> Refu
         return refuse_unknown("no-such-offer")
     bar: Finding | None = None
     if change.ended_at is not None:
-        bar = _error(code="offer-ended")
+        bar = entry_error(code="offer-ended")
     elif command.agree:
         is_awaited = person in _list_awaited(tx, change)
-        bar = _check_change(tx, change) if is_awaited else _error(code="address-needs-another")
+        bar = _check_change(tx, change) if is_awaited else entry_error(code="address-needs-another")
     if bar is not None:
         return refuse_in(tx, "address", bar, body=change.body)
     tx.log(change.body, "slack:address:answered", {"change": change.id, "agreed": command.agree})
@@ -232,20 +232,20 @@ def _make_change(tx: Transaction, person: str, email: str, *, body: str = "", su
 
 def _check_email(tx: Transaction, email: str) -> Finding | None:
     if not email or email_typed(email) != email:
-        return _error(code="address-unreadable")
-    return _error(code="address-taken") if tx.address_by_email(email) is not None else None
+        return entry_error(code="address-unreadable")
+    return entry_error(code="address-taken") if tx.address_by_email(email) is not None else None
 
 
 def _check_change(tx: Transaction, change: AddressChange) -> Finding | None:
     """Return why a change cannot be made as things are now. This is checked again at each approval."""
     bodies = list_bodies_with(tx, change.person)
     if change.is_own or not bodies or not can_be_given_address(tx, tx.person(change.person)):
-        return _error(code="address-not-changeable")
+        return entry_error(code="address-not-changeable")
     if any(not _has_two_people(tx, _list_approvers(tx, body, change)) for body in bodies):
-        return _error(code="address-no-one-to-ask")
+        return entry_error(code="address-no-one-to-ask")
     if change.successor:
         address = tx.address_of(change.person)
-        return None if address is not None and address.email == change.email else _error(code="offer-ended")
+        return None if address is not None and address.email == change.email else entry_error(code="offer-ended")
     return _check_email(tx, change.email)
 
 
@@ -300,7 +300,3 @@ def _post(tx: Transaction, kind: str, change: AddressChange, to: str, state: str
     data = {"change": change.id, "person": change.person, "email": change.email, "successor": change.successor}
     data |= {"by": change.asked_by, "state": state, "answered_by": tx.act.person}
     tx.post(kind, body=body or change.body, to=to, key=make_key(kind, change.id, to), data=data, share=True)
-
-
-def _error(*, code: str) -> Finding:
-    return Finding(code=code, met=False, reading="entry")

@@ -50,13 +50,11 @@ def activation_request(_brief: DecisionBrief | None, data: Data, words: Words) -
     if data.get("state") != "submitted":
         returned = "taken-back" if data.get("answered_by") == data.get("by") else "returned"
         ending = {"activated": "done", "open": returned}.get(text_of(data, "state"), "dropped")
-        outcome = words.say(f"activation-{ending}", who=_mention(data, "answered_by"), body=_get_body_name(data))
+        outcome = words.say(f"activation-{ending}", who=_mention(data, "answered_by"), body=get_body_name(data))
         return message([outcome], [section(outcome)])
     is_interviewed = bool(data.get("interviewed"))
     summary = replace(_summarise(data, words), broken_cases=_get_rows(data, "broken_cases"), hides_rules=is_interviewed)
-    title = words.say(
-        "activation-asked-change" if data.get("change") else "activation-asked", body=_get_body_name(data)
-    )
+    title = words.say("activation-asked-change" if data.get("change") else "activation-asked", body=get_body_name(data))
     entries = [*list_main_entries(summary, words), *list_other_entries(summary, words)]
     if summary.terms is None:
         answers = [
@@ -74,7 +72,7 @@ def activation_request(_brief: DecisionBrief | None, data: Data, words: Words) -
 
 def _render_answers(data: Data, words: Words) -> Block:
     draft, label = text_of(data, "draft"), words.say("button-activate")
-    question = (words.say("activation-sure-title"), words.say("activation-sure", body=_get_body_name(data)))
+    question = (words.say("activation-sure-title"), words.say("activation-sure", body=get_body_name(data)))
     approve = asking_first(primary(button("setup.activate", label, draft)), *question, label, words.say("close-form"))
     if data.get("interviewed"):
         approve = primary(button("setup.activate", words.say("button-approval-check"), draft))
@@ -137,7 +135,7 @@ def _get_rows(data: Data, name: str) -> list[Any]:
 @renders("activation-answered")
 def activation_answered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell the author that the draft was approved, or that changes are wanted."""
-    facts = {"who": _mention(data, "by"), "body": _get_body_name(data)}
+    facts = {"who": _mention(data, "by"), "body": get_body_name(data)}
     reason, groups = own(text_of(data, "reason"), 2 * MAX_REASON), _group_differences(data, words)
     key = "activated" if data.get("activated") else "returned-reason" if reason else "returned"
     lines = [words.say(key, verb="terms" if data.get("change") else "setup", **facts)]
@@ -168,18 +166,18 @@ def _group_differences(data: Data, words: Words) -> list[tuple[str, list[Any]]]:
 def body_live(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Announce a new committee in its channel, and offer a practice vote."""
     practice = button("practice.begin", words.say("button-practice"), "-")
-    return note([words.say("body-live", body=_get_body_name(data))], actions("practice", practice))
+    return note([words.say("body-live", body=get_body_name(data))], actions("practice", practice))
 
 
 @renders("terms-coming")
 def render_terms_coming(_brief: object, data: Data, words: Words) -> Message:
     day = words.due(datetime.fromisoformat(text_of(data, "holds_from")), text_of(data, "zone") or HOME_ZONE)
-    return note([words.say("terms-coming", body=_get_body_name(data), day=day, agreed=_get_agreed(data))])
+    return note([words.say("terms-coming", body=get_body_name(data), day=day, agreed=_get_agreed(data))])
 
 
 @renders("terms-in-force")
 def render_terms_in_force(_brief: object, data: Data, words: Words) -> Message:
-    return note([words.say("terms-in-force", body=_get_body_name(data), agreed=_get_agreed(data))])
+    return note([words.say("terms-in-force", body=get_body_name(data), agreed=_get_agreed(data))])
 
 
 def _get_agreed(data: Data) -> str:
@@ -189,7 +187,7 @@ def _get_agreed(data: Data) -> str:
 @renders("appointed")
 def appointed(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell someone about their appointment, the votes that are open and the next meeting."""
-    title = words.say("told-appointed", body=_get_body_name(data))
+    title = words.say("told-appointed", body=get_body_name(data))
     dates = {"since": _format_day(data, "since", words), "until": _format_day(data, "until", words)}
     lines = [
         words.say(
@@ -197,7 +195,7 @@ def appointed(_brief: DecisionBrief | None, data: Data, words: Words) -> Message
         )
     ]
     if data.get("is_known"):  # They were told in advance, and this is their first day.
-        title = words.say("joined-title", body=_get_body_name(data))
+        title = words.say("joined-title", body=get_body_name(data))
         lines = []
     zone, votes = text_of(data, "zone") or HOME_ZONE, list_open_votes(data, words)
     if meeting := text_of(data, "meeting"):
@@ -224,7 +222,7 @@ def list_open_votes(data: Data, words: Words) -> list[Entry]:
 @renders("body-joined")
 def joined(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Welcome a member of a new committee, and ask for their declaration of interests."""
-    title = words.say("joined-title", body=_get_body_name(data))
+    title = words.say("joined-title", body=get_body_name(data))
     lines = describe_role(data, words)
     lines += [words.say("joined-votes" if data.get("votes") else "joined-attends"), words.say("joined-declare")]
     return message([title, *lines], [section(strong(title), *lines), render_joining_buttons(data, words)])
@@ -254,7 +252,7 @@ def appointment_over(_brief: DecisionBrief | None, data: Data, words: Words) -> 
     """Tell someone when their appointment ends, and which of their votes still count."""
     title = words.say("told-left", day=_format_day(data, "since", words))
     lines = [
-        words.say("colon", label=_get_body_name(data), said=_get_role(data, words)),
+        words.say("colon", label=get_body_name(data), said=_get_role(data, words)),
         _add_whom_to_tell(words.say("told-left.next"), data, words),
     ]
     return message([title, *lines], [section(strong(title), *lines)])
@@ -270,7 +268,7 @@ def _add_whom_to_tell(line: str, data: Data, words: Words) -> str:
 @renders("seat-follows")
 def seat_follows(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell the officers that another committee's new Chair has taken over a role here."""
-    facts = {"who": _mention(data, "person"), "of": own(text_of(data, "of"), 100), "body": _get_body_name(data)}
+    facts = {"who": _mention(data, "person"), "of": own(text_of(data, "of"), 100), "body": get_body_name(data)}
     line = words.say("seat-follows", place=_get_role(data, words), day=_format_day(data, "since", words), **facts)
     before = text_of(data, "before")
     return note([line, *([words.say("seat-follows-before", who=person(before))] if before else [])])
@@ -294,7 +292,7 @@ def members_changed(_brief: DecisionBrief | None, data: Data, words: Words) -> M
 def address_entered(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell an officer that someone else has entered a new person's email address."""
     by, email = _mention(data, "by"), own(text_of(data, "email"), 254)
-    line = words.say("address-entered", by=by, who=_mention(data, "person"), body=_get_body_name(data), email=email)
+    line = words.say("address-entered", by=by, who=_mention(data, "person"), body=get_body_name(data), email=email)
     return note([line, words.say("address-entered.next", by=by)])
 
 
@@ -302,7 +300,7 @@ def _mention(data: Data, name: str) -> str:
     return person(text_of(data, name))
 
 
-def _get_body_name(data: Data) -> str:
+def get_body_name(data: Data) -> str:
     return own(text_of(data, "body_name"), 100)
 
 

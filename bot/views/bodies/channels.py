@@ -7,7 +7,7 @@ from datetime import datetime
 from bot.services.bodies.channels import LATE, NOT_DRAWN
 from bot.services.briefs.decision import DecisionBrief
 from bot.text import Words, own, person, strong
-from bot.views.bodies.announcements import describe_role, render_joining_buttons
+from bot.views.bodies.announcements import describe_role, get_body_name, render_joining_buttons
 from bot.views.components.blocks import Message, actions, button, message, note, section
 from bot.views.components.languages import choosing
 from bot.views.components.message_parts import Data, renders, text_of
@@ -57,10 +57,10 @@ def channel_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Mes
     why = text_of(data, "why")
     move = words.say("channel-alert-move", key=own(text_of(data, "key"), 30))
     if why == "shared":
-        lead = words.say("channel-alert-shared", body=_get_body_name(data))
+        lead = words.say("channel-alert-shared", body=get_body_name(data))
         notes = [words.say("channel-alert-shared.effect"), move]
     else:
-        lead = words.say("channel-alert-lead", body=_get_body_name(data))
+        lead = words.say("channel-alert-lead", body=get_body_name(data))
         notes = [words.say(f"channel-alert-{why}"), move, words.say("channel-alert-goes-on")]
     return message([lead, *notes], [section(strong(lead), *notes)])
 
@@ -68,7 +68,7 @@ def channel_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Mes
 @renders("channel-back")
 def channel_back(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Tell the officers that Quorate can post in the committee's channel again."""
-    return note([words.say("channel-back", body=_get_body_name(data))])
+    return note([words.say("channel-back", body=get_body_name(data))])
 
 
 @renders("person-alert")
@@ -81,7 +81,7 @@ def person_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Mess
     seats = data.get("seats")
     titles = [own(str(seat), 100) for seat in seats] if isinstance(seats, list | tuple) else []
     who = person(text_of(data, "person"))
-    lines = [words.say("person-alert", who=who, body=_get_body_name(data))]
+    lines = [words.say("person-alert", who=who, body=get_body_name(data))]
     if titles:
         lines.append(words.say("person-alert-seat", seats=words.listing(titles)))
     if "body" not in data:
@@ -92,7 +92,7 @@ def person_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Mess
 
 def _render_contact_alert(data: Data, words: Words) -> Message:
     """Say that a signatory is only a contact, and who can appoint them."""
-    problem = words.say("contact-cannot-sign", who=own(text_of(data, "signatory"), 300), body=_get_body_name(data))
+    problem = words.say("contact-cannot-sign", who=own(text_of(data, "signatory"), 300), body=get_body_name(data))
     if named_by := text_of(data, "named_by"):
         return note([problem, words.say("contact-cannot-sign.ask", body=own(named_by, 100))])
     appoint = button("members.appoint", words.say("button-appoint"), text_of(data, "body"))
@@ -106,7 +106,7 @@ def message_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Mes
     key = "recall-alert" if data.get("is_recall") else "message-alert"
     is_late = code == LATE and not data.get("is_recall")
     who = words.say("message-alert-channel") if to[:1] in ("C", "G", "") else person(to)
-    lines = [words.say("message-alert-late" if is_late else key, body=_get_body_name(data), who=who)]
+    lines = [words.say("message-alert-late" if is_late else key, body=get_body_name(data), who=who)]
     if code not in (LATE, NOT_DRAWN):
         lines.append(words.say("message-alert-code", code=own(code, 60)))
     return note([*lines, words.say(f"{key}.mend", number=text_of(data, "number"))])
@@ -115,8 +115,4 @@ def message_alert(_brief: DecisionBrief | None, data: Data, words: Words) -> Mes
 @renders("body-moved")
 def body_moved(_brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Announce in the new channel that the committee has moved there."""
-    return note([words.say("body-moved", by=person(text_of(data, "by")), body=_get_body_name(data))])
-
-
-def _get_body_name(data: Data) -> str:
-    return own(text_of(data, "body_name"), 100)
+    return note([words.say("body-moved", by=person(text_of(data, "by")), body=get_body_name(data))])

@@ -35,6 +35,7 @@ from bot.views.papers.layout import (
     labelled,
     list_opening_words,
     list_time_and_venue,
+    make_sentence,
     paper_of,
     runs,
     typed,
@@ -100,12 +101,12 @@ def _build(brief: MeetingBrief, kind: str, enclosures: dict[str, Paper], uploade
     if chair := brief.holders.get(brief.stand_in or brief.terms.chair or ""):
         parts.append(Para(runs=labelled(words.say("paper-chair"), person(chair), words)))
     parts += [*list_opening_words(brief, words), _make_heading("items", words)]
-    parts += _tabulate(brief.part_one, brief, words) if brief.agenda else [_make_sentence("paper-items-none", words)]
+    parts += _tabulate(brief.part_one, brief, words) if brief.agenda else [make_sentence("paper-items-none", words)]
     if brief.part_two:
         parts.append(Heading(level=2, runs=runs(words.say("minute-part-two"), words)))
         named = (entry for _, entry in brief.part_two if not is_named_by_heading(entry, brief))
         parts.append(Bullets(items=tuple(_mention(entry, brief, words) for entry in named)))
-    parts += [_make_sentence("paper-declare", words)] if brief.sitting.state == "called" else []
+    parts += [make_sentence("paper-declare", words)] if brief.sitting.state == "called" else []
     parts += _list_actions(brief, words, part_two=False)
 
     readable = [(number, entry) for number, entry in brief.part_two if not entry.is_withheld]
@@ -263,9 +264,9 @@ def _build_item_details(entry: ItemBrief, brief: MeetingBrief, words: Words, *, 
         names = words.listing([person(guest) for guest in entry.invited])
         parts.append(Para(runs=runs(f"{words.say('item-invited', names=names)}.", words)))
     if is_enclosed:
-        parts.append(_make_sentence("agenda-enclosed-below", words))
+        parts.append(make_sentence("agenda-enclosed-below", words))
     elif entry.minutes_of is not None and not entry.minutes_sent:
-        parts.append(_make_sentence("agenda-minutes-unsent", words))
+        parts.append(make_sentence("agenda-minutes-unsent", words))
     title = numbered_title(entry, brief, words, is_alone=True)
     return [Heading(level=2, runs=runs(title, words)), *parts] if parts else []
 
@@ -303,7 +304,7 @@ def _list_papers(
         subject = add_letter(item_title(entry, words), entry, brief, words)
         rows += [(runs(cited, words), runs(subject, words), paper) for paper in papers]
     if not rows:
-        return _make_sentence("agenda-no-papers-in-part" if brief.part_two else "paper-papers-none", words)
+        return make_sentence("agenda-no-papers-in-part" if brief.part_two else "paper-papers-none", words)
     heads = tuple(words.say(f"column-{name}") for name in ("number", "item", "paper"))
     first = _measure_numbers(brief, 8)
     return Table(about=words.say("paper-papers-about"), columns=heads, widths=(first, 54 - first, 46), rows=tuple(rows))
@@ -344,7 +345,3 @@ def _as_subsection(part: Part) -> Part:
 
 def _make_heading(name: str, words: Words) -> Heading:
     return Heading(level=1, runs=runs(words.say(f"paper-{name}"), words), section=name)
-
-
-def _make_sentence(key: str, words: Words) -> Para:
-    return Para(runs=runs(words.say(key), words))

@@ -34,6 +34,10 @@ def runs(sentence: str, words: Words, *, bold: bool = False, lang: str = "") -> 
     return tuple(_parse_runs(sentence, words, bold=bold, lang=lang))
 
 
+def make_sentence(key: str, words: Words) -> Para:
+    return Para(runs=runs(words.say(key), words))
+
+
 def labelled(label: str, sentence: str, words: Words) -> Runs:
     """Return the text runs for a bold label followed by a sentence."""
     return (*runs(f"{label} ", words, bold=True), *runs(sentence, words))

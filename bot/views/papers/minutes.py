@@ -35,6 +35,7 @@ from bot.views.papers.layout import (
     list_opening_words,
     list_redrafts,
     list_time_and_venue,
+    make_sentence,
     paper_of,
     runs,
     typed,
@@ -186,7 +187,7 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
     brief, words = as_recorded(brief), words.in_currency(brief.terms.currency)
     words = by_name(brief, words)
     if brief.sitting.state is SittingState.STOOD_DOWN:
-        notice: list[Part] = [_make_sentence("paper-stood-down" if brief.sitting.reason else "minute-cancelled", words)]
+        notice: list[Part] = [make_sentence("paper-stood-down" if brief.sitting.reason else "minute-cancelled", words)]
         if brief.sitting.reason:
             notice.append(Para(runs=typed(brief.sitting.reason, words), look="note"))
         return paper_of(brief, "minutes", words.say("paper-status-stood-down"), notice, words)
@@ -222,7 +223,7 @@ def _build_note(brief: MeetingBrief, words: Words) -> Paper:
     private = _list_decisions(brief.part_two, brief, words)
     private += _build_subsection("paper-actions", build_action_table(brief, words, part_two=True), words)
     paper = paper_of(brief, "note", words.say("paper-status-note"), parts, words)
-    return add_part_two(paper, private or [_make_sentence("minute-summary-none.all", words)], brief, words)
+    return add_part_two(paper, private or [make_sentence("minute-summary-none.all", words)], brief, words)
 
 
 def list_record(brief: MeetingBrief, words: Words) -> list[Part]:
@@ -305,10 +306,6 @@ def _describe_short_notice(brief: MeetingBrief, words: Words) -> list[str]:
     return [words.say("minute-short-notice", who=names, cited=words.cited(short.finding.clause))]
 
 
-def _make_sentence(key: str, words: Words) -> Para:
-    return Para(runs=runs(words.say(key), words))
-
-
 def _make_paragraphs(sentences: list[str], words: Words) -> list[Part]:
     return [Para(runs=runs(sentence, words)) for sentence in sentences]
 
@@ -356,7 +353,7 @@ def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
     """
     parts, items = _list_views("", brief, words), place_part_two(sort_as_taken(brief.agenda, brief), brief)
     if [number for number, _ in items] != [number for number, _ in place_part_two(brief.agenda, brief)]:
-        parts.insert(0, _make_sentence("minute-order-changed", words))
+        parts.insert(0, make_sentence("minute-order-changed", words))
     references = {item.item.id: _refer_to_part_two(item, words) for _, item in items if item.confidential is not None}
     for number, item, lines in _attach_lines(_put_other_business_first(items), brief):
         if item.confidential is None:
@@ -366,7 +363,7 @@ def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
     for item in brief.left_off:
         facts = {"title": item_title(item, words), "who": name_person(item.item.left_off_by or "", brief, words)}
         parts += _make_paragraphs([words.say("minute-left-off", **facts)], words)
-    return parts or [_make_sentence("paper-no-items", words)]
+    return parts or [make_sentence("paper-no-items", words)]
 
 
 def _stand_in_for(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
@@ -459,7 +456,7 @@ def _minute_item(number: int, item: ItemBrief, lines: list[ItemBrief], brief: Me
     if is_empty and item.item.standing and not is_placed and brief.sitting.state is SittingState.CLOSED:
         key = "item-became-not-taken" if item.item.state == "accepted" else "minute-no-other-business"
         welcome = "minute-welcome" if brief.attendance.apologies else "minute-no-apologies"
-        parts.append(_make_sentence(welcome if item.item.standing == "welcome" else key, words))
+        parts.append(make_sentence(welcome if item.item.standing == "welcome" else key, words))
     return [parts[0], *text, *parts[1:]]
 
 
@@ -510,13 +507,13 @@ def _describe_withheld(item: ItemBrief, brief: MeetingBrief, words: Words) -> li
     heading = next((entry for entry in brief.items if entry.item.id == item.item.heading), None)
     if heading is not None and heading.is_withheld and is_named_by_heading(item, brief):
         return []
-    return [_make_heading(numbered_title(item, brief, words), words), _make_sentence("minute-item-withheld", words)]
+    return [_make_heading(numbered_title(item, brief, words), words), make_sentence("minute-item-withheld", words)]
 
 
 def _list_actions(brief: MeetingBrief, words: Words) -> list[Part]:
     """Return Part I's actions. Never say that none at all is open, because an earlier confidential one may be."""
     return build_action_table(brief, words) or [
-        _make_sentence("minute-no-actions" if brief.part_two else "minute-no-actions.all", words)
+        make_sentence("minute-no-actions" if brief.part_two else "minute-no-actions.all", words)
     ]
 
 
@@ -525,7 +522,7 @@ def _list_spending(brief: MeetingBrief, words: Words) -> list[Part]:
     table = build_spending_table((item for _, item in brief.part_one), brief, words)
     if not table and brief.sitting.financial_log is None:
         return []
-    table = table or [_make_sentence("minute-no-spending" if brief.part_two else "minute-no-spending.all", words)]
+    table = table or [make_sentence("minute-no-spending" if brief.part_two else "minute-no-spending.all", words)]
     added = [] if brief.part_two else _quote_added_text(brief, words)
     balances = list_balances(brief.budgets, words)
     balances += date_balances(brief, words, is_restated=brief.are_budgets_restated) if balances else []
@@ -535,7 +532,7 @@ def _list_spending(brief: MeetingBrief, words: Words) -> list[Part]:
 
 def _quote_added_text(brief: MeetingBrief, words: Words) -> list[Part]:
     text = brief.sitting.financial_log
-    return [_make_sentence("paper-money-added", words), Para(runs=typed(text, words), look="note")] if text else []
+    return [make_sentence("paper-money-added", words), Para(runs=typed(text, words), look="note")] if text else []
 
 
 def _list_corrections(brief: MeetingBrief, words: Words) -> list[Part]:

@@ -20,7 +20,7 @@ from bot.services.registers.registers import DecisionLine
 from bot.text import Words, kind_of_meeting, own
 from bot.text.naming import count_titles
 from bot.views.papers.downloads import drawn
-from bot.views.papers.layout import NAME, runs
+from bot.views.papers.layout import NAME, make_sentence, runs
 from bot.views.papers.workbooks import describe_line, describe_wording, title_of_line
 from storage.facts import Act
 
@@ -57,7 +57,7 @@ def decisions(site: Site, page: str, every: Sequence[List], words: Words) -> Pap
     """Build one page of decisions, newest first. The index page also links to all the other pages."""
     _, year, lines = next(entry for entry in every if entry[0] == page)
     title = words.say("site-decisions", year=str(year))
-    parts: list[Part] = [_tabulate_decisions(lines, site, words) if lines else _make_sentence("site-nothing", words)]
+    parts: list[Part] = [_tabulate_decisions(lines, site, words) if lines else make_sentence("site-nothing", words)]
     if page == "index":
         others = [
             (words.say("site-decisions", year=str(list_year)), name) for name, list_year, _ in every if name != "index"
@@ -85,7 +85,7 @@ def meetings(site: Site, names: Sequence[str], words: Words) -> Paper:
                 Run(words=")"),
             )
         )
-    parts: list[Part] = [Bullets(items=tuple(items))] if items else [_make_sentence("site-no-minutes", words)]
+    parts: list[Part] = [Bullets(items=tuple(items))] if items else [make_sentence("site-no-minutes", words)]
     return _build_page(site, words.say("site-meetings"), parts, words)
 
 
@@ -107,7 +107,7 @@ def about(site: Site, words: Words) -> Paper:
         _make_heading("title-terms-read", words),
         Para(runs=runs(words.say("site-terms-hash", hash=site.asked.body.terms[:16]), words)),
         _make_heading("site-access", words),
-        _make_sentence("site-access-said", words),
+        make_sentence("site-access-said", words),
     ]
     return _build_page(site, words.say("site-about"), parts, words)
 
@@ -204,10 +204,6 @@ def _build_page(site: Site, title: str, parts: list[Part], words: Words) -> Pape
 
 def _make_heading(key: str, words: Words) -> Heading:
     return Heading(level=1, runs=runs(words.say(key), words))
-
-
-def _make_sentence(key: str, words: Words) -> Para:
-    return Para(runs=runs(words.say(key), words))
 
 
 def render_lists(site: Site, words: Words) -> dict[str, Paper]:

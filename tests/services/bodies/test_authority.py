@@ -255,7 +255,7 @@ def test_every_code_that_a_service_gives_is_listed_with_its_meaning_and_no_other
 
 
 def _list_codes(tree):
-    places = {"not_met": 1, "found": 1, "refuse_unknown": 0}
+    places = {"not_met": 1, "found": 1, "refuse_unknown": 0, "entry_error": 0, "reject_field": 1}
     for node in ast.walk(tree):
         if isinstance(node, ast.FunctionDef) and "code" in (names := [arg.arg for arg in node.args.args]):
             places[node.name] = names.index("code")

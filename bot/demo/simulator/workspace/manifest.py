@@ -69,7 +69,7 @@ def read_manifest(source: Path | str | Mapping[str, Any] | None) -> Manifest:
     """Load a manifest from a YAML file or a mapping. None gives a manifest that grants everything."""
     if source is None:
         return Manifest()
-    raw: Any = source if isinstance(source, Mapping) else _load_yaml(Path(source))
+    raw: Any = source if isinstance(source, Mapping) else load_yaml(Path(source))
     features = raw.get("features") or {}
     settings = raw.get("settings") or {}
     scopes = ((raw.get("oauth_config") or {}).get("scopes") or {}).get("bot") or ()
@@ -87,6 +87,6 @@ def read_manifest(source: Path | str | Mapping[str, Any] | None) -> Manifest:
     )
 
 
-def _load_yaml(path: Path) -> Any:
+def load_yaml(path: Path) -> Any:
     """Load a YAML file with the C parser, which keeps the simulator's start-up fast."""
     return yaml.load(path.read_text(encoding="utf-8"), Loader=yaml.CSafeLoader)

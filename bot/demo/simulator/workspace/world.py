@@ -13,9 +13,8 @@ from typing import Any
 from urllib.parse import quote
 from zoneinfo import ZoneInfo
 
-import yaml
-
 from bot.demo.simulator.errors import Json
+from bot.demo.simulator.workspace.manifest import load_yaml
 
 KINDS = ("member", "guest", "single-channel-guest", "stranger", "deactivated", "bot")
 
@@ -441,7 +440,7 @@ def read_workspace(
     source: Path | str | Mapping[str, Any] = SHIPPED, clock: Callable[[], float] = time.time, offset: float = 0.0
 ) -> World:
     """Build a workspace from a YAML file or an equivalent mapping. Raise WorkspaceError listing any problems."""
-    raw: Any = source if isinstance(source, Mapping) else _read(Path(source))
+    raw: Any = source if isinstance(source, Mapping) else load_yaml(Path(source))
     if not isinstance(raw, Mapping):
         raise WorkspaceError("a workspace file is a mapping with team, app, people and channels")
     problems: list[str] = [
@@ -531,8 +530,3 @@ def _post_message(entry: Mapping[str, Any], world: World, problems: list[str]) -
         problems.append(f"message {entry.get('text')!r}: {author} is not in {entry.get('channel')}")
         return
     world.post(channel, author, str(entry["text"]))
-
-
-def _read(path: Path) -> Any:
-    """Load a YAML file with the C parser, which keeps the simulator's start-up fast."""
-    return yaml.load(path.read_text(encoding="utf-8"), Loader=yaml.CSafeLoader)
