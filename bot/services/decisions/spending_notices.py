@@ -23,12 +23,12 @@ from bot.services.results.how_reached import list_proposers
 from bot.services.results.outcomes import ended, list_replacements, list_versions
 from bot.services.results.rules_input import load_facts
 from bot.services.results.status import DecisionStatus, State
-from bot.services.results.write_ups import RECEIPT, SPENDING_NOTICE, SUMMARY, find_release_time
+from bot.services.results.write_ups import RECEIPT, SPENDING_NOTICE, SUMMARY
 from bot.services.shared_writes.messages import notify
 from bot.services.shared_writes.refusals import refuse, refuse_unknown
 from storage.facts import Act, Decision
 from storage.facts.announced import AnnouncedState
-from storage.message_keys import make_key, name_repeat
+from storage.message_keys import name_repeat
 from storage.message_kinds import has_trait, list_kinds
 from storage.message_traits import Spending
 from storage.queries.inbox import service_result
@@ -110,27 +110,19 @@ def _list_untold(tx: Transaction, decision: Decision) -> set[str]:
 
 
 def tell_to_stop(tx: Transaction, decision: Decision, status: DecisionStatus) -> None:
-    """Send the notice to stop. If a motion replaces the decision, it goes out when that motion is announced."""
+    """Send the notice to stop at once, even if a meeting is still holding its other messages."""
     readers = _list_untold(tx, decision) - {decision.withdrawn_by or ""}
     successor = next((later for later in list_replacements(tx, decision) if later.ref == status.successor), None)
-    not_before = None
     if successor is not None and status.state is State.RESCINDED:  # Its result says so to everyone else.
         readers -= tx.newly_told(successor.id, {"result", "result-notice"}) - _list_responsible(tx, decision)
-    elif successor is not None:  # Until then, its recorder can remove it as a slip.
-        not_before = find_release_time(tx, successor)
     about = name_repeat(decision.id, tx.new_id())
     for reader in sorted(readers):
-        key = make_key(SPENDING_NOTICE, about, reader)
-        tx.post(SPENDING_NOTICE, body=decision.body, to=reader, key=key, decision=decision.id, not_before=not_before)
+        notify(tx, SPENDING_NOTICE, decision, reader, about)
 
 
 def tell_to_resume(tx: Transaction, decision: Decision) -> None:
-    """Say that spending may resume, except to those whose notice to stop is still held and is dropped instead."""
-    notices = (message for message in tx.lock_messages(decision=decision.id) if message.kind == SPENDING_NOTICE)
-    if held := {notice.key: notice.to for notice in notices if notice.is_held}:
-        tx.discard_held_messages(held)
     about = name_repeat(decision.id, tx.new_id())
-    for reader in sorted(_list_untold(tx, decision).difference(held.values())):
+    for reader in sorted(_list_untold(tx, decision)):
         notify(tx, SPENDING_NOTICE, decision, reader, about)
 
 

@@ -22,7 +22,7 @@ MAX_IN_BATCH = 30
 """The most entries that fit in one receipt."""
 SUMMARY, RECEIPT = "write-up-summary", "write-up-receipt"
 SPENDING_NOTICE = "signed-disputed"
-"""The notice to stop or resume spending, for any reason. It is held with a motion that replaces its decision."""
+"""The notice to stop or resume spending, for any reason. It is never held with a meeting's messages."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

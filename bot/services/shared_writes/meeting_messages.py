@@ -22,7 +22,6 @@ from bot.services.results.write_ups import (
     MAX_HOLD,
     MAX_IN_BATCH,
     RECEIPT,
-    SPENDING_NOTICE,
     SUMMARY,
     Batch,
     find_held_batch,
@@ -274,17 +273,10 @@ def release_batches(tx: Transaction, meeting: str) -> None:
             for kind in (*list_kinds(Sending.HELD_WITH_MOTION), *list_kinds(Sending.HELD_WITHOUT_CARD))
             for message in tx.status_messages(tabled.decision, kind)
         ]
-        keys += _list_replaced_notices(tx, tabled.decision)
         tx.changed(decision=tabled.decision)
     for answer in tx.answered_by(meeting):
         tx.changed(decision=answer.decision)
     tx.release_messages(keys)
-
-
-def _list_replaced_notices(tx: Transaction, motion: str) -> list[str]:
-    decision = tx.decision(motion)
-    versions = tx.matter_decisions(decision.matter) if decision and decision.again_of and decision.matter else ()
-    return [notice.key for version in versions for notice in tx.status_messages(version.id, SPENDING_NOTICE)]
 
 
 def ask_about_file(tx: Transaction, meeting: MeetingFacts, file: MinutesFile) -> None:

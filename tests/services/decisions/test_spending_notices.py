@@ -18,6 +18,7 @@ from bot.services.decisions.objections import WithdrawObjection, withdraw_object
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.proposals import Propose, propose
 from bot.services.decisions.spending_notices import _list_responsible
+from bot.services.results.write_ups import MAX_HOLD
 from bot.views.messages import RENDER
 from storage import tables as t
 from storage.facts.record_corrections import Hold
@@ -26,6 +27,7 @@ from tests.services.conflicts.helpers.disputes import closed
 from tests.services.decisions.helpers.rescinding import rescind
 from tests.support.services.bodies.budgets import enters
 from tests.support.services.corrections import correcting
+from tests.support.services.corrections.slips import never_put
 from tests.support.services.deciding import adopt
 from tests.support.services.decisions.spending import answer, carry, carry_motion, get_spent, refuse_ratification
 from tests.support.services.inbox import Inbox
@@ -150,6 +152,23 @@ async def test_a_replacement_stops_the_earlier_spending_for_as_long_as_it_is_not
     await signs(world, second)
     assert await phones.count_new("Stop: decision replaced") == Counter(EVERYONE)
     assert await phones.list_allowing(first) == []
+
+
+async def test_a_motion_that_replaces_spending_stops_it_before_the_meeting_closes(world):
+    meeting = await gathered(world, SEATS[1:])
+    first = await carry_motion(world, meeting, 5000, "That we fund the clinic.")
+    await signs(world, first)
+    world.now += MAX_HOLD
+    phones = await watch(world)
+    motion = await enter_motion(world, meeting, is_in_slack=False, replaces=first, **SPENDING)
+    assert (await world.brief(first)).status.state == "replaced"
+    assert await phones.count_new("Stop: decision replaced") == Counter(EVERYONE)
+
+    removal = await correcting.draft(world, meeting, never_put(motion))
+    assert not removal.is_saved, "people have been told, so it is no slip"
+    await correcting.save(world, meeting)
+    await correcting.confirm(world, meeting)
+    assert await phones.count_new("Spending can resume") == Counter(EVERYONE)
 
 
 async def test_a_refusal_to_ratify_is_the_only_notice(world):
