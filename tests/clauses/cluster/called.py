@@ -49,7 +49,7 @@ async def who_sends_apologies_is_asked_for_a_deputy_or_views(room):
 
 @clause("5.4")
 async def the_agenda_is_set_by_two(room):
-    """The Cluster Development Manager and the Lead must both agree the agenda."""
+    """The Cluster Development Manager and the Lead must both agree the agenda, unless the manager is away."""
     await room.types("LEAD", "/quorate agenda")
     await room.taps("LEAD", "agenda.agree")
     await room.taps("DEVELOPMENTMANAGER", "agenda.agree", on="Agree the agenda")
