@@ -19,7 +19,7 @@ from bot.services.corrections.options import list_attendance
 from bot.services.corrections.slips import follow_entries, follow_slip, is_slip
 from bot.services.decisions.interests import apply_interests, discard_warnings, warn_of_later_bars
 from bot.services.decisions.ratification import lift_stop_notices
-from bot.services.decisions.recorded_attendance import refresh_ratifiers, tell_counted
+from bot.services.decisions.recorded_attendance import refresh_ratifiers, tell_counted, tell_ratified
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import REQUEST as SIGNATURE_REQUEST
 from bot.services.decisions.signature import signatories
@@ -236,6 +236,7 @@ def announce_applied(
             tell_result(tx, decision, "stands")
     for ident in preview.later:
         _stop_later(tx, ident)
+    _send_receipts(tx, meeting.meeting, corrections)
     _tell_named(tx, meeting, corrections, preview)
     tell_authors(tx, meeting, corrections, "confirmed")
     if (current := load_meeting(tx, meeting.meeting.id)) is not None:
@@ -270,6 +271,15 @@ def _refresh_ratification(tx: Transaction, meeting: MeetingFacts, ident: str) ->
     if decision is not None and (tabled is None or tabled.meeting != meeting.meeting.id):
         attenders = (entry.person for entry in list_history(tx, meeting.meeting.id))
         refresh_ratifiers(tx, decision, meeting.meeting.id, attenders)
+
+
+def _send_receipts(tx: Transaction, meeting: Meeting, corrections: Sequence[RecordCorrection]) -> None:
+    """Tell those who are counted on a ratification that a correction has entered, so that they can object."""
+    entered = (row.change.decision for row in corrections if isinstance(row.change, ResultChange))
+    for decision in filter(None, map(tx.decision, entered)):
+        answer = tx.ratification(decision.id)
+        if answer is not None and answer.meeting == meeting.id and answer.vote is not None:
+            tell_ratified(tx, decision, meeting, answer)
 
 
 def _stop_later(tx: Transaction, ident: str) -> None:

@@ -31,6 +31,9 @@ from tests.services.meetings.helpers.record_outcome import AFTER, record
 from tests.support.services.alternates.naming import answer, name
 from tests.support.services.alternates.naming import meeting as next_meeting
 from tests.support.services.corrections.correcting import LEAD, confirm, correct, draft, never_there, read, voted
+from tests.support.services.inbox import Inbox
+from tests.support.services.meeting_world import list_receipted
+from tests.support.services.meetings.recorded_nominations import read_minutes
 from tests.support.services.meetings.roll import assert_verifies, rule_out
 from tests.support.services.participation.deputies import register
 from tests.support.services.secrecy.months import accepted
@@ -110,6 +113,19 @@ async def test_a_correction_counts_the_deputy_only_where_the_ruling_applies(worl
     assert await audit(world, tmp_path) == ""
 
 
+async def test_everyone_who_is_counted_on_a_ratification_that_a_correction_adds_gets_a_receipt(world):
+    ruled, plain, meeting = await carry_two(world)
+    await start(world, meeting)
+    await end(world, meeting)
+    assert await correct(world, meeting, nine_to_three(ruled))
+    assert await list_receipted(world, ruled) == []
+    accepted(await confirm(world, meeting))
+    assert await list_receipted(world, ruled) == sorted({*PEOPLE.values(), COLLEAGUE}), "Her member is told too."
+    assert await list_receipted(world, plain) == []
+    (receipt,) = await Inbox(world, "write-up-receipt").texts(COLLEAGUE)
+    assert "recorded as present and agreeing to ratify this" in receipt
+
+
 @pytest.mark.parametrize("why", ["absent", "interest", "no-part"])
 async def test_a_correction_seats_no_deputy_whom_the_meeting_would_not(world, why):
     ruled, _, meeting = await carry_two(world, Ruling.WITHDRAW if why == "no-part" else Ruling.SEND_ALTERNATE)
@@ -134,7 +150,8 @@ async def test_one_round_of_corrections_enters_a_ratification_and_who_chaired_it
     assert await get_result(world, plain) == RATIFIED
 
 
-async def test_record_outcome_counts_the_deputy_only_where_the_ruling_applies(world, tmp_path):
+@pytest.mark.parametrize("ticked", [f"dental:{COLLEAGUE}", ""], ids=["ticked again", "not ticked again"])
+async def test_record_outcome_counts_the_deputy_only_where_the_ruling_applies(world, tmp_path, ticked):
     ruled, plain, meeting = await carry_two(world)
     world.now = AFTER
     entered = {"present": ",".join((*SEATS, f"dental={COLLEAGUE}")), f"outcome.{ruled}": "votes"}
@@ -151,11 +168,24 @@ async def test_record_outcome_counts_the_deputy_only_where_the_ruling_applies(wo
     assert (await world.look(lambda tx: tx.present_seats(meeting)))["dental"] == MEMBER
     await assert_verifies(world)
 
-    await start(world, meeting)
+    await start(world, meeting, ticked)
     await end(world, meeting)
     assert not await correct(world, meeting, never_there(AGAINST[0])), "A later write-up keeps her vote."
     assert await get_result(world, ruled) == await get_result(world, plain) == RATIFIED
     assert await audit(world, tmp_path) == ""
+
+
+async def test_record_outcome_takes_a_vote_that_could_not_be_closed_until_after_the_meeting(world):
+    await world.adopt()
+    decision = await world.opened()
+    await world.votes(decision, SEATS)
+    await world.close(decision, AFTER)
+    accepted(await record(world, ItemOutcome(decision=decision, answer=Answer.VOTES)))
+    meeting = await next_meeting(world)
+    await start(world, meeting, "")
+    await end(world, meeting)
+    assert await get_result(world, decision) == RATIFIED
+    assert "to ratify" in await read_minutes(world, meeting)
 
 
 @pytest.mark.parametrize("why", ["unnamed", "interest", "no-part"])
