@@ -30,6 +30,7 @@ from bot.services.console.steps import (
     list_incoming,
     may_carry,
 )
+from bot.services.corrections.confirming import list_waiting
 from bot.services.corrections.doubts import check_settler, count_doubts
 from bot.services.decisions.costs import gives_cost
 from bot.services.documents.own_minutes import can_upload, has_file
@@ -99,6 +100,8 @@ class Console:
     """The earlier actions that anyone may read, to tick off under matters arising."""
     arising: Arising = field(default_factory=Arising)
     has_actions: bool = False
+    has_waiting_corrections: bool = False
+    """Corrections to this meeting's record are still to be confirmed."""
     has_arising: bool = False
     """There are earlier actions to tick off. It is set only for a write-up, whose agenda offers them."""
     corrections_made: int = 0
@@ -213,6 +216,7 @@ def read_console(tx: Transaction, query: MeetingQuery) -> Console | None:
     has_arising = shown.is_recorded_afterwards and bool(list_arising(tx, meeting.meeting, reader))
     has_actions = has_arising or bool(shown.actions or tx.actions_open(meeting.body.id))
     console = replace(console, has_actions=has_actions, has_arising=has_arising)
+    console = replace(console, has_waiting_corrections=bool(list_waiting(tx, query.meeting)))
     if step.stage is Stage.END:
         return replace(console, moving=list_moving(tx, query.meeting))
     if console.is_hidden:

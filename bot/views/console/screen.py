@@ -92,6 +92,13 @@ def offer_ratification_change(items: Iterable[ItemBrief], brief: MeetingBrief, w
     return [row_button("correct.entry", "change-ratification", value, listed_title(answered[-1], brief, words), words)]
 
 
+def offer_waiting_corrections(console: Console, words: Words) -> Block | None:
+    """Return the way to corrections that are still to be confirmed, where their author can withdraw one."""
+    if not console.has_waiting_corrections:
+        return None
+    return button("correct.open", words.say("button-correct-review"), console.meeting.meeting.id)
+
+
 def _is_answered(entry: ItemBrief) -> bool:
     if entry.item.kind is not ItemKind.RATIFICATION or entry.is_withheld:
         return False
@@ -356,6 +363,7 @@ def _render_controls(console: Console, middle: Middle, entered: Entered, words: 
         _offer_change(console, words) or earlier,
         *middle.menu,
         *offer_ruling_change(console, words),
+        offer_waiting_corrections(console, words),
         *offer_ratification_change(brief.items if is_free and not is_alone else (), brief, words),
         steps.offer_correction(item, words, steps.get_message_prefix(brief))
         if is_free and not console.is_hidden

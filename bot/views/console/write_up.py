@@ -32,7 +32,14 @@ from bot.views.components.blocks import (
 from bot.views.components.form import Field
 from bot.views.console import steps
 from bot.views.console.parts import MAX_NAME, Entered, Mode, Position, list_choices
-from bot.views.console.screen import LONG_MENU, NOTICE, frame_screen, number_item, offer_ratification_change
+from bot.views.console.screen import (
+    LONG_MENU,
+    NOTICE,
+    frame_screen,
+    number_item,
+    offer_ratification_change,
+    offer_waiting_corrections,
+)
 from bot.views.console.steps import get_message_prefix
 from bot.views.decisions.confirming import render_refusal
 from bot.views.decisions.interests import describe_matches
@@ -118,6 +125,7 @@ def _render_controls(console: Console, entered: Entered, words: Words) -> Block:
             words.say("details-more"),
             button("console.add-item", words.say("submit-item"), meeting),
             button("console.steps", words.say("write-up-steps"), meeting),
+            offer_waiting_corrections(console, words),
             button("action.log", words.say("paper-actions"), meeting) if console.has_actions else None,
             button("meeting.preside", words.say("title-preside"), meeting) if console.can_hand_over else None,
             unenforced_rules.render_button(brief, words),

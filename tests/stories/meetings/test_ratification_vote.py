@@ -130,3 +130,18 @@ async def test_the_preview_of_a_changed_answer_says_whether_it_is_ratified(works
     preview = await chair.submit(how=how)
     assert f"If corrected: {result}" in preview
     assert how in preview
+
+
+@pytest.mark.parametrize("is_written_up", [False, True])
+async def test_a_waiting_correction_can_be_withdrawn_before_the_meeting_closes(workspace, chair, is_written_up):
+    await workspace.move(seconds=2 * 24 * 3600 if is_written_up else 0)
+    await chair.submit(ratification="Not ratified")
+    await workspace.move(seconds=1, settle=True)
+    if is_written_up:
+        chair.uses_agenda = True
+        await chair.press("console.rows")
+    await chair.press("correct.entry")
+    await chair.submit(how="Ratified without a count")
+    assert "once they are confirmed" in await chair.submit(reason="I misheard.")
+    assert "Corrections to be confirmed" in await chair.press("correct.open")
+    assert "That correction will not be made." in await chair.press("correct.drop")
