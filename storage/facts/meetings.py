@@ -232,7 +232,7 @@ class AgendaItem(Fact):
     renamed_at: datetime | None = column(Instant(), default=None)
     """When a new title was last typed."""
     progress: str = column(String(), default="", server_default=EMPTY)
-    """How far "Run meeting" has got where no other fact says so: "discussion", "motion" or "hands"."""
+    """How far "Run meeting" has got where no other fact says so: "discussion", "motion", "hands" or "not-reached"."""
     motion_text: str | None = column(Text(), default=None)
     """A motion that is waiting for the choice of how to decide it. It is not part of the record until then."""
     motion_cost: str | None = column(Text(), default=None)

@@ -113,6 +113,54 @@ async def test_in_a_write_up_a_part_with_no_number_travels_only_with_its_item(tm
         assert [title for title in titles if title in following] == ["Roads", "Potholes"]
 
 
+PLANNING = ("3. Planning", "• To consider these", "• Mill Lane", "• High Street", "• Low Street", "4. Roads")
+
+
+async def list_carried(council):
+    following = await council.call(STARTS + timedelta(weeks=3))
+    return [item.title for item in await council.read(lambda tx: tx.items(following)) if item.kind == "matter"]
+
+
+@pytest.mark.parametrize(
+    ("answer", "carried"), [("Not reached", ["High Street", "Low Street", "Roads"]), ("Dealt with", [])]
+)
+async def test_a_write_up_asks_about_the_rest_of_a_list_that_was_begun(tmp_path, answer, carried):
+    async with open_write_up(tmp_path, PLANNING) as (council, screen):
+        await start(screen)
+        await screen.add_decision("Mill Lane", "That we object")
+        await screen.submit()
+        assert "Nothing entered:\n- High Street\n- Low Street\n- 4. Roads" in screen.text
+        await screen.submit(untouched=answer)
+        record = await read_record(council)
+        assert record.minutes.get("High Street") == (["Not reached at this meeting."] if carried else None)
+        assert [title for title in ("High Street", "Low Street", "Roads") if title in record.agendas[0]] == carried
+        assert "To consider these" not in record.agendas[0]
+
+
+async def test_the_rest_of_a_confidential_list_stays_confidential(tmp_path):
+    async with open_write_up(tmp_path, PLANNING, part_two={"Planning": "Legal advice"}) as (council, screen):
+        await start(screen)
+        await screen.add_decision("Mill Lane", "That we object")
+        await close(screen, untouched="Not reached")
+        assert "Street" not in (await read_record(council)).part_one
+        following = await council.call(STARTS + timedelta(weeks=3))
+        items = await council.read(lambda tx: tx.items(following))
+        assert [item.confidential for item in items if "Street" in item.title] == ["Legal advice"] * 2
+
+
+async def test_a_live_meeting_that_stops_in_a_list_carries_over_the_rest(tmp_path):
+    async with open_write_up(tmp_path, PLANNING[:1] + PLANNING[2:], delay=LIVE) as (council, screen):
+        await start(screen)
+        await screen.submit(interests="none")
+        await screen.choose("next", "note")
+        await screen.submit(parts="leave")
+        await screen.submit(next="agreed", text="That we object")
+        await screen.submit()
+        assert await read_current(council) == "High Street"
+        await screen.fill_in("meeting.close", untouched="Not reached")
+        assert await list_carried(council) == ["High Street", "Low Street", "Roads"]
+
+
 async def test_parts_follow_their_heading_in_the_minutes_and_when_it_is_deferred_after_all(tmp_path):
     async with open_write_up(tmp_path, AGENDA) as (council, screen):
         await start(screen)

@@ -17,6 +17,9 @@ from bot.rules.parsing.agendas import ROMAN, SUB_ITEM
 from storage.facts import AgendaItem, Decision, ItemKind, ItemState, Tabled
 from storage.transaction import Transaction
 
+NOT_REACHED = "not-reached"
+"""The `progress` of a part with no number, if the person who closed the meeting said that it was not reached."""
+
 _WHOLE = re.compile(r"(\d{1,4})(?!\d|.*/)")
 _SERIES = {
     "1": tuple(map(str, range(1, 100))),
@@ -461,9 +464,9 @@ def find_followed_heading(part: AgendaItem, items: Sequence[AgendaItem]) -> Agen
     """Return the heading whose outcome is also this item's, unless the item has a motion. `items` are its meeting's.
 
     A part with no number may be only a note or a section title. It is business in its own right if it continues a
-    decision, or was deferred or referred by itself.
+    decision, was deferred or referred by itself, or was recorded as not reached.
     """
-    if not part.heading or part.kind is not ItemKind.MATTER or part.decision:
+    if not part.heading or part.kind is not ItemKind.MATTER or part.decision or part.progress == NOT_REACHED:
         return None
     label = label_items(items).get(part.id)
     if label is None or label.shown:

@@ -36,7 +36,7 @@ from bot.services.decisions.outdated_notices import name_next_meeting
 from bot.services.decisions.recorded_attendance import tell_unused
 from bot.services.decisions.reminders import tell_missed
 from bot.services.decisions.signature import bring_vetoes_forward
-from bot.services.matters.headings import find_followed_heading, label_items, list_headings, list_parts
+from bot.services.matters.headings import NOT_REACHED, find_followed_heading, label_items, list_headings, list_parts
 from bot.services.matters.interests import list_interests
 from bot.services.meetings.attendance import note
 from bot.services.meetings.quorum import find_lost_quorum
@@ -147,7 +147,7 @@ def sort_for_closing(
     """Leave out the items whose outcome is settled separately.
 
     Those are the `parts` that follow their heading and, going item by item, the current item and any with a motion.
-    No one is asked about an untouched part that has no number.
+    An untouched part with no number may be only a note, so it is asked about only if its list was being taken.
     """
     separate = set(parts)
     if is_item_by_item:
@@ -155,12 +155,26 @@ def sort_for_closing(
         separate.update(item.id for item in unsettled(tx.items(meeting.meeting.id)) if list_motions(tx, item))
     unfinished = sort_unfinished(tx, meeting, tx.act.person)
     items = tx.items(meeting.meeting.id)
-    separate.update(item.id for item in items if item.id in unfinished.untouched and find_followed_heading(item, items))
+    unnumbered = {item.id for item in items if item.id in unfinished.untouched and find_followed_heading(item, items)}
+    current = meeting.sitting.item if is_item_by_item else ""
+    asked = unnumbered & _list_rest_of_lists(tx, items, {current, *unfinished.entered})
+    separate = (separate | unnumbered) - asked
     return Unfinished(
         entered=tuple(item for item in unfinished.entered if item not in separate),
         untouched=tuple(item for item in unfinished.untouched if item not in separate),
         formal=tuple(item for item in unfinished.formal if item not in separate),
     )
+
+
+def _list_rest_of_lists(tx: Transaction, items: Sequence[AgendaItem], reached: Collection[str]) -> set[str]:
+    """Return each heading's parts, starting with the first that the meeting took by itself."""
+    begun, rest = set(), set()
+    for part in (item for item in items if item.heading and item.state is not ItemState.NOT_TAKEN):
+        if part.id in reached or part.settled_at is not None or list_motions(tx, part):
+            begun.add(part.heading)
+        if part.heading in begun:
+            rest.add(part.id)
+    return rest
 
 
 def _list_reached_headings(tx: Transaction, meeting: str, blank: set[str]) -> set[str]:
@@ -233,6 +247,9 @@ def finish_write_up(
         if (result := led_to(tx, item)) is not None:
             note_outcome(tx, meeting, item, _STATE_AFTER.get(result, ItemState.DONE), item.note)
     finish_untouched(tx, meeting, dealt_with)
+    for item in items:
+        if item.id in unfinished.untouched and item.id not in dealt_with and find_followed_heading(item, items):
+            tx.update_item(item.id, progress=NOT_REACHED)
     if answers.in_agenda_order:
         order = [item.id for item in items if is_listed(item)]
         tx.log(meeting.body.id, "slack:meeting:order-recorded", {"meeting": meeting.meeting.id, "items": order})
