@@ -118,7 +118,7 @@ async def load_message_data(
     a change that is not about them. `language` is the recipient's, if the caller has already read it.
     """
     act, is_on_page = _act_as_recipient(message), not owed
-    person, owed = act.person, owed and _is_owed(message)
+    person, owed = act.person, owed and message.redraw != Redraw.OTHERS
     if get_kind(message.kind).source is Source.TASKS:
         act = (await pass_gate(store, GateQuery(act=act))).act
         digest_brief = await store.read(digest, digest_query(act, message.data))
@@ -188,16 +188,12 @@ def _act_as_recipient(message: OutboxMessage) -> Act:
     return Act(team=message.team, person="" if message.to[0] in "CG" else message.to, request="", via="delivery")
 
 
-def _is_owed(message: OutboxMessage) -> bool:
-    return message.redraw != Redraw.OTHERS
-
-
 def _shows_meeting(message: OutboxMessage) -> bool:
     return get_kind(message.kind).source is Source.MEETING
 
 
 def _ask_about_meeting(message: OutboxMessage, *, owed: bool = True) -> tuple[_MeetingReader, MeetingQuery]:
-    act, owed = _act_as_recipient(message), owed and _is_owed(message)
+    act, owed = _act_as_recipient(message), owed and message.redraw != Redraw.OTHERS
     if message.kind == RECEIPT:
         return read_receipt, _ask_about_receipt(act, message, owed=owed)
     if message.kind == proxy_messages.RECEIPT:

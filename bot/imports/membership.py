@@ -293,7 +293,7 @@ class Standings:
 
 def list_as_text(sheets: Sequence[Sheet]) -> str:
     """Return the members' sheet with a record of its hidden rows, comments and other sheets, or "" if all are empty."""
-    chosen = _choose_sheet(sheets)
+    chosen = max((sheet for sheet in sheets if sheet.rows.keys() - sheet.hidden_rows), key=_rank, default=None)
     if chosen is None:
         return ""
     lines = chosen.texts()
@@ -311,10 +311,6 @@ def list_as_text(sheets: Sequence[Sheet]) -> str:
     if section_standing(chosen.name):
         lines.append([THIS_SHEET, chosen.name])
     return as_text(lines)
-
-
-def _choose_sheet(sheets: Sequence[Sheet]) -> Sheet | None:
-    return max((sheet for sheet in sheets if sheet.rows.keys() - sheet.hidden_rows), key=_rank, default=None)
 
 
 def _rank(sheet: Sheet) -> tuple[bool, bool, int, int]:

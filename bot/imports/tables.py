@@ -62,7 +62,6 @@ _ADDRESS = re.compile(r"<?[^\s@<]+@\S+")
 _BRACKETED = re.compile(r"\([^()]*\)")
 
 MAX_ROWS = MAX_LIST_ROWS
-MAX_CELLS = MAX_COLUMNS
 HIDDEN_ROW, OTHER_SHEET, THIS_SHEET, COMMENTS = "#hidden", "#sheet", "#title", "#comments"
 """First cells of the lines that record, in a workbook's text, what the cells themselves don't show."""
 _NOTES = (HIDDEN_ROW, OTHER_SHEET, THIS_SHEET, COMMENTS)
@@ -375,7 +374,7 @@ def split_within_limits(text: str) -> list[list[str]]:
         for why, is_past in (
             ("too-many-rows", rows > MAX_ROWS),
             ("too-long", number > LAST_ROW),
-            ("too-wide", "".join(cells[MAX_CELLS:]).strip()),
+            ("too-wide", "".join(cells[MAX_COLUMNS:]).strip()),
             ("too-many-cells", filled > MAX_FILLED_CELLS),
             ("cell-too-long", len(max(cells, key=len).strip(STRIKE)) > MAX_CELL_LENGTH),
         ):
@@ -405,7 +404,7 @@ def rows_of(cells: Iterable[Sequence[str]]) -> tuple[Row, ...]:
     for number, row in enumerate(cells, start=1):
         if len(rows) >= MAX_ROWS:
             break
-        read = tuple(tidied(cell) for cell in row[:MAX_CELLS])
+        read = tuple(tidied(cell) for cell in row[:MAX_COLUMNS])
         if any(read):
             rows.append(Row(number, read))
     return tuple(rows)

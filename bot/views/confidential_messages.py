@@ -51,7 +51,7 @@ def render_to_keep(message: OutboxMessage, about: Subject | None, languages: tup
         if public == whole:
             return whole
         if public is None:
-            return _render_notice(_name_confidential(languages), offer)
+            return _render_notice(top_text([words.say("title-confidential") for words in languages]), offer)
         return _render_notice(public.text, offer) if isinstance(about, CurrentData) else _add_offer(public, offer)
     if not _is_confidential(message, about):
         return whole
@@ -90,10 +90,6 @@ def _list_instructions(kind: str, about: object, languages: Sequence[Words]) -> 
     if not has_trait(kind, Privacy.SHOWS_SPENDING) or not isinstance(about, DecisionBrief) or about.outcome is None:
         return []
     return [top_text([NextSteps(about, about.outcome, words).get_payment_instruction()]) for words in languages]
-
-
-def _name_confidential(languages: Sequence[Words]) -> str:
-    return top_text([words.say("title-confidential") for words in languages])
 
 
 def _offer_window(ident: str, languages: Sequence[Words]) -> Block:

@@ -5,9 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import Any
 
-from sqlalchemy import Connection, Engine, make_url, text
+from sqlalchemy import Engine, make_url, text
 
 from storage.database.pooler import has_pooler, shares_sessions
 from storage.database.schema import refuse_newer
@@ -62,13 +61,13 @@ def _inspect(database: Engine) -> DatabaseHealth:
         )
     pooler, shared_sessions = has_pooler(database), shares_sessions(database)
     with database.connect() as connection:
-        clock = _scalar(connection, "SELECT clock_timestamp()")
+        clock = connection.execute(text("SELECT clock_timestamp()")).scalar_one()
         return DatabaseHealth(
             current=current,
             empty=not revisions,
             clock=clock.astimezone(UTC),
-            fsync=_scalar(connection, "SELECT current_setting('fsync')") == "on",
-            unwaited=_scalar(connection, _COUNT_ASYNC_STANDBYS),
+            fsync=connection.execute(text("SELECT current_setting('fsync')")).scalar_one() == "on",
+            unwaited=connection.execute(text(_COUNT_ASYNC_STANDBYS)).scalar_one(),
             pooler=pooler,
             shared_sessions=shared_sessions,
         )
@@ -94,7 +93,3 @@ def network_drive(file: Path, mounts: Path = _MOUNTS) -> str:
         if len(mount_point) >= len(longest) and file.absolute().is_relative_to(mount_point):
             longest, kind = mount_point, filesystem
     return kind if kind in _NETWORK_FILESYSTEMS else ""
-
-
-def _scalar(connection: Connection, sql: str) -> Any:
-    return connection.execute(text(sql)).scalar_one()

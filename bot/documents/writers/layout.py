@@ -51,10 +51,10 @@ def known() -> frozenset[int]:
     return frozenset(breadths()) & frozenset(breadths(bold=True))
 
 
-def breadth(words: str, *, bold: bool = False, size: float = 12) -> float:
-    """Return the width of text on one line, in points. A character that the font lacks counts as one em."""
+def breadth(words: str, *, bold: bool = False) -> float:
+    """Return the width of 12-point text on one line, in points. A character that the font lacks counts as one em."""
     table = breadths(bold=bold)
-    return sum(table.get(ord(char), 1000) for char in words) * size / 1000
+    return sum(table.get(ord(char), 1000) for char in words) * 12 / 1000
 
 
 @lru_cache(maxsize=20_000)

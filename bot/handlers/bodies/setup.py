@@ -183,7 +183,7 @@ async def list_view(
 async def _render_step(context: HandlerContext, brief: DraftBrief, step: str, words: Words, page: Page) -> View:
     match step:
         case "terms":
-            return setup.terms(brief, _list_shipped_terms(), words)
+            return setup.terms(brief, [(name, load_terms(name).title) for name in MODELS], words)
         case "own":
             return setup.own_terms(brief, words, is_short=page.is_short)
         case "blanks" if brief.terms is None or list_details(brief.draft, brief.terms):
@@ -205,10 +205,6 @@ async def _render_step(context: HandlerContext, brief: DraftBrief, step: str, wo
                 remarks_in_time(context, brief.draft), look_at(context, brief.draft.channel)
             )
             return review(brief, remarks, words, public=channel.public, can_email=context.can_email)
-
-
-def _list_shipped_terms() -> list[tuple[str, str]]:
-    return [(name, load_terms(name).title) for name in MODELS]
 
 
 async def after(

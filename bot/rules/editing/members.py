@@ -103,7 +103,7 @@ def _ask(source: Source) -> Iterator[Question]:
     titles = dict(list(single.items())[:MAX_CHOICES])
     if source.is_placeholder:
         return
-    alternates = _map_alternates(source)
+    alternates = dict(zip(ALTERNATES, source.terms.offices.get(Office.ALTERNATE_CHAIR, ()), strict=False))
     for name, seat in alternates.items():
         yield choose(name, seat, titles, titles=titles, takes_new=True)
     for name, office in _OFFICES.items():
@@ -113,11 +113,6 @@ def _ask(source: Source) -> Iterator[Question]:
         yield choose(name, value, options, titles=titles, takes_new=True, is_rare=bool(alternates))
     yield choose("unit", source.terms.ballots.unit, ("seat", "organisation"))
     yield from ask_leads(source.terms)
-
-
-def _map_alternates(source: Source) -> dict[str, str]:
-    """Return the roles that take turns to chair, by their questions."""
-    return dict(zip(ALTERNATES, source.terms.offices.get(Office.ALTERNATE_CHAIR, ()), strict=False))
 
 
 def map_office_entries(data: Data) -> dict[str, Data]:

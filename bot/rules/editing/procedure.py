@@ -289,10 +289,6 @@ def _write_cover(source: Source, answers: Answers) -> None:
 INTERESTS, COVER = Topic(_ask_interests, _write_interests), Topic(_ask_cover, _write_cover)
 
 
-def ask_currency(source: Source) -> Question:
-    return Question(name=CURRENCY, kind="text", value=source.terms.currency)
-
-
 def write_currency(source: Source, answers: Answers) -> None:
     """Save the currency. Thresholds keep their figures, because nothing is ever converted."""
     if not answers.has_changed(CURRENCY):
@@ -401,7 +397,7 @@ def _ask_place(source: Source) -> Iterator[Question]:
     """The rules don't know which calendars exist, so the caller must check the name of one."""
     yield Question(name="holidays", kind="text", value=source.terms.holidays)
     yield Question(name="time_zone", kind="text", value=source.terms.time_zone)
-    yield ask_currency(source)
+    yield Question(name=CURRENCY, kind="text", value=source.terms.currency)
     yield choose(YEAR_START, str(source.terms.year_start_month), map(str, range(1, 13)))
 
 

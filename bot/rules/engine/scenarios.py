@@ -8,7 +8,7 @@ tell apart, and keeps only what is true of all.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Collection, Container, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import islice, product
 from typing import TypeVar
@@ -77,7 +77,21 @@ def make_seat_key(terms: Terms, record: Record) -> Callable[[str], Hashable]:
     unique_seats |= {seat for pair in record.unruled_seconds for seat in pair}
     if terms.alternates is not None and terms.alternates.at_most is not None:
         unique_seats |= {alternate.seat for alternate in record.alternates}
-    seat_sets = _list_seat_sets(terms, record)
+    # Every set of seats whose membership can affect the result.
+    seat_sets = [
+        *_list_restricted_groups(terms, record),
+        record.unreasoned,
+        record.vacant,
+        record.doubled,
+        record.seconds,
+        record.present,
+        record.vouched,
+        record.recused,
+        record.unsure,
+        record.unruled,
+        record.lacks_authority,
+        record.objections or frozenset(),
+    ]
 
     def is_late(ballot: Ballot) -> bool:
         return record.closes_at is not None and ballot.cast_at is not None and ballot.cast_at >= record.closes_at
@@ -162,24 +176,6 @@ def _are_proxies_only_votes(terms: Terms, record: Record) -> bool:
     if rule is None or rule.counts_as_present:
         return False
     return max(held.values(), default=0) <= rule.per_holder and (rule.at_most is None or held.total() <= rule.at_most)
-
-
-def _list_seat_sets(terms: Terms, record: Record) -> list[Container[str]]:
-    """Return every set of seats whose membership can affect the result."""
-    return [
-        *_list_restricted_groups(terms, record),
-        record.unreasoned,
-        record.vacant,
-        record.doubled,
-        record.seconds,
-        record.present,
-        record.vouched,
-        record.recused,
-        record.unsure,
-        record.unruled,
-        record.lacks_authority,
-        record.objections or frozenset(),
-    ]
 
 
 def _alternate_key(alternate: Alternate) -> Hashable:

@@ -94,14 +94,14 @@ def _describe_shortfalls(comparison: Weighed, away: frozenset[str], sets: Sets) 
                 what="organisation",
                 names=(name,),
                 lacking=comparison.limit or 0,
-                whose=_sort_seats(whose),
+                whose=tuple(sorted(whose)),
                 clause=count.clause,
             )
         return
     what, names = _named(count)
     whose = away if count.among is None else away & (count.add_officers(count.among, sets) | count.standing_in(sets))
     lacking = (comparison.limit or 0) - comparison.counted
-    yield Missing(what=what, names=names, lacking=lacking, whose=_sort_seats(whose), clause=count.clause)
+    yield Missing(what=what, names=names, lacking=lacking, whose=tuple(sorted(whose)), clause=count.clause)
 
 
 def _named(count: Count) -> tuple[Kind, tuple[str, ...]]:
@@ -113,11 +113,7 @@ def _named(count: Count) -> tuple[Kind, tuple[str, ...]]:
         return "class", count.classes
     if count.organisations or count.measure is not None:
         return "organisation", count.organisations
-    return ("seats", _sort_seats(count.among)) if count.among is not None else ("heads", ())
-
-
-def _sort_seats(seats: frozenset[str]) -> tuple[str, ...]:
-    return tuple(sorted(seats))
+    return ("seats", tuple(sorted(count.among))) if count.among is not None else ("heads", ())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

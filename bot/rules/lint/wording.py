@@ -254,13 +254,9 @@ def numbers(form: TermsForm) -> Iterator[Remark]:
         if worded_shares and not any(share in worded_shares for _, share in required):
             for share_path, share in required:
                 yield remark(
-                    "share-differs", share_path, rule.clause, words=_join_phrases(worded_shares), share=str(share)
+                    "share-differs", share_path, rule.clause, words=", ".join(worded_shares.values()), share=str(share)
                 )
     yield from check_periods(form)
-
-
-def _join_phrases(phrases: Mapping[Fraction, str]) -> str:
-    return ", ".join(phrases.values())
 
 
 def _parse_shares(words: str) -> dict[Fraction, str]:

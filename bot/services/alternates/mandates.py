@@ -24,7 +24,7 @@ from bot.services.alternates.messages import (
 )
 from bot.services.alternates.stand_ins import NameStandIn, StandInNamed, name_stand_in
 from bot.services.alternates.vote_cover import end_nomination, end_proxy, seat_settled
-from bot.services.checks.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors, reject_field
 from bot.services.checks.permissions import check_timing, not_met
 from bot.services.participants.attendance_history import sent_enough
 from bot.services.participants.body_roles import in_charge, may_sit, offices_of
@@ -161,8 +161,7 @@ def name_alternate(tx: Transaction, command: NameAlternate) -> MandateGiven | St
         return span
     if terms.stand_in is not None and seat == terms.chair and _is_another_member(tx, body, command):
         if span.meeting is None:
-            alone = Finding(code="stand-in-for-a-meeting", met=False, reading="entry")
-            return FieldErrors(errors={"scope": alone})
+            return reject_field("scope", "stand-in-for-a-meeting")
         return name_stand_in(tx, NameStandIn(act=command.act, meeting=span.meeting, person=command.person))
     if (problem := check_deputy(tx, body, seat, command, span)) is not None:
         return problem
@@ -178,7 +177,7 @@ def check_deputy(
 ) -> Refusal | FieldErrors | None:
     """Return why a member can't have this deputy. Cover for which a named deputy was called gives way to it."""
     if asks_for_authority(tx.terms(body.terms)) and command.authority is None:
-        return FieldErrors(errors={"authority": Finding(code="authority-missing", met=False, reading="entry")})
+        return reject_field("authority", "authority-missing")
     called = {m.id for m in list_current_cover(tx, body.id) if m.called_for and m.given_by == command.act.person}
     finding = cannot_act(tx, body, seat, command.person, span, ignoring=called)
     return None if finding is None else refuse_in(tx, "alternate-naming", finding, body=body.id)

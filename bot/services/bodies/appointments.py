@@ -56,16 +56,16 @@ from bot.services.bodies.seating import (
     is_election,
     map_secretary_seats,
 )
-from bot.services.checks.fields import FieldErrors, check_words, clean_text
+from bot.services.checks.fields import FieldErrors, check_words, clean_text, entry_error
 from bot.services.checks.visibility import WITHHELD
 from bot.services.decisions.signature import ask_anew
-from bot.services.meetings.calling import tell_newcomer
 from bot.services.participants.body_roles import in_charge, list_numbered_seats, list_ordinary_seats, may_sit, places_of
 from bot.services.participants.contacts import is_crowd, select_outside
 from bot.services.participants.parents import parent_here
 from bot.services.participants.seats import is_signatory
 from bot.services.results.rules_input import load_facts
 from bot.services.results.voters import owing
+from bot.services.shared_writes.meeting_messages import send_notices_to_appointee
 from bot.services.shared_writes.messages import describe_body, notify_about_body, notify_channel
 from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
 from storage.facts import Act, Appointment, AppointmentState, Body, DecisionState, PersonKind, PlaceKind
@@ -493,11 +493,11 @@ def _check_start(
     errors, place = _check_fields(body, terms, command)
     since = _find_first_day(tx, body, command, place) if place else today(tx.now(), terms)
     if command.until and command.until < since:
-        errors["until"] = Finding(code="day-order", met=False, reading="entry")
+        errors["until"] = entry_error("day-order")
     if not command.person:
-        errors["person"] = Finding(code="person-needed", met=False, reading="entry")
+        errors["person"] = entry_error("person-needed")
     elif not may_sit(tx.person(command.person)):
-        errors["person"] = Finding(code="holder-unknown", met=False, facts={"person": command.person}, reading="entry")
+        errors["person"] = entry_error("holder-unknown", person=command.person)
     elif _is_unplaced(terms, command):
         errors.pop("place")
         if "since" not in errors:
@@ -507,7 +507,7 @@ def _check_start(
     elif place and any(holder.person == command.person for holder in current(tx, place)):
         errors["person"] = Finding(code="place-taken", met=False, facts={"person": command.person}, reading="register")
     elif len(list_replaced_officers(tx, command)) > 1:
-        errors["outgoing"] = Finding(code="office-shared", met=False, reading="entry")
+        errors["outgoing"] = entry_error("office-shared")
     if "person" in errors and _is_unplaced(terms, command):
         errors.pop("place", None)
     return errors, place
@@ -523,21 +523,21 @@ def _explain_no_place(tx: Transaction, body: Body, command: Appoint) -> dict[str
     holders, _ = forecast_holders(tx, body.id, terms, max(command.since, today(tx.now(), terms)))
     group = find_role_group(terms, command.place.removeprefix(ANY_OF))
     if not _can_take_seat(terms, holders, group.seats if group else (), command.person):
-        return {"person": Finding(code="already-member", met=False, facts={"person": command.person}, reading="entry")}
-    return {"place": Finding(code="no-free-place", met=False, reading="entry")}
+        return {"person": entry_error("already-member", person=command.person)}
+    return {"place": entry_error("no-free-place")}
 
 
 def _check_election(tx: Transaction, body: Body, command: Appoint) -> dict[str, Finding]:
     motion = tx.decision(command.decision) if command.decision else None
     if command.decision and (motion is None or motion.body != body.id or has_fallen(tx, motion.id)):
-        return {"place": Finding(code="election-fell", met=False, reading="entry")}
+        return {"place": entry_error("election-fell")}
     succession = forecast_change(tx, body, command)
     if command.place in OFFICE_PLACES:
         return _check_move(tx, body, command, succession)
     if succession is None:
         is_attached = command.place.removeprefix("seat:") in map_attached_offices(tx.terms(body.terms)).values()
         code = "office-not-role" if is_attached and command.outgoing == STAYS else "no-place-to-stay"
-        return {"outgoing": Finding(code=code, met=False, reading="entry")}
+        return {"outgoing": entry_error(code)}
     if command.outgoing == UNANSWERED and succession.outgoing and not succession.stays_as:
         facts = {"person": succession.outgoing}
         return {"outgoing": Finding(code="outgoing-needed", met=False, facts=facts, reading="entry")}
@@ -546,10 +546,10 @@ def _check_election(tx: Transaction, body: Body, command: Appoint) -> dict[str, 
 
 def _check_move(tx: Transaction, body: Body, command: Appoint, succession: Succession | None) -> dict[str, Finding]:
     if command.person not in tx.holders(body.id).values():
-        return {"person": Finding(code="office-needs-member", met=False, reading="entry")}
+        return {"person": entry_error("office-needs-member")}
     if succession is None:
-        return {"person": Finding(code="office-not-allowed", met=False, reading="entry")}
-    return {"until": Finding(code="office-has-no-end", met=False, reading="entry")} if command.until else {}
+        return {"person": entry_error("office-not-allowed")}
+    return {"until": entry_error("office-has-no-end")} if command.until else {}
 
 
 def _check_end(
@@ -558,22 +558,20 @@ def _check_end(
     """Validate the ending of an appointment, and return the errors by field and the matching appointments."""
     errors, place = _check_fields(body, terms, command)
     if errors.keys().isdisjoint(("since", "until")) and command.since not in ("", command.leaves_on):
-        errors["since"] = Finding(code="leaving-days-differ", met=False, reading="entry")
+        errors["since"] = entry_error("leaving-days-differ")
     if command.takes_part:
-        errors["is_present"] = Finding(code="leaver-cannot-join", met=False, reading="entry")
+        errors["is_present"] = entry_error("leaver-cannot-join")
     held = current(tx, place) if place else ()
     held = tuple(holder for holder in held if command.person in ("", holder.person))
     if _is_unplaced(terms, command):
         errors.pop("place")
-        errors["person"] = Finding(
-            code="not-in-role" if command.person else "person-needed", met=False, reading="entry"
-        )
+        errors["person"] = entry_error("not-in-role" if command.person else "person-needed")
     elif place and command.place in OFFICE_PLACES:
-        errors["place"] = Finding(code="office-needs-successor", met=False, reading="entry")
+        errors["place"] = entry_error("office-needs-successor")
     elif place and not held:
         errors["place"] = Finding(code="place-empty", met=False, reading="register")
     elif len(held) > 1:
-        errors["person"] = Finding(code="person-needed", met=False, reading="entry")
+        errors["person"] = entry_error("person-needed")
     return errors, held
 
 
@@ -619,11 +617,11 @@ def _check_fields(
     is_known = kind in _KINDS and name in places_of(terms)[PlaceKind(kind)]
     is_known = is_known or OFFICE_PLACES.get(command.place) in map_offices(terms)
     if not is_known:
-        errors["place"] = Finding(code="place-unknown", met=False, facts={"name": command.place[:60]}, reading="entry")
+        errors["place"] = entry_error("place-unknown", name=command.place[:60])
     for field in ("since", "until"):
         value = getattr(command, field)
         if value and not _is_day(value):
-            errors[field] = Finding(code="day-unreadable", met=False, reading="entry")
+            errors[field] = entry_error("day-unreadable")
     agreed = clean_text(command.agreed, lines=True)
     if (error := check_words(agreed, name="agreed", limit=AGREED_LIMIT)) is not None:
         errors["agreed"] = error
@@ -680,7 +678,7 @@ def tell_appointed(
     if not (began and _has_announced(tx, make_key("members-changed", as_made), data, ("since", "counts_as"))):
         notify_channel(tx, "members-changed", body, about, {**data, "ended": False, "by_email": by_email})
     if not data["coming"] and is_newcomer:
-        tell_newcomer(tx, body, one.person)
+        send_notices_to_appointee(tx, body.id, one.person)
     request_address_checks(tx, body.id)
 
 

@@ -165,18 +165,14 @@ def list_interest_notes(tx: Transaction, decision: Decision) -> tuple[InterestNo
     participants = list_participants(tx, tx.terms_on(decision), facts, outcome)
     notes = _build_notes(tx, participants, _list_signs(tx, decision, meeting, declarers))
     everyone = {participant.person for participant in participants}
-    later = _list_ratifiers_notes(tx, decision, facts.ratification) if facts.ratification else ()
+    later = list_ratification_notes(tx, decision, facts.ratification) if facts.ratification else ()
     return (*notes, *(note for note in later if note.person not in everyone and note.reason in _UNDECLARED))
 
 
-def list_ratification_notes(tx: Transaction, decision: Decision, entry: MeetingEntry) -> tuple[InterestNote, ...]:
-    """Return the notes on a meeting's answer on ratification that is to be confirmed."""
-    return _list_ratifiers_notes(tx, decision, entry)
-
-
-def _list_ratifiers_notes(
+def list_ratification_notes(
     tx: Transaction, decision: Decision, entry: MeetingEntry | Ratification
 ) -> tuple[InterestNote, ...]:
+    """Return the notes on a meeting's answer on ratification."""
     meeting = tx.meeting(entry.meeting)
     if meeting is None or entry.vote is None:
         return ()

@@ -9,7 +9,7 @@ from typing import Any
 
 from bot.rules.parsing.agendas import AgendaLine, divide_line, list_readings, read_lines
 from bot.services.briefs.decision import DecisionBrief
-from bot.services.briefs.items import ItemBrief, PutBrief
+from bot.services.briefs.items import ItemBrief
 from bot.services.briefs.meeting_details import Around, Minuted
 from bot.services.checks.visibility import Shown, redact
 from bot.services.participants.confidentiality import can_read_decision, decision_told, is_item_hidden, item_told
@@ -25,7 +25,7 @@ from storage.transaction import Transaction
 
 def decision_shown(tx: Transaction, brief: DecisionBrief, decision: Decision, person: str) -> DecisionBrief:
     """Return the brief itself if `person` may read the decision, and a redacted copy if not."""
-    return replace(redact(brief), withheld=True) if _is_hidden(tx, decision, person) else brief
+    return brief if can_read_decision(tx, decision, person) else replace(redact(brief), withheld=True)
 
 
 def items_shown(
@@ -108,27 +108,21 @@ def redact_around(tx: Transaction, around: Around, person: str) -> Around:
     )
 
 
-def _is_hidden(tx: Transaction, decision: Decision, person: str) -> bool:
-    return not can_read_decision(tx, decision, person)
-
-
 def _redact_item(tx: Transaction, brief: ItemBrief, person: str) -> ItemBrief:
     """Redact an item's brief if any part of it is hidden. Access to the item and to each decision is separate."""
     item = item_told(tx, brief.item, person)
     about = decision_told(tx, brief.about, person) if brief.about else None
-    motions = tuple(_redact_motion(tx, motion, person) for motion in brief.put)
+    motions = tuple(
+        motion if can_read_decision(tx, motion.decision, person) else redact(motion) for motion in brief.put
+    )
     motions_visible = all(new is old for new, old in zip(motions, brief.put, strict=True))
     if item.confidential is None and not motions_visible:  # The notes of a public heading follow its motion to Part II.
         item = replace(item, note="", motion_text=None, motion_cost=None)
     if item is not brief.item or about is not brief.about or not motions_visible:
         return replace(redact(brief), item=item, put=motions, about=about)
-    if brief.in_dispute is not None and _is_hidden(tx, brief.in_dispute.decision, person):
+    if brief.in_dispute is not None and not can_read_decision(tx, brief.in_dispute.decision, person):
         return replace(brief, in_dispute=redact(brief.in_dispute))
     return brief
-
-
-def _redact_motion(tx: Transaction, motion: PutBrief, person: str) -> PutBrief:
-    return redact(motion) if _is_hidden(tx, motion.decision, person) else motion
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

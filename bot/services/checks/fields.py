@@ -107,8 +107,8 @@ def entry_error(code: str, **facts: Fact) -> Finding:
     return Finding(code=code, met=False, facts=facts, reading="entry")
 
 
-def reject_field(name: str, code: str) -> FieldErrors:
-    return FieldErrors(errors={name: entry_error(code)})
+def reject_field(name: str, /, code: str, **facts: Fact) -> FieldErrors:
+    return FieldErrors(errors={name: entry_error(code, **facts)})
 
 
 def wrong_fields(found: Mapping[str, Finding | None]) -> FieldErrors | None:
@@ -144,7 +144,7 @@ def check_words(text: str, *, name: str, limit: int, required: bool = True) -> F
     """Return a finding if cleaned text is required but empty, or is too long in Slack's UTF-16 units."""
     length = len(text.encode("utf-16-le")) // 2
     if required and not text:
-        return Finding(code=f"{name}-empty", met=False, reading="entry")
+        return entry_error(f"{name}-empty")
     if length > limit:
         facts = {"length": length, "limit": limit, "over": length - limit}
         return Finding(code=f"{name}-too-long", met=False, facts=facts, reading="entry")
@@ -161,18 +161,16 @@ def parse_amount(text: str, currency: str = STERLING) -> int | Finding:
     if isinstance(pence, Unclear):
         return unclear(text.strip(), pence, currency)
     if len(str(abs(pence))) > AMOUNT_DIGITS:
-        return Finding(code="amount-too-large", met=False, facts={"digits": AMOUNT_DIGITS}, reading="entry")
+        return entry_error("amount-too-large", digits=AMOUNT_DIGITS)
     if pence < 0:
-        return Finding(code="amount-negative", met=False, reading="entry")
+        return entry_error("amount-negative")
     return pence
 
 
 def unclear(named: str, worth: Unclear, currency: str = STERLING) -> Finding:
     """Build the field error for an ambiguous amount, giving both possible values."""
     less, more = (format_sum(pence, currency) for pence in (worth.less, worth.more))
-    return Finding(
-        code="amount-unclear", met=False, facts={"named": named[:60], "less": less, "more": more}, reading="entry"
-    )
+    return entry_error("amount-unclear", named=named[:60], less=less, more=more)
 
 
 def parse_deadline(date: str, time: str, zone: str, which: str = "") -> Deadline | Finding:
@@ -190,14 +188,14 @@ def read_deadline(local: str, zone: str, which: str = "") -> Deadline | Finding:
     try:
         tz = ZoneInfo(zone)
     except (ZoneInfoNotFoundError, ValueError, OSError):
-        return Finding(code="zone-unknown", met=False, reading="entry")
+        return entry_error("zone-unknown")
     match = _LOCAL_TIME.fullmatch(local.strip())
     if match is None:
-        return Finding(code="deadline-unreadable", met=False, reading="entry")
+        return entry_error("deadline-unreadable")
     try:
         clock = meant(datetime.fromisoformat(match["wall"]), tz)
     except (ValueError, OverflowError):
-        return Finding(code="deadline-unreadable", met=False, reading="entry")
+        return entry_error("deadline-unreadable")
     instants = list(clock.at)
     offset = match["offset"]
     if offset is not None:
@@ -236,16 +234,16 @@ CLOCKS_CHANGE = frozenset({"deadline-does-not-exist", "deadline-happens-twice"})
 
 def read_day(text: str) -> date | Finding:
     """Parse a date from a date picker (`2026-12-01`) or as typed (1 December 2026), or return the error."""
-    return day_typed(text) or Finding(code="day-unreadable", met=False, reading="entry")
+    return day_typed(text) or entry_error("day-unreadable")
 
 
 def explain_bad_email(line: str) -> Finding:
     """Say why a typed line was not accepted as an email address."""
     if address := find_unsendable(line):
-        return Finding(code="email-undeliverable", met=False, facts={"email": address[:100]}, reading="entry")
+        return entry_error("email-undeliverable", email=address[:100])
     if line.count("@") == 1 and has_stray_words(line):
-        return Finding(code="email-unclear", met=False, facts={"line": line[:100]}, reading="entry")
-    return Finding(code="email-unreadable", met=False, facts={"line": line[:100]}, reading="entry")
+        return entry_error("email-unclear", line=line[:100])
+    return entry_error("email-unreadable", line=line[:100])
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

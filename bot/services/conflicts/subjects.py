@@ -146,12 +146,8 @@ def list_items(tx: Transaction, person: str, bodies: Iterable[Body], channel: st
             confidential=item.confidential is not None,
         )
         for facts, item in open_items(tx, bodies)
-        if _can_declare(tx, facts, person, channel)
+        if can_see(Shown.AGENDA, seen_at(tx, facts, person, channel)) and seat_at(tx, facts, person) is not None
     )
-
-
-def _can_declare(tx: Transaction, facts: MeetingFacts, person: str, channel: str) -> bool:
-    return can_see(Shown.AGENDA, seen_at(tx, facts, person, channel)) and seat_at(tx, facts, person) is not None
 
 
 def open_items(tx: Transaction, bodies: Iterable[Body]) -> Iterator[tuple[MeetingFacts, AgendaItem]]:

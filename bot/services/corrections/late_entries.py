@@ -43,7 +43,6 @@ from storage.facts import Act, Meeting, MinutesState
 from storage.facts.around_meetings import Sending
 from storage.facts.record_corrections import (
     AttendanceChange,
-    Change,
     CorrectionState,
     InterestChange,
     Preview,
@@ -82,7 +81,7 @@ def backdate_interest(
     change = InterestChange(item=item.id, person=command.person, ruling=ruling)
     if finding := check_seat_can_pass(tx, meeting, change):
         return refuse_at(tx, "item", finding, meeting)
-    draft = _make_draft(tx, meeting, change, command.reason)
+    draft = replace(build_draft(tx, meeting.meeting, change), reason=command.reason)
     if list_missing(tx, _preview(tx, meeting, [draft]), tx.act.person):
         return store_draft(tx, load_as_held(tx, meeting.meeting), change, {})
     return CorrectionsSaved(meeting=item.meeting, is_waiting=enter_corrections(tx, meeting, [draft], store_copies))
@@ -95,10 +94,6 @@ def _preview(tx: Transaction, meeting: MeetingFacts, drafts: list[RecordCorrecti
     for draft in drafts:
         tx.delete_draft_correction(draft.id)
     return preview
-
-
-def _make_draft(tx: Transaction, meeting: MeetingFacts, change: Change, reason: str) -> RecordCorrection:
-    return replace(build_draft(tx, meeting.meeting, change), reason=reason)
 
 
 def lodge_and_recount(

@@ -413,7 +413,7 @@ def tell_counted(tx: Transaction, ident: str) -> None:
         ):
             members = [member for member in members if member.seat in no_hand]
         for member in members:
-            _notify_counted(tx, decision, member)
+            notify(tx, "counted", decision, member.person, told_of(decision, member), data=said_of(member))
 
 
 def _is_awaited(decision: Decision, how: Counts) -> bool:
@@ -460,10 +460,6 @@ def refresh_ratifiers(tx: Transaction, decision: Decision, meeting: str, attende
     for person in sorted({*counted, *attenders}):
         if tx.posted_at(make_key("counted", about, person)) is not None:
             refresh_notification(tx, "counted", decision, person, about, data=counted.get(person, {"is_over": True}))
-
-
-def _notify_counted(tx: Transaction, decision: Decision, member: Counted) -> None:
-    notify(tx, "counted", decision, member.person, told_of(decision, member), data=said_of(member))
 
 
 def told_of(decision: Decision, one: Counted) -> str:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from bot.rules.facts.findings import Finding, Refusal, Result
 from bot.rules.facts.record import Channel
-from bot.services.checks.fields import FieldErrors, get_currency, parse_amount
+from bot.services.checks.fields import FieldErrors, get_currency, parse_amount, reject_field
 from bot.services.checks.permissions import check_role, not_met
 from bot.services.decisions.budgets import sum_written
 from bot.services.ledger.spending import find_account, is_committed_amount_due
@@ -176,10 +176,7 @@ def record_committed(tx: Transaction, command: RecordCommitted) -> CommittedReco
     if isinstance(pence, Finding):
         return FieldErrors(errors={"amount": pence})
     if cost and pence > cost:
-        too_much = Finding(
-            code="committed-above-cost", met=False, facts={"named": sum_written(cost, currency)}, reading="entry"
-        )
-        return FieldErrors(errors={"amount": too_much})
+        return reject_field("amount", "committed-above-cost", named=sum_written(cost, currency))
     tx.update_decision(decision.id, committed_pence=pence, committed_at=tx.now())
     tx.log(decision.body, "slack:money:committed", {"amount_pence": pence}, decision=decision.id)
     return CommittedRecorded(decision=decision.id, pence=pence)

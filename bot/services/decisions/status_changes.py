@@ -58,14 +58,9 @@ def _find_permission(tx: Transaction, decision: Decision, status: DecisionStatus
     Waiting for a meeting's receipts counts as allowed, because that wait can end with no transaction.
     """
     if status.allows_action or (RECEIPTS in status.steps and status.may_act is MayAct.NOT_YET):
-        return True if was_allowed or _needs_notices(tx, decision) else None
+        return True if was_allowed or is_spending(tx, decision) or is_let_through(tx, decision) else None
     is_unknown = status.conditions.is_unannounced and not is_let_through(tx, decision)
     return False if was_allowed and not is_unknown else None
-
-
-def _needs_notices(tx: Transaction, decision: Decision) -> bool:
-    """Return whether a decision is spending, or is other business that a signatory has let through."""
-    return is_spending(tx, decision) or is_let_through(tx, decision)
 
 
 def is_let_through(tx: Transaction, decision: Decision) -> bool:

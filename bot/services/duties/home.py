@@ -294,13 +294,9 @@ class CommitteeSummary:
         return bool(self.without_minutes or self.unsent_minutes or stopped or self.vacancies or any(overdue))
 
 
-def _get_name(duty: Duty) -> str:
-    """A task to which the terms give a title is named `own`, so its name in the terms is read from its key."""
-    return duty.key.partition(":")[0] if duty.name == OWN else duty.name
-
-
 def _classify(duty: Duty) -> str:
-    return _KIND_BY_TASK.get(_get_name(duty), "other")
+    # A task to which the terms give a title is named `own`, so its name in the terms is read from its key.
+    return _KIND_BY_TASK.get(duty.key.partition(":")[0] if duty.name == OWN else duty.name, "other")
 
 
 def summarise_committee(

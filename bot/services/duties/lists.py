@@ -194,7 +194,7 @@ def duties_to_say(tx: Transaction, query: DutiesQuery) -> tuple[DutyLine, ...]:
     markable: list[DutyLine] = []
     for body in (channel_body,) if channel_body else _load_bodies(tx, person):
         runs = _can_see_all(tx, body, person)
-        lines = _load_lines(tx, body, person, now, find_reach(tx, body, now))
+        lines = tuple(build_lines(to_do(tx, body, now, now + find_reach(tx, body, now)), body, person, now))
         markable += [line for line in lines if line.owed.act == DUTY_DONE and (runs or line.mine)]
     return tuple(sorted(markable, key=lambda line: line.owed.due))
 
@@ -227,11 +227,6 @@ def list_task_bodies(tx: Transaction, person: str) -> tuple[Body, ...]:
     if led:
         wanted |= {body.id for body in everywhere if (parent := parent_here(tx, body)) and parent.id in led}
     return tuple(body for body in everywhere if body.id in wanted)
-
-
-def _load_lines(tx: Transaction, body: Body, person: str, now: datetime, within: timedelta) -> tuple[DutyLine, ...]:
-    """Return the task lines of a body. A series of missed tasks shares the line of its latest."""
-    return tuple(build_lines(to_do(tx, body, now, now + within), body, person, now))
 
 
 def build_lines(duties: Collection[Duty], body: Body, person: str, now: datetime) -> tuple[DutyLine, ...]:

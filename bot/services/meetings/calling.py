@@ -71,7 +71,7 @@ from bot.services.petitions.meeting_requests import (
     lock_requests,
     store_request,
 )
-from bot.services.shared_writes.meeting_messages import announce_at, noticed, send_notices_to_appointee, tell_at
+from bot.services.shared_writes.meeting_messages import announce_at, noticed, tell_at
 from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
 from bot.services.shared_writes.sittings import change
 from storage.facts import Act, Body, Meeting, SittingState
@@ -462,11 +462,6 @@ def _prepare_check(tx: Transaction, meeting: Meeting, command: CallMeeting, **de
         raise LookupError(meeting.id)
     facts = prepared(tx, change(tx, facts, called_by=tx.act.person, matters=matters, **details), now)
     return build_check(tx, facts, matters, command.line_answers)
-
-
-def tell_newcomer(tx: Transaction, body: Body, person: str) -> None:
-    """Send someone who has just been appointed the notice of each meeting that has already been called."""
-    send_notices_to_appointee(tx, body.id, person)
 
 
 def wrong_date(terms: Terms, kind: str, held: Deadline | Finding, now: datetime) -> dict[str, Finding]:

@@ -107,18 +107,13 @@ def check_outstanding_votes(tx: Transaction, meeting: MeetingFacts, decision: De
     return tuple(findings)
 
 
-def not_all_voted(tx: Transaction, house: MeetingFacts, decision: Decision) -> Finding | None:
-    """Return the first reason to ask about outstanding votes before closing, or None if there are none."""
-    return next(iter(check_outstanding_votes(tx, house, decision)), None)
-
-
 def not_heard(tx: Transaction, house: MeetingFacts, decision: Decision, *, asked: bool, money: str) -> Finding | None:
     """Return why the vote cannot close yet, or else log what the chair asked and return None.
 
     `asked` means that those who have not voted were asked to. `money` is the ID of the withdrawn spending flag that the
     meeting was asked about.
     """
-    outstanding = not_all_voted(tx, house, decision)
+    outstanding = next(iter(check_outstanding_votes(tx, house, decision)), None)
     finding = just_taken_back(tx, decision) or (None if asked else outstanding) or money_taken_back(tx, decision, money)
     if finding is not None:
         return finding

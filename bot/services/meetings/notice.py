@@ -15,7 +15,7 @@ from bot.rules.calendar.notice import check_notice
 from bot.rules.days.dates import day_of
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.parts import Terms
-from bot.services.checks.fields import FieldErrors, entry_error, parse_deadline
+from bot.services.checks.fields import FieldErrors, entry_error, parse_deadline, reject_field
 from bot.services.checks.permissions import not_met
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import days_off, load_meeting, unfit_at
@@ -212,12 +212,10 @@ def _read_notice_time(tx: Transaction, meeting: PastMeeting) -> datetime | Field
     terms = _get_terms(tx, meeting)
     time = meeting.notice_time if _needs_time(terms, meeting.kind) else "00:00"
     if not meeting.notice_date or not time:
-        return FieldErrors(
-            errors={"notice_time" if meeting.notice_date else "notice_date": entry_error("notice-unsaid")}
-        )
+        return reject_field("notice_time" if meeting.notice_date else "notice_date", "notice-unsaid")
     given = parse_deadline(meeting.notice_date, time, terms.time_zone, "second")
     if isinstance(given, Finding):
         return FieldErrors(errors={"notice_date": given})
     if given.instant > meeting.held_at:
-        return FieldErrors(errors={"notice_date": entry_error("notice-after-meeting")})
+        return reject_field("notice_date", "notice-after-meeting")
     return given.instant

@@ -122,10 +122,6 @@ def list_coming_meetings(tx: Transaction, body: str) -> list[Meeting]:
     return [meeting for meeting in tx.meetings(body, after=now) if now < meeting.held_at <= now + LOOK_AHEAD]
 
 
-def has_notices_due(tx: Transaction, body: str) -> bool:
-    return any(True for _ in _list_unsent(tx, body))
-
-
 def send_notices(tx: Transaction, body: str) -> None:
     for decision, person, about, data in list(_list_unsent(tx, body)):
         retire_outdated_notices(tx, decision)  # The meeting may have moved under an earlier release.
@@ -381,7 +377,7 @@ def ratification_due(tx: Transaction, query: PromptRatification) -> bool:
     now = tx.now()
     has_met = any(meeting.held_at <= now for meeting in tx.meetings(query.body))
     is_pending = has_met and any(True for _ in find_pending_ratifications(tx, query.body, now))
-    return is_pending or has_notices_due(tx, query.body)
+    return is_pending or any(True for _ in _list_unsent(tx, query.body))
 
 
 def find_pending_ratifications(tx: Transaction, body: str, now: datetime) -> Iterator[tuple[Decision, Meeting]]:

@@ -146,7 +146,7 @@ def _list_recipients(tx: Transaction, meeting: MeetingFacts, office: str) -> tup
             email=email,
             copied_at=copies[key].at if key in copies else None,
             way=copies[key].way if key in copies else None,
-            going=not person and key not in copies and tx.is_owed(letter_key(meeting.meeting.id, key)),
+            going=not person and key not in copies and tx.is_owed(make_key(LETTER, meeting.meeting.id, key)),
         )
         for key, person, name, email in (*inside, *outside)
     )
@@ -185,17 +185,12 @@ def copy_minutes(tx: Transaction, command: CopyMinutes) -> MinutesCopied | Refus
     return MinutesCopied(meeting=meeting.meeting.id, copied=len(chosen), left=len(copying.missing) - len(chosen))
 
 
-def letter_key(meeting: str, contact: str) -> str:
-    """Return the outbox key of the email that sends a meeting's minutes to an outside contact."""
-    return make_key(LETTER, meeting, contact)
-
-
 def _queue_emails(tx: Transaction, meeting: MeetingFacts, recipients: list[Recipient]) -> None:
     """Queue an email to each recipient, all with the same batch ID."""
     batch_id = tx.new_id()
     for recipient in recipients:
         data = {"meeting": meeting.meeting.id, "contact": recipient.key, "by": tx.act.person, "together": batch_id}
-        key = letter_key(meeting.meeting.id, recipient.key)
+        key = make_key(LETTER, meeting.meeting.id, recipient.key)
         tx.post(LETTER, body=meeting.body.id, to=f"mail:{recipient.key}", key=key, data=data, share=True)
 
 

@@ -80,11 +80,6 @@ def tell_if_all_confirmed(tx: Transaction, ident: str) -> None:
             tx.post(KIND, body=meeting.body.id, to=person, key=key, data=data, not_before=held_until)
 
 
-def drop_held_news(tx: Transaction, meeting: MeetingFacts) -> None:
-    """The draft has been sent, so no one needs to be prompted."""
-    tx.discard_held_messages([_make_key(meeting, person) for person in tx.officers(meeting.body.id, SECRETARIAT)])
-
-
 def _make_key(meeting: MeetingFacts, person: str) -> str:
     return make_key(KIND, name_confirmed_minutes(meeting.meeting.id, meeting.sitting.reopened_at), person)
 
@@ -162,7 +157,8 @@ def send_minutes(
 
     save_meeting_drafts(tx, meeting)
     meeting = change(tx, meeting, minutes=MinutesState.DRAFT, minutes_sent_at=tx.now())
-    drop_held_news(tx, meeting)
+    # The draft has been sent, so no one needs to be prompted.
+    tx.discard_held_messages([_make_key(meeting, person) for person in tx.officers(meeting.body.id, SECRETARIAT)])
     tx.log(meeting.body.id, "slack:minutes:sent", {"meeting": meeting.meeting.id})
     if store_copies is not None:
         store_copies(tx, meeting.meeting.id)

@@ -259,7 +259,8 @@ def _list_extras(tx: Transaction, body: Body, duties: Sequence[Duty], call: Call
     for duty in duties:
         if duty.on > last or duty.name in (HELD, NO_MEETING) or (duty.on < day and not has_overdue):
             continue
-        if _awaits_ratifying_meeting(duty, day):
+        # Until its meeting is over, a ratification has its own notice and prompt, so no digest adds it.
+        if duty.name == "ratification" and day <= duty.on:
             continue
         if person in duty.owners:
             if duty.on < day or duty.due > morning(day, call.zone):
@@ -380,11 +381,6 @@ def _list_unrecorded(
         for person, kind in kinds.items():
             if (zone := zones[person]) is not None and not (is_prompted and kind is RungKind.OWNER):
                 yield Call(owed=duty, kind=kind, rung_on=day, person=person, zone=zone, day=day)
-
-
-def _awaits_ratifying_meeting(duty: Duty, day: date) -> bool:
-    """Until its meeting is over, a ratification has its own notice and prompt, so no digest adds it."""
-    return duty.name == "ratification" and day <= duty.on
 
 
 def _is_redundant(tx: Transaction, owed: Duty, rung: Rung) -> bool:

@@ -266,11 +266,7 @@ def settled_by(outcomes: Iterable[Outcome | None]) -> bool:
 
 def decided_under(tx: Transaction, item: AgendaItem) -> bool:
     """Return whether the last motion under an agenda item has settled it."""
-    return settled_by(_list_outcomes(tx, item))
-
-
-def _list_outcomes(tx: Transaction, item: AgendaItem) -> list[Outcome | None]:
-    return [ended(tx, replace(motion, hold=None)) for motion in list_motions(tx, item)]
+    return settled_by([ended(tx, replace(motion, hold=None)) for motion in list_motions(tx, item)])
 
 
 def list_motions(tx: Transaction, item: AgendaItem) -> list[Decision]:

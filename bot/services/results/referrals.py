@@ -212,11 +212,6 @@ def still_in_dispute(tx: Transaction, ident: str) -> Finding | None:
     return Finding(code="still-in-dispute", clause=clause, met=False, facts={"ref": decision.ref})
 
 
-def list_earlier_disputes(tx: Transaction, item: AgendaItem) -> list[InDispute]:
-    """Return the disputes on an item's matter, except those of its own meeting, which can still find a compromise."""
-    return _list_disputes(tx, item.matter, item.meeting)
-
-
 def _list_disputes(tx: Transaction, matter: str, meeting: str) -> list[InDispute]:
     disputes = []
     for decision in list_referrals(tx, matter, (Result.DISPUTED,)):
@@ -231,7 +226,8 @@ def find_item_dispute(tx: Transaction, item: AgendaItem) -> InDispute | None:
 
     A dispute does not stop an item that has other business to take.
     """
-    disputes = list_earlier_disputes(tx, item)
+    # The item's own meeting is left out, because it can still find a compromise.
+    disputes = _list_disputes(tx, item.matter, item.meeting)
     for dispute in disputes:
         if dispute.ended is not None:
             return dispute

@@ -23,7 +23,7 @@ from bot.rules.terms.reading import TermsError, fitting, following, proposed, re
 from bot.services.bodies.adoption import KEY_LIMIT, NAME_LIMIT, blank_errors, identity_errors, key_for
 from bot.services.bodies.holders import today
 from bot.services.bodies.languages import ChannelLanguage
-from bot.services.checks.fields import FieldErrors, clean_text
+from bot.services.checks.fields import FieldErrors, clean_text, entry_error, reject_field
 from bot.services.checks.permissions import check_role
 from bot.services.participants.body_roles import as_written, get_officer_roles, in_charge
 from bot.services.participants.contacts import parse_invitee
@@ -330,7 +330,7 @@ def unreadable_text(problems: Sequence[tuple[int, Problem]]) -> dict[str, Findin
         Finding(code="terms-line-unreadable", met=False, facts=problem.facts(line), reading="entry")
         for line, problem in problems[:TOLD_AT_ONCE]
     ]
-    summary = Finding(code="terms-text-unreadable", met=False, facts={"problems": total}, reading="entry")
+    summary = entry_error("terms-text-unreadable", problems=total)
     return {f"own.1.{index}": finding for index, finding in enumerate((summary, *details))}
 
 
@@ -432,8 +432,7 @@ def _revise_settled(draft: Draft, values: Mapping[str, str]) -> Draft | FieldErr
             continue
         revised = choose_again(history, blank.name, answer if blank.no_preset or answer != default else "")
         if revised is None:
-            finding = Finding(code="blank-overruled", met=False, reading="entry")
-            return FieldErrors(errors={f"fill.{blank.name}": finding})
+            return reject_field(f"fill.{blank.name}", "blank-overruled")
         history = revised
         draft = replace(draft, terms=history.current.data, fill=history.current.fill, history=history.dump())
     return draft
@@ -468,9 +467,7 @@ def read_draft(data: Mapping[str, Any], fill: Mapping[str, object]) -> Terms | d
         return read_terms(data, fill)
     except TermsError as error:
         return {
-            ".".join(("fill", *map(str, problem.path[1:2]))): Finding(
-                code="blank-unfit", met=False, facts={"problem": problem.message}, reading="entry"
-            )
+            ".".join(("fill", *map(str, problem.path[1:2]))): entry_error("blank-unfit", problem=problem.message)
             for problem in error.problems
         }
 

@@ -15,7 +15,7 @@ from bot.rules.engine.decide import check_count, could_missing_hands_matter, has
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Capacity, Choice, Record, UnnamedCount
 from bot.rules.terms.parts import Terms
-from bot.services.checks.fields import FieldErrors
+from bot.services.checks.fields import FieldErrors, entry_error, reject_field
 from bot.services.checks.permissions import check_timing, not_met
 from bot.services.matters.interests import list_decision_interests
 from bot.services.participants.meeting_facts import MeetingFacts
@@ -54,7 +54,7 @@ COUNT_FIELD = "count."
 MISSING_FIELD = "missing."
 """The prefix of the block ID of the box that confirms a count that leaves people out. The figures follow."""
 MAX_DIGITS = 3
-BY_ORGANISATION = Finding(code="count-of-people", met=False, reading="entry")
+BY_ORGANISATION = entry_error("count-of-people")
 
 COUNT_RECORDED = "slack:count:recorded"
 
@@ -361,10 +361,7 @@ def check_answers(
             codes[f"proxy.{hand.key}"] = "hands-proxy"
         elif len(picked) > 1:
             codes[picked[-1]] = "hands-twice"
-    return {
-        name_field(name, listed.fingerprint): Finding(code=code, met=False, reading="entry")
-        for name, code in codes.items()
-    }
+    return {name_field(name, listed.fingerprint): entry_error(code) for name, code in codes.items()}
 
 
 def _build_vote(
@@ -523,8 +520,7 @@ def check_entered_count(tx: Transaction, command: RecordCount) -> CheckedCount |
     missing, box = len(form.voters) - count.total, MISSING_FIELD + "-".join(map(str, count.figures))
     is_unexplained = missing > 0 and not command.entered.get(box)
     if is_unexplained and could_missing_hands_matter(terms, record, count, missing):
-        question = Finding(code="count-incomplete", met=False, reading="entry", facts={"missing": missing})
-        return FieldErrors(errors={box: question})
+        return reject_field(box, "count-incomplete", missing=missing)
     hands = CheckedHands(
         meeting=meeting, decision=decision, votes=dict.fromkeys(form.voters, Choice.FOR), not_voting=()
     )
@@ -550,12 +546,10 @@ def _parse_count(form: CountForm, entered: Mapping[str, str]) -> UnnamedCount | 
     typed = {field: entered.get(field, "").strip() or "0" for field in map(form.name_field, Choice)}
     mistyped = [field for field, text in typed.items() if not text.isdecimal() or len(text) > MAX_DIGITS]
     if mistyped:
-        return FieldErrors(
-            errors=dict.fromkeys(mistyped, Finding(code="count-not-a-number", met=False, reading="entry"))
-        )
+        return FieldErrors(errors=dict.fromkeys(mistyped, entry_error("count-not-a-number")))
     votes_for, votes_against, abstentions = map(int, typed.values())
     count = UnnamedCount(votes_for=votes_for, votes_against=votes_against, abstentions=abstentions)
-    empty = Finding(code="count-empty", met=False, reading="entry")
+    empty = entry_error("count-empty")
     in_favour = form.name_field(Choice.FOR)
     return count if count.total and entered[in_favour].strip() else FieldErrors(errors={in_favour: empty})
 

@@ -189,17 +189,13 @@ def _list_keys(interview: Interview, rule: str) -> set[str]:
     return {interview.keys[position] for position in list_candidates(interview, rule)}
 
 
-def _has_valid_answers(interview: Interview) -> bool:
-    return not any(check_topic(topic, interview.answers) for topic in list_topics(interview.answers))
-
-
 def list_steps(interview: Interview) -> tuple[str, ...]:
     """Return the steps that can be shown. The examples and what follows them wait for every topic's answers."""
     steps = [RECEIPT] if interview.documents else []
     steps += [topic for topic in list_topics(interview.answers) if topic_steps.list_questions(interview, topic)]
     if topic_steps.list_unmentioned(interview):
         steps.insert(steps.index("vote"), topic_steps.OPTIONAL_STEP)
-    if _has_valid_answers(interview):
+    if not any(check_topic(topic, interview.answers) for topic in list_topics(interview.answers)):
         steps += dict.fromkeys(example.step for example in list_examples(interview.answers))
         steps += [*list_leftover_steps(interview), SUMMARY]
     return tuple(steps)

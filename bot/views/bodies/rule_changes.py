@@ -360,7 +360,7 @@ def _render_rows(brief: DraftBrief, terms: Terms, words: Words) -> Iterator[Bloc
     draft, topics = brief.draft, describe_topics(terms, words, gives_shares=True)
     changed, unset = _list_changed(brief, terms, words), list_unset(draft.terms)
 
-    def render_row(topic: str, lines: Sequence[str], label: str = "button-setup-change", subject: str = "") -> Block:
+    def render_row(topic: str, lines: Sequence[str], label: str = "button-setup-change") -> Block:
         name = name_topic(topic, terms, words)
         heading = words.say("rules-changed", topic=strong(name)) if topic in changed else strong(name)
         action, value = ("setup.to.blanks", draft.id) if topic == "details" else ("rules.change", f"{draft.id}:{topic}")
@@ -368,7 +368,7 @@ def _render_rows(brief: DraftBrief, terms: Terms, words: Words) -> Iterator[Bloc
         limit = len(lines) if topic == "members" else _MAX_LINES  # A mistyped organisation would come last.
         shown = [own(line[:1].upper() + line[1:], _MAX_LINE) for line in lines[:limit]]
         shown += [words.say("change-more", count=len(lines) - limit)] if len(lines) > limit else []
-        return section(heading, *shown, accessory=button(action, words.say(label), value + subject, accessible))
+        return section(heading, *shown, accessory=button(action, words.say(label), value, accessible))
 
     for topic, lines in topics.items():
         if topic in unset:

@@ -236,7 +236,7 @@ def blanks(brief: DraftBrief, words: Words, *, later: bool = False, is_short: bo
     for key, group in groupby(shown, _get_heading):
         inputs += [header(words.say(key))] if key else []
         inputs += [_render_blank(blank, brief.terms, draft, words, later=later) for blank in group]
-    buttons = _render_back(brief, page, words)
+    buttons = [button("setup.back", words.say("button-setup-back"), brief.draft.id)] if page.number > 1 else []
     if not later and any(not (blank.optional or _get_heading(blank) or draft.fill.get(blank.name)) for blank in shown):
         buttons.append(button("setup.later", words.say("button-setup-later"), draft.id))
     return step(brief, "blanks", [*inputs, *([actions("later", *buttons)] if buttons else [])], words, page)
@@ -259,10 +259,6 @@ def render_named_blanks(brief: DraftBrief, names: Collection[str], words: Words)
 
 def _get_heading(blank: Blank) -> str:
     return "setup-readings" if blank.kind == "choice" else "" if blank.proposed is None else "setup-numbers"
-
-
-def _render_back(brief: DraftBrief, page: Page, words: Words) -> list[Block]:
-    return [button("setup.back", words.say("button-setup-back"), brief.draft.id)] if page.number > 1 else []
 
 
 def _render_blank(

@@ -21,8 +21,6 @@ from bot.views.components import form
 from bot.views.components.blocks import Block, actions, button, context, paragraph, rich
 from bot.views.components.form import Field, question
 
-NOTE = 500
-
 CHOICES = ("for", "against", "abstain")
 FREE = "free"
 AUTHORITY = {"yes": True, "no": False}

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from datetime import datetime
 
 from bot.rules.parsing.money import STERLING
 from bot.rules.parsing.text import MotionTitle, summarise_wording
@@ -156,22 +155,18 @@ def state(line: RegisterLine, words: Words) -> str:
         return (
             ended
             if line.closed_at is None
-            else f"{ended} {_say_with_date('register-closed', line.closed_at, line.decision.zone, words)}"
+            else f"{ended} {words.say('register-closed', date=words.past(line.closed_at, line.decision.zone))}"
         )
     if line.withdrawal is not None:
         return describe_withdrawn_action(line.withdrawal, line.decision.corrected_as, line.decision.zone, words)
     if line.decision.corrected_as:
         return words.say("card-corrected", ref=line.decision.corrected_as)
     if line.decision.current_state == "withdrawn":
-        opened = _say_with_date("register-opened", line.opened_at, line.decision.zone, words)
+        opened = words.say("register-opened", date=words.past(line.opened_at, line.decision.zone))
         return f"{words.say('register-withdrawn')} {opened}"
     if line.decision.closes_at is None:
         return words.say("register-open-undated")
     return words.say("register-open", moment=words.deadline(line.decision.closes_at, line.decision.zone))
-
-
-def _say_with_date(key: str, moment: datetime, zone: str, words: Words) -> str:
-    return words.say(key, date=words.past(moment, zone))
 
 
 def explain(line: RegisterLine, words: Words, block_id: str) -> Block:

@@ -33,7 +33,7 @@ def carries(brief: DecisionBrief, words: Words) -> str:
 
 
 def _describe_rule(brief: DecisionBrief, words: Words) -> str:
-    kind = class_of(brief.terms, brief.decision.judged_as)
+    kind = brief.terms.classes.get(brief.decision.judged_as)
     if kind is None:
         return words.say("carries-otherwise")
     kind = replace(kind, needs_signature=brief.needs_signature)
@@ -94,7 +94,7 @@ def _is_fixed_number(count: Count) -> bool:
 
 def explain_band(brief: DecisionBrief, words: Words) -> str:
     """Say which cost chose the majority, or return "" if no band applies."""
-    kind = class_of(brief.terms, brief.decision.judged_as)
+    kind = brief.terms.classes.get(brief.decision.judged_as)
     cost = None if kind is None else _find_threshold(brief.terms, kind, brief.decision.channel)
     if cost is None or brief.withheld:
         return ""
@@ -113,7 +113,7 @@ def describe_band(cost: CostForm, words: Words) -> str:
 
 
 def _describe_needs(brief: DecisionBrief, words: Words) -> str:
-    kind, outlook = class_of(brief.terms, brief.decision.judged_as), brief.outlook
+    kind, outlook = brief.terms.classes.get(brief.decision.judged_as), brief.outlook
     if kind is None or brief.consenting:
         return ""
     if brief.needs_no_vote:
@@ -241,11 +241,6 @@ def after(terms: Terms, kind: DecisionClass, channel: Channel, words: Words) -> 
     return tuple(steps)
 
 
-def class_of(terms: Terms, name: str) -> DecisionClass | None:
-    """Return the decision class with this name, or None if the terms do not define it."""
-    return terms.classes.get(name)
-
-
 def describe_need(brief: DecisionBrief, words: Words) -> str:
     """Write the card's line: "Needs 9 in favour (75% for spending)"."""
     needs, outlook = must(brief, words), brief.outlook
@@ -292,7 +287,7 @@ def _get_share(kind: DecisionClass, brief: DecisionBrief) -> Count | None:
 
 
 def _find_deciding_share(brief: DecisionBrief, numbers: Outlook | Outcome) -> Count | None:
-    kind = class_of(brief.terms, brief.decision.judged_as)
+    kind = brief.terms.classes.get(brief.decision.judged_as)
     count = None if kind is None else _get_share(kind, brief)
     if count is None or not numbers.base or any(finding.code == "quorum-fallback" for finding in numbers.findings):
         return None

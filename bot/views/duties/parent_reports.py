@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from bot.services.duties.duty import Duty
 from bot.services.duties.parent_reports import SendingBrief, WentUp
 from bot.text import Words, own, own_lines, stress, strong
 from bot.views.components import form, pages
@@ -33,7 +32,7 @@ def sending(brief: SendingBrief, words: Words) -> Block:
     if duty is not None:
         blocks.append(rich(paragraph(duty_line(duty, words, late=False))))
     elif brief.owed:
-        duties = [(owed.key, _label_duty(owed, words)) for owed in brief.owed]
+        duties = [(owed.key, f"{duty_name(owed, words)}, {words.past(owed.on)}") for owed in brief.owed]
         waits = [(NO_DUTY, words.say("report-no-duty")), *duties]
         blocks.append(form.chosen(Field(name="duty", label=words.say("report-duty")), waits, entered=NO_DUTY))
     title = own(duty.title, TITLE) if duty is not None and duty.title else ""
@@ -55,16 +54,8 @@ def known(brief: SendingBrief, words: Words) -> str:
     lines = [entry(line, words) for line in brief.decided]
     lines += [words.say("budget-sum", **facts_of(budget, words)) for budget in brief.budgets]
     lines += describe_coverage(brief.budgets, words)
-    return "\n".join(_strip_bold(line) for line in lines)
-
-
-def _label_duty(duty: Duty, words: Words) -> str:
-    return f"{duty_name(duty, words)}, {words.past(duty.on)}"
-
-
-def _strip_bold(text: str) -> str:
-    """Remove bold markers, which a text input would show literally."""
-    return text.replace("*", "")
+    # A text input would show bold markers literally.
+    return "\n".join(line.replace("*", "") for line in lines)
 
 
 def went(answer: WentUp, words: Words) -> Block:
@@ -72,7 +63,7 @@ def went(answer: WentUp, words: Words) -> Block:
     to = own(answer.to, NAME)
     if answer.here:
         agenda = (
-            words.say("report-on-agenda", date=_format_date(answer.held_at, answer.zone, words))
+            words.say("report-on-agenda", date=words.due(datetime.fromisoformat(answer.held_at), answer.zone))
             if answer.held_at
             else ""
         )
@@ -95,7 +86,7 @@ def came(_brief: object, data: Data, words: Words) -> Message | None:
     title, text, agenda = own(text_of(data, "title"), TITLE), own_lines(text_of(data, "text"), TEXT), ""
     if text_of(data, "asks") != "nothing":
         held = text_of(data, "held_at")
-        date = _format_date(held, text_of(data, "zone"), words) if held else ""
+        date = words.due(datetime.fromisoformat(held), text_of(data, "zone")) if held else ""
         agenda = words.say("report-on-agenda", date=date) if held else words.say("report-on-next")
     blocks = [section(strong(title), lead, agenda), *([rich(quote(text))] if text else [])]
     return message([words.say("colon", label=lead, said=title), agenda, text], blocks)
@@ -115,7 +106,3 @@ def answered(_brief: object, data: Data, words: Words) -> Message | None:
             text.append(words.say("colon", label=words.say(f"report-label-{name}"), said=quoted))
             blocks.append(rich(paragraph(words.say(f"report-label-{name}"), bold=True), quote(quoted)))
     return message(text, blocks)
-
-
-def _format_date(moment: str, zone: str, words: Words) -> str:
-    return words.due(datetime.fromisoformat(moment), zone)

@@ -185,9 +185,9 @@ def on_one_line(task: str, subject: str, words: Words) -> str:
     return words.say("colon", label=task, said=subject) if subject else task
 
 
-def duty_line(one: Duty, words: Words, *, late: bool, earlier: Sequence[Duty] = ()) -> str:
-    """Return a task with its deadline on one line. `earlier` holds the earlier missed tasks of its series."""
-    return join_facts(duty_name(one, words), format_due(one, words, late=late, earlier=earlier))
+def duty_line(one: Duty, words: Words, *, late: bool) -> str:
+    """Return a task with its deadline on one line."""
+    return join_facts(duty_name(one, words), format_due(one, words, late=late))
 
 
 def format_due(duty: Duty, words: Words, *, late: bool, earlier: Sequence[Duty] = (), plain: bool = False) -> str:

@@ -193,10 +193,6 @@ def _render_part_two(check: AgendaCheck, answers: LineAnswers, words: Words) -> 
     return [question, form.typed(reason, entered=answers.part_two_reason, most=REASON_LIMIT)]
 
 
-def _suggest_parts(check: AgendaCheck) -> list[AgendaLine]:
-    return mark_parts(list(check.lines.values()), [row.match for row in check.rows], check.section)
-
-
 def _measure(content: object) -> int:
     return len(quote(json.dumps(content, separators=(",", ":")).replace(" ", "_"), safe=""))
 
@@ -212,7 +208,7 @@ def _list_pages(check: AgendaCheck, on_every_page: list[Block], showing: str) ->
 
 def _list_lines(check: AgendaCheck) -> list[tuple[str, str]]:
     """Return each line's key and text. A part such as "a. Report" has its heading's number, to tell it apart."""
-    lines = _suggest_parts(check)
+    lines = mark_parts(list(check.lines.values()), [row.match for row in check.rows], check.section)
     labels = label_in_order(tuple(line.label for line in lines))
     uses = Counter(line.title for line in lines)
     texts = []

@@ -52,7 +52,7 @@ def typed(text: str, words: Words) -> Runs:
 def find_other_language(text: str, words: Words) -> str:
     """Return the tag of a text's language if it differs from the document's, and otherwise ""."""
     language = tongue_of(text)
-    return "" if language in ("", words.language) else _make_language_tag(language)
+    return "" if language in ("", words.language) else f"{language}-GB"
 
 
 def _parse_runs(sentence: str, words: Words, *, bold: bool, lang: str) -> Iterator[Run]:
@@ -85,10 +85,6 @@ def tongue_of(text: str) -> str:
     counts = {language: len(known.findall(text.replace("'", "’"))) for language, known in _COMMON_WORDS.items()}
     likely, runner_up = sorted(counts, key=lambda code: counts[code], reverse=True)
     return likely if counts[likely] >= counts[runner_up] + ENOUGH else ""
-
-
-def _make_language_tag(language: str) -> str:
-    return f"{language}-GB"
 
 
 def corrections(brief: MeetingBrief, words: Words, *, is_final: bool = False) -> list[str]:

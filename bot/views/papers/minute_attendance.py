@@ -40,7 +40,9 @@ MAX_IN_A_LINE = 150
 
 def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
     """Return a line for each group that has anyone in it, and then whether the meeting was quorate."""
-    vacant = [seat for seat in brief.terms.seats if _is_vacant(seat.id, brief)]
+    vacant = [
+        seat for seat in brief.terms.seats if brief.holders.get(seat.id) is None and not find_occupant(seat.id, brief)
+    ]
     has_numbered_vacancy = any(seat.kind for seat in vacant)
     present = _group_present(brief)
     deputies = [_describe_deputy(stays, brief, words) for stays in present if _is_only_attending(stays, brief)]
@@ -49,7 +51,10 @@ def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
         "attending": [*deputies, *_list_attending(brief, words)],
         "apologies": _list_apologies(brief, words),
         "absent": [_describe_absent(seat, brief, words) for seat in _find_absent(brief)],
-        "proxies": _list_proxies(brief, words),
+        "proxies": [
+            words.say("minute-proxy", holder=name_person(holder, brief, words), member=name_member(seat, brief, words))
+            for seat, holder in brief.minuted.proxies.items()
+        ],
         "vacant": [] if has_numbered_vacancy else [words.called(seat.shown_title) for seat in vacant],
     }
     lines: list[Part] = [
@@ -435,17 +440,6 @@ def _find_absent(brief: MeetingBrief) -> list[str]:
     skipped = filled | {seat for seat, person in brief.minuted.newcomers if brief.holders.get(seat) == person}
     holders = ((brief.holders.get(seat.id), seat.id) for seat in brief.terms.seats if seat.id not in skipped)
     return list({holder: seat for holder, seat in holders if holder and holder not in accounted_for}.values())
-
-
-def _is_vacant(seat: str, brief: MeetingBrief) -> bool:
-    return brief.holders.get(seat) is None and not find_occupant(seat, brief)
-
-
-def _list_proxies(brief: MeetingBrief, words: Words) -> list[str]:
-    return [
-        words.say("minute-proxy", holder=name_person(holder, brief, words), member=name_member(seat, brief, words))
-        for seat, holder in brief.minuted.proxies.items()
-    ]
 
 
 def _count_roles(present: Sequence[Sequence[Stay]], brief: MeetingBrief) -> int:

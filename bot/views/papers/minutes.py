@@ -380,7 +380,7 @@ def _stand_in_for(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Pa
 def _refer_to_part_two(item: ItemBrief, words: Words) -> str:
     was_reached = item.item.state is not ItemState.ACCEPTED or bool(item.put)
     key = "minute-taken-in-part-two" if was_reached else "minute-listed-for-part-two"
-    return words.say(key, reason=_format_reason(item.confidential or ""))
+    return words.say(key, reason=own(item.confidential or "", REASON).removesuffix("."))
 
 
 def _put_other_business_first(items: list[tuple[int, ItemBrief]]) -> list[tuple[int, ItemBrief]]:
@@ -390,10 +390,6 @@ def _put_other_business_first(items: list[tuple[int, ItemBrief]]) -> list[tuple[
     while first and is_other_business(items[first - 1][1].item) and items[first - 1][0] > items[at][0]:
         first -= 1
     return [*items[:first], *items[at : at + 1], *items[first:at], *items[at + 1 :]]
-
-
-def _format_reason(reason: str) -> str:
-    return own(reason, REASON).removesuffix(".")
 
 
 def _open_item(
@@ -594,7 +590,7 @@ def build_note(brief: MeetingBrief, sha256: str, words: Words) -> Paper:
     """
     words = words.in_currency(brief.terms.currency)
     whole = minutes(brief, words)
-    opening = takewhile(lambda part: _has_look(part, "lead"), whole.parts)
+    opening = takewhile(lambda part: isinstance(part, Para) and part.look == "lead", whole.parts)
     closing: list[Part] = []
     for part in dropwhile(lambda part: find_section(part) not in _CLOSING_SECTIONS, whole.parts):
         closing.append(part)
@@ -619,7 +615,3 @@ def quote_record(note: Paper) -> list[str]:
         if section in _RECORD_SECTIONS:
             lines.append(said_in(part))
     return lines
-
-
-def _has_look(part: Part, look: str) -> bool:
-    return isinstance(part, Para) and part.look == look

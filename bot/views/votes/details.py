@@ -148,7 +148,7 @@ def acts_after(brief: DecisionBrief, words: Words) -> list[Block]:
     if brief.spending is not None and brief.spending.needs_amount and _keeps_budgets(brief, reader):
         controls.append(render_amount_button(brief, words))
     controls += offer_rescinding(brief, words)
-    controls += _offer_title(brief, reader, words)
+    controls += [_make_button(brief, "decision.title", "title-edit-title", words)] if reader.edits_title else []
     controls += [*_offer_disclosure(brief, reader, words), file_button("notice", brief.decision.id, words)]
     return [actions("acts", *controls)]
 
@@ -172,10 +172,6 @@ def _keeps_budgets(brief: DecisionBrief, reader: ReaderBrief) -> bool:
 
 def _is_chair_or_opener(brief: DecisionBrief, reader: ReaderBrief) -> bool:
     return reader.is_chair or (reader.person.id == brief.decision.opened_by and not reader.is_former_opener)
-
-
-def _offer_title(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[Block]:
-    return [_make_button(brief, "decision.title", "title-edit-title", words)] if reader.edits_title else []
 
 
 def _offer_disclosure(brief: DecisionBrief, reader: ReaderBrief, words: Words) -> list[Block]:
@@ -280,7 +276,7 @@ def render_details(brief: DecisionBrief, words: Words, *, changing: bool = False
         "details-quorum": _describe_quorum(brief, words),
         "details-votes": list_public_votes(brief, words),
         "details-yet-to-respond" if brief.consenting else "details-yet-to-vote": _list_waiting(brief, words),
-        "result-declared": _list_interests(brief, words),
+        "result-declared": [*list_interest_rulings(brief, words), *rulings(brief, words), many_recused(brief, words)],
         "document-acting": _list_cover(brief, words),
         "details-if-carried": _describe_next_steps(brief, words),
         "rule-voting": _list_unusual_rules(brief, words),
@@ -380,10 +376,6 @@ def _list_waiting(brief: DecisionBrief, words: Words) -> list[str]:
     names = listed([by_names(brief, [person], words) for person in people], words)
     proxies = [words.say("card-proxies-outstanding", seats=words.listing(uncast))] if uncast else []
     return [", ".join(names), *proxies, *list_outstanding(brief, words)]
-
-
-def _list_interests(brief: DecisionBrief, words: Words) -> list[str]:
-    return [*list_interest_rulings(brief, words), *rulings(brief, words), many_recused(brief, words)]
 
 
 def _offer_ruling_change(brief: DecisionBrief, words: Words) -> Block | None:

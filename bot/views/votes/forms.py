@@ -29,6 +29,7 @@ from bot.views.decisions.spending_flags import by_money, keyed, may_take_back
 from bot.views.decisions.status import is_veto
 from bot.views.decisions.tallies import heads
 from bot.views.decisions.wording import clause_of, seat_title
+from bot.views.duties.tasks import capital
 from bot.views.votes.chairs_action import render_withdrawal_form
 
 REASON = 500
@@ -296,7 +297,7 @@ def money_back(brief: DecisionBrief, words: Words) -> Block:
 
 
 def ask_how_received(words: Words) -> Block:
-    ways = [(way, _capitalise(words.say(f"received-{way}")), "") for way in RECEIVED]
+    ways = [(way, capital(words.say(f"received-{way}")), "") for way in RECEIVED]
     return form.picked(Field(name="received", label=words.say("record-received")), ways)
 
 
@@ -358,7 +359,3 @@ def _render_form(brief: DecisionBrief, words: Words, names: tuple[str, str], int
     callback_id, name = names
     blocks = [section(strong(format_title(brief, words)), intro), *fields, context(brief.decision.ref)]
     return form.sheet(callback_id, name, blocks, words, about=brief.decision.id, **body_words(brief.terms))
-
-
-def _capitalise(text: str) -> str:
-    return text[:1].upper() + text[1:]

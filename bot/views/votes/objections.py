@@ -423,10 +423,6 @@ def _find_denial(brief: DecisionBrief, reader: ReaderBrief) -> Denial | None:
     return next((denial for denial in denials if not reader.counted or denial.meeting == reader.counted.meeting), None)
 
 
-def _is_secret(brief: DecisionBrief) -> bool:
-    return brief.terms.ballots.shown == "never"
-
-
 def _ask(brief: DecisionBrief, reader: ReaderBrief, options: list[Option], words: Words) -> list[Block]:
     values = {value.rpartition(":")[2] for value, _, _ in options}
     is_vote_hidden = Denies.AGREEING not in values and not (values - {Claim.NONE}).isdisjoint(VOTE_CLAIMS)
@@ -438,7 +434,7 @@ def _ask(brief: DecisionBrief, reader: ReaderBrief, options: list[Option], words
     else:
         answer = form.chosen(field, [(value, label) for value, label, _ in options])
     details = form.question(
-        "words", "object-words-secret" if _is_secret(brief) else "object-words", words, optional=True
+        "words", "object-words-secret" if brief.terms.ballots.shown == "never" else "object-words", words, optional=True
     )
     return [answer, form.typed(details, lines=True, most=MAX_REASON_LENGTH)]
 
@@ -474,7 +470,7 @@ def _offer_withdrawal(brief: DecisionBrief, reader: ReaderBrief, denial: Denial 
 
 def _list_claims(brief: DecisionBrief, reader: ReaderBrief, vote: RecordedVote, words: Words) -> list[tuple[str, str]]:
     """Only a hand can be corrected to another vote, so no one is asked to reveal how they meant any other to go."""
-    if not vote.by_show_of_hands or _is_secret(brief):
+    if not vote.by_show_of_hands or brief.terms.ballots.shown == "never":
         return [(Claim.OTHER, words.say("object-claim-other")), (Claim.NONE, words.say("object-claim-no-vote"))]
     choice = dict(reader.own_votes).get(vote.ballot)
     return [(claim, words.say(f"object-claim-{claim}")) for claim in VOTE_CLAIMS if claim.value != choice]

@@ -116,17 +116,12 @@ def shown(brief: DecisionBrief | None, data: Data, words: Words) -> Message:
     """Render a petition for the channel, with its support so far and a button to join while it is open."""
     if data.get("is_removed"):
         return note([words.say("card-now-confidential")])
-    ended = wants_stop(data) and brief is not None and brief.decision.current_state != "open"
+    ended = data.get("wants") == "stop" and brief is not None and brief.decision.current_state != "open"
     if data.get("enough") or data.get("over") or ended:
         return _render_petition(data, words)
     key = "button-petition-second" if data.get("wants") == "vote" else "button-petition-join"
     row = button("petition.join", words.say(key), text_of(data, "petition") or "-")
     return _render_petition(data, words, actions("petition", row))
-
-
-def wants_stop(data: Data) -> bool:
-    """Return whether the petition is to stop an open vote."""
-    return data.get("wants") == "stop"
 
 
 @renders("petition-due")
@@ -185,7 +180,7 @@ def _describe_status(data: Data, words: Words) -> list[str]:
         return [words.say("petition-meeting-called", moment=words.deadline(datetime.fromisoformat(held), zone))]
     counts = {"count": _read_number(data, "count"), "needed": _read_number(data, "needed")}
     lines = [words.say("petition-enough" if data.get("enough") else "petition-so-far", **counts), supporters]
-    if wants_stop(data) and data.get("over"):
+    if data.get("wants") == "stop" and data.get("over"):
         lines.append(words.say("petition-stopped"))
     if data.get("to_meeting"):
         at = text_of(data, "at")

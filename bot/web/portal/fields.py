@@ -74,11 +74,6 @@ def get_values(control: Control, view: View) -> list[str]:
     return [item["value"] if isinstance(item, dict) else item for item in items]
 
 
-def list_open_fields(view: View) -> list[Control]:
-    """Return the fields that can be filled in on the form's current page."""
-    return [item for item in list_controls(cut_to_page(view)) if is_field(item) and not is_answered(item, view)]
-
-
 def needs_own_button(control: Control, view: View) -> bool:
     """Return whether a field's changes must be sent, and there is no submit button to do that."""
     return sends_changes(control) and "submit" not in view
@@ -86,7 +81,9 @@ def needs_own_button(control: Control, view: View) -> bool:
 
 def read_fields(page: Page, posted: MultiDict[str]) -> list[Control]:
     """Store what was entered in the page's view. Return the changed fields that Slack would have reported."""
-    fields = list_open_fields(page.view)
+    fields = [
+        item for item in list_controls(cut_to_page(page.view)) if is_field(item) and not is_answered(item, page.view)
+    ]
     entered = {control.key: _read_field(control, page, posted.getall(control.name, [])) for control in fields}
     changed = {control.key for control in fields if set(entered[control.key]) != set(get_values(control, page.view))}
     changed.update(page.view.get(UNSENT, ()))

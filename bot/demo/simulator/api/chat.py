@@ -12,7 +12,6 @@ from bot.demo.simulator.blocks.surfaces import broadcasts, check_message, check_
 from bot.demo.simulator.errors import Json, SlackError, invalid_arguments
 from bot.demo.simulator.stage import Stage
 from bot.demo.simulator.workspace.modals import View
-from bot.demo.simulator.workspace.triggers import Trigger
 from bot.demo.simulator.workspace.world import Channel, Message
 
 MAX_TEXT_LENGTH = 40_000
@@ -241,13 +240,13 @@ def _describe_problem(problem: str, root: str) -> Json:
 
 @method("views.open", "trigger_id! view!:json", write=True)
 def open_view(call: Call) -> Json:
-    trigger = _redeem_trigger(call)
+    trigger = call.stage.passes.redeem(call["trigger_id"])
     return _build_view_response(call, call.stage.modals.open(trigger.user, call["view"]))
 
 
 @method("views.push", "trigger_id! view!:json", write=True)
 def push_view(call: Call) -> Json:
-    trigger = _redeem_trigger(call)
+    trigger = call.stage.passes.redeem(call["trigger_id"])
     if trigger.view is None or call.stage.modals.find(trigger.view) is None:
         raise SlackError("invalid_trigger_id")
     return _build_view_response(call, call.stage.modals.push(trigger.user, call["view"]))
@@ -271,10 +270,6 @@ def publish_view(call: Call) -> Json:
     if person.kind == "deactivated":
         raise SlackError("user_disabled")
     return _build_view_response(call, call.stage.modals.publish(person.id, call["view"], call["hash"]))
-
-
-def _redeem_trigger(call: Call) -> Trigger:
-    return call.stage.passes.redeem(call["trigger_id"])
 
 
 def _build_view_response(call: Call, view: View) -> Json:

@@ -20,7 +20,7 @@ from bot.demo.simulator.workspace.call_log import Entry
 from bot.demo.simulator.workspace.triggers import Reply
 from bot.demo.simulator.workspace.world import Channel, Message
 
-FEATURES = (chat, chat, conversations, conversations, conversations, chat)
+FEATURES = (chat, conversations)
 HTML = "<html><head><title>Slack</title></head><body><h1>Something is not right here</h1></body></html>"
 
 ARGUMENTS = declare(
