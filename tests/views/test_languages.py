@@ -191,7 +191,7 @@ def test_labels_too_long_for_both_are_said_in_the_first_language_and_a_question_
 
 
 def test_the_page_of_languages_names_each_in_its_own_words():
-    page = languages.page(LanguagesBrief(language="en", body=None), ENGLISH)
+    page = languages.page(LanguagesBrief(body=None), ENGLISH)
     check_view(page, kind="modal")
     assert [(one["action_id"], one["text"]["text"]) for one in buttons(page["blocks"])] == [
         ("language.cy", "Darllen yn Gymraeg"),
@@ -201,7 +201,7 @@ def test_the_page_of_languages_names_each_in_its_own_words():
 
 
 def test_whoever_is_in_charge_sets_the_channel_there():
-    brief = LanguagesBrief(language="cy", body=b.body(language="both"))
+    brief = LanguagesBrief(body=b.body(language="both"))
     page = languages.page(brief, WELSH, first="Cofnodwyd.")
     check_view(page, kind="modal")
     tapped = [(one["action_id"], one["value"]) for one in buttons(page["blocks"])][2:]

@@ -25,7 +25,7 @@ from bot.services.bodies.erasure import Erase, ErasurePreview, WordsErased, eras
 from bot.services.bodies.publishing import PublicQuery, SetPublic, set_public, to_publish
 from bot.services.briefs.documents import document
 from bot.services.checks.fields import FieldErrors, LocalTimeQuery, read_local_time
-from bot.services.documents.letterheads import KeepLetterhead, LetterheadQuery, keep_letterhead, letterhead_of
+from bot.services.documents.letterheads import KeepLetterhead, LetterheadQuery, keep_letterhead, read_body_name
 from bot.services.interests.publication import BodyRequest
 from bot.services.registers.public_site import preview_site
 from bot.views.bodies import erasure, letterheads, publishing
@@ -154,8 +154,8 @@ async def _keep(context: HandlerContext, interaction: Interaction) -> Answer:
     )
     if isinstance(result, Refusal):
         return await not_recorded(context, interaction, result)
-    brief = await context.read(letterhead_of, LetterheadQuery(act=interaction.act, body=result.body))
-    text = letterheads.kept(brief.body.name if brief else "", name, words, shown=bool(result.shown))
+    body_name = await context.read(read_body_name, LetterheadQuery(act=interaction.act, body=result.body))
+    text = letterheads.kept(body_name, name, words, shown=bool(result.shown))
     return await context.confirm(interaction, note([text]))
 
 

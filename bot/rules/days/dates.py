@@ -175,11 +175,6 @@ class Meant:
     at: tuple[datetime, ...]
     nearest: tuple[datetime, ...]
 
-    @property
-    def exact(self) -> datetime | None:
-        """The UTC time, or None if the wall-clock time is skipped or ambiguous."""
-        return self.at[0] if len(self.at) == 1 else None
-
 
 def meant(wall: datetime, zone: ZoneInfo) -> Meant:
     """Return the UTC times that a naive `wall` time can mean in a zone.

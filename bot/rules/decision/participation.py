@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
 from functools import lru_cache
@@ -100,10 +100,6 @@ class Lapses:
 
     uncounted: Mapping[str, str] = field(default_factory=dict)
     voteless: Mapping[str, str] = field(default_factory=dict)
-
-    def absent(self, there: Collection[str]) -> dict[str, str]:
-        """Return the lapsed seats that stay excluded from a meeting attended by the seats in `there`."""
-        return {seat: clause for seat, clause in {**self.uncounted, **self.voteless}.items() if seat not in there}
 
 
 NO_LAPSES = Lapses()

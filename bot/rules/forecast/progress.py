@@ -7,7 +7,6 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Literal
 
-from bot.rules.conduct.member_options import Own, own_outlook
 from bot.rules.conduct.votes import assent
 from bot.rules.decision.franchise import Roll, build_roll, build_sets
 from bot.rules.decision.majority import evaluate_majority
@@ -149,7 +148,7 @@ class Outlook:
 
     `can_change` says whether the result can still change, as far as can be told without revealing a vote, and is None
     if that is unknown. `nothing_more_needed` means that it would carry if closed now, however the hidden votes were
-    cast. `result` and `waiting_for` are set only after the close. `own` is what the reader's seat can do now.
+    cast. `result` and `waiting_for` are set only after the close.
     """
 
     present: int
@@ -170,24 +169,17 @@ class Outlook:
     rulings: tuple[Ruling, ...] = ()
     result: Result | None = None
     waiting_for: frozenset[Waiting] = frozenset()
-    own: Own | None = None
     has_too_few_votes: bool = False
     """Votes are still to come, and it could not carry even if all those cast so far were in favour."""
 
 
 def outlook(
-    terms: Terms,
-    record: Record,
-    at: datetime | None = None,
-    seat: str | None = None,
-    *,
-    pending: Collection[str] = (),
-    certainty: bool = True,
+    terms: Terms, record: Record, at: datetime | None = None, *, pending: Collection[str] = (), certainty: bool = True
 ) -> Outlook:
     """Return a decision's progress at the aware time `at`, ignoring ballots cast later.
 
-    `seat` is the reader's seat. `pending` lists the seats with a declared interest that has no ruling yet. Without
-    `certainty`, an open vote's `can_change` and `nothing_more_needed` are not worked out, which saves most of the time.
+    `pending` lists the seats with a declared interest that has no ruling yet. Without `certainty`, an open vote's
+    `can_change` and `nothing_more_needed` are not worked out, which saves most of the time.
     """
     terms, record = apply_cost(in_edition(terms, record.edition), record)
     terms = as_for(terms, record.decision_class, record.opened_as)
@@ -225,7 +217,6 @@ def outlook(
         ),
         result=None if outcome is None else outcome.result,
         waiting_for=frozenset() if outcome is None else outcome.waiting_for,
-        own=None if seat is None else own_outlook(terms, record, seat, outcome, started=phase != "before"),
     )
 
 

@@ -11,8 +11,7 @@ from bot.rules.facts.record import Channel
 from bot.rules.terms.offices import list_own_seats
 from bot.rules.terms.parts import Terms
 from bot.services.alternates.chairs_deputy import can_propose_deputy
-from bot.services.alternates.mandate_periods import MeetingLine, meetings_ahead
-from bot.services.alternates.mandates import People, candidates, seat_in
+from bot.services.alternates.mandates import People, seat_in
 from bot.services.checks.permissions import Role, check_role, check_timing, not_met
 from bot.services.checks.visibility import Shown
 from bot.services.participants.body_roles import bodies_of, roles_in
@@ -99,11 +98,8 @@ class ActingBrief:
     seats: tuple[str, ...]
     """The reader's seats, starting with the one that counts."""
     carriers: tuple[Carrier, ...]
-    meetings: tuple[MeetingLine, ...]
     barred: Finding | None = None
     """Why the reader cannot name an alternate or give a proxy, if they have no seat."""
-    people: People = ()
-    """The people who could deputise for the reader."""
     members: People = ()
     """The other members, any of whom could take the chair for one meeting."""
     names: Mapping[str, str] = field(default_factory=dict)
@@ -134,7 +130,7 @@ def acting_in(tx: Transaction, query: ActingQuery) -> ActingBrief | None:
     body = _find_body(tx, query)
     if body is None:
         return None
-    terms, person, now = tx.terms(body.terms), query.act.person, tx.now()
+    terms, person = tx.terms(body.terms), query.act.person
     holders, barred = tx.holders(body.id), _check_has_seat(tx, body, terms, person)
     sitting = tuple((seat.id, holders.get(seat.id)) for seat in terms.seats)
     mandates = list_current_cover(tx, body.id, with_requests=True)
@@ -154,9 +150,7 @@ def acting_in(tx: Transaction, query: ActingQuery) -> ActingBrief | None:
         held=tuple(_build_line(tx, m) for m in held),
         seats=list_own_seats(terms, holders, person),
         carriers=_list_proxy_holders(tx, terms, sitting, person),
-        meetings=meetings_ahead(tx, body, terms, now),
         barred=barred,
-        people=() if barred is not None or not own_seats else candidates(tx, body.id, min(own_seats)),
         members=tuple((who, user.name) for who, user in others.items()),
         names={who: user.name for who, user in concerned.items()},
     )

@@ -11,7 +11,7 @@ from bot.rules.days.dates import begins
 from bot.rules.facts.findings import Finding
 from bot.rules.terms.parts import Terms
 from bot.services.checks.fields import FieldErrors, read_day, reject_field
-from storage.facts import Body, Mandate
+from storage.facts import Body, Mandate, Meeting
 from storage.transaction import Transaction
 
 MEETING, PERIOD, STANDING = "meeting", "period", "standing"
@@ -75,24 +75,10 @@ def _read_open_period(terms: Terms, form: SpanForm, now: datetime) -> Span | Fie
     return Span(begins_at=max(_get_day_start(first, terms), now) if first else now)
 
 
-def meetings_ahead(tx: Transaction, body: Body, terms: Terms, now: datetime) -> tuple[MeetingLine, ...]:
+def meetings_ahead(tx: Transaction, body: Body, terms: Terms, now: datetime) -> tuple[Meeting, ...]:
     """Return the body's meetings from today onwards, earliest first."""
     today = _get_day_start(now.astimezone(ZoneInfo(terms.time_zone)).date(), terms)
-    meetings = tx.meetings(body.id, after=today - timedelta(microseconds=1))
-    return tuple(
-        MeetingLine(id=meeting.id, kind=meeting.kind, held_at=meeting.held_at, zone=meeting.zone)
-        for meeting in meetings
-    )
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class MeetingLine:
-    """A meeting that can be chosen."""
-
-    id: str
-    kind: str
-    held_at: datetime
-    zone: str
+    return tx.meetings(body.id, after=today - timedelta(microseconds=1))
 
 
 def meet(tx: Transaction, one: Span, other: Span) -> bool:

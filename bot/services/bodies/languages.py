@@ -87,9 +87,8 @@ class LanguagesQuery:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LanguagesBrief:
-    """The reader's current language, and the body, if any, whose channel language they may set from here."""
+    """The body, if any, whose channel language the reader may set from here."""
 
-    language: str
     body: Body | None
 
 
@@ -122,14 +121,13 @@ def set_channel_language(tx: Transaction, command: SetChannelLanguage) -> Channe
 
 
 def languages_of(tx: Transaction, query: LanguagesQuery) -> LanguagesBrief:
-    """Return the requester's language, and this channel's body if they may set its language."""
-    profile = tx.person(query.act.person)
+    """Return this channel's body if the requester may set its language."""
     body = tx.body_in_channel(query.channel) if query.channel else None
     if body is not None:
         terms = tx.terms(body.terms)
         if check_role("channel-language", get_officer_roles(tx, body.id, terms, query.act.person), terms) is not None:
             body = None
-    return LanguagesBrief(language=profile.language if profile else ENGLISH, body=body)
+    return LanguagesBrief(body=body)
 
 
 def channel_language(tx: Transaction, query: ChannelLanguageQuery) -> str:

@@ -156,7 +156,7 @@ def brief_of(
         free_proxies=frozenset(proxy.id for proxy in facts.proxies if proxy.instruction is None),
         chosen=_find_proxy_choices(facts, reader),
         # The vote.
-        outlook=_build_outlook(facts, terms, reader, now, certainty=certainty) if has_outlook else None,
+        outlook=_build_outlook(facts, terms, now, certainty=certainty) if has_outlook else None,
         periods=_describe_periods(tx, facts, outcome, now, in_full=reckon),
         votes_received=len(facts.responded),
         outstanding=list_outstanding_votes(terms, facts) if is_open else (),
@@ -447,17 +447,13 @@ def _describe_reader(
     return add_extending(tx, facts, terms, replace(brief, adds_papers=adds_papers))
 
 
-def _build_outlook(
-    facts: DecisionFacts, terms: Terms, reader: str | None, now: datetime, *, certainty: bool
-) -> Outlook:
-    """Return the outlook for the reader's seat, timed after the last ballot and before the deadline."""
-    held = [seat for seat, person in facts.holders.items() if person == reader and reader is not None]
-    held.sort(key=lambda seat: not terms.seat(seat).votes)
+def _build_outlook(facts: DecisionFacts, terms: Terms, now: datetime, *, certainty: bool) -> Outlook:
+    """Return the outlook, timed after the last ballot and before the deadline."""
     at = max([now, *(ballot.cast_at + _MOMENT for ballot in facts.ballots)])
     if facts.decision.closes_at is not None:
         at = min(at, facts.decision.closes_at - _MOMENT)
     pending = sorted({conflict.seat for conflict in facts.conflicts if conflict.ruling is None})
-    return outlook(terms, build_record(facts), at, held[0] if held else None, pending=pending, certainty=certainty)
+    return outlook(terms, build_record(facts), at, pending=pending, certainty=certainty)
 
 
 def _list_conflicts(tx: Transaction, facts: DecisionFacts, terms: Terms) -> tuple[ConflictBrief, ...]:

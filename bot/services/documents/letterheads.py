@@ -9,7 +9,7 @@ from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.services.checks.fields import clean_text
 from bot.services.checks.permissions import check_role
 from bot.services.documents.downloads import AskFile, owe_file
-from bot.services.participants.body_roles import body_asked, get_officer_roles
+from bot.services.participants.body_roles import get_officer_roles
 from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
 from storage.facts import Act, Body
 from storage.facts.issued import Letterhead
@@ -43,32 +43,13 @@ class LetterheadKept:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LetterheadQuery:
-    """A request for the letterhead of `body` (a key or ID), or else of the body in `channel`."""
-
     act: Act
-    body: str = ""
-    channel: str = ""
+    body: str
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class LetterheadBrief:
-    """A body's letterhead (`there`, None if it has none) and whether the user may change it."""
-
-    body: Body
-    may_change: bool
-    there: Letterhead | None
-
-
-def letterhead_of(tx: Transaction, query: LetterheadQuery) -> LetterheadBrief | None:
-    """Return a body's letterhead and whether the user may change it, or None if the body is not found."""
-    body = body_asked(tx, query.body, query.channel)
-    if body is None:
-        return None
-    terms = tx.terms(body.terms)
-    roles = get_officer_roles(tx, body.id, terms, query.act.person)
-    return LetterheadBrief(
-        body=body, may_change=check_role("letterhead", roles, terms) is None, there=tx.letterhead(body.id)
-    )
+def read_body_name(tx: Transaction, query: LetterheadQuery) -> str:
+    body = tx.body(query.body)
+    return body.name if body else ""
 
 
 def letterhead_file(tx: Transaction, query: LetterheadQuery) -> bytes | None:

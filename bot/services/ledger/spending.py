@@ -374,8 +374,6 @@ class SpendingStatus:
     """How much was already spent, or None if no one has recorded that."""
     replaced_ref: str = ""
     """The larger decision that this one replaced, if money spent under it has to be accounted for."""
-    most: int = 0
-    """The most that can have been spent, in pence, or 0 if no amount was named."""
     asked_at: datetime | None = None
     """When the question of how much was spent arose, while it has no answer."""
     held: int = 0
@@ -476,7 +474,7 @@ def find_spending_status(tx: Transaction, decision: Decision, until: datetime | 
         return status
     spender = tx.decision(account.spender) if account.spender != decision.id else None
     is_larger = spender is not None and account.most > (with_cost(tx, decision).amount_pence or 0)
-    status = replace(status, committed=account.spent, most=account.most, ended=states[account.last_ended])
+    status = replace(status, committed=account.spent, ended=states[account.last_ended])
     if account.question is not None:
         status = replace(status, asked_at=account.question.asked_at, held=account.question.held)
     has_replaced = is_larger and status.needs_amount and decision.id == account.last_ended

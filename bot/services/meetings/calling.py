@@ -176,7 +176,6 @@ class CallingQuery:
     kind: str = ""
     date: str = ""
     time: str = ""
-    matters: str = ""
     settled: bool = False
     notice_date: str = ""
     notice_time: str = ""
@@ -200,8 +199,6 @@ class CallingBrief:
     notice: Finding | None
     earliest: date | None
     clock: Finding | None = None
-    reports: tuple[MissingReport, ...] = ()
-    """Reports that the terms require before a meeting and that have not been given."""
     can_consent: tuple[tuple[str, str], ...] = ()
     """The members' IDs and names, if the notice is short and their consent could allow that."""
     past: PastNotice | None = None
@@ -246,7 +243,6 @@ def calling(tx: Transaction, query: CallingQuery) -> CallingBrief | None:
         bodies=bodies,
         body=body,
         terms=terms,
-        reports=missing_reports(tx, body.id, terms),
         kinds=kinds,
         refusal=None if kinds else choose_refusal(terms, findings),
         kind=kind,

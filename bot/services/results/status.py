@@ -196,12 +196,6 @@ class DecisionStatus:
         return self.state is State.DISPUTED and not self.successor
 
     @property
-    def is_in_doubt(self) -> bool:
-        """Whether its result or its ratification is disputed, or is still to be confirmed."""
-        is_ratification_in_doubt = self.is_ratification_disputed or self.conditions.has_waiting_refusal
-        return self.is_disputed or self.state is State.CONFIRMATION or is_ratification_in_doubt
-
-    @property
     def needs_signature(self) -> bool:
         """Whether a signatory has yet to answer."""
         return Waiting.SIGNATURE in self.steps and self.state is not State.DECLINED and not self.is_veto_open

@@ -31,7 +31,6 @@ def test_every_minute_around_every_change_is_either_one_moment_or_two_or_none(na
             found = meant(at, zone)
             assert len(found.at) == (1 if not inside else 0 if moved > timedelta() else 2), (name, at)
             assert all(wall(one, zone) == at for one in found.at)
-            assert (found.exact is not None) == (not inside)
             if inside:
                 assert found.nearest[1] - found.nearest[0] == abs(moved)
                 assert found.nearest[0].astimezone(zone).date() in {at.date(), at.date() - DAY}

@@ -6,7 +6,7 @@ import pytest
 
 from bot.rules.engine.decide import decide
 from bot.rules.facts.findings import Result
-from bot.rules.facts.record import Alternate, Choice
+from bot.rules.facts.record import Choice
 from bot.rules.forecast.progress import outlook
 from tests.rules.small_body import (
     BODIES,
@@ -64,7 +64,7 @@ def test_the_outlook_is_the_same_whatever_was_chosen(rule, quorum, silence):
     seen = {}
     for chosen in EVERY[::3]:
         facts = stands(chosen)
-        now = outlook(terms, facts, NOW, "chair")
+        now = outlook(terms, facts, NOW)
         assert seen.setdefault(frozenset(one.seat for one in facts.ballots), now) == now
 
 
@@ -116,18 +116,16 @@ def test_votes_that_are_shown_say_when_they_are_enough():
 def test_before_during_and_after():
     terms = small(casting="true")
     facts = stands((FOR, FOR, AGAINST, AGAINST))
-    before = outlook(terms, replace(facts, ballots=()), OPENED - timedelta(hours=1), "chair")
-    assert (before.phase, before.present, before.can_come, before.own.can_do) == ("before", 0, 4, ("declare",))
-    during = outlook(terms, facts, NOW, "chair")
+    before = outlook(terms, replace(facts, ballots=()), OPENED - timedelta(hours=1))
+    assert (before.phase, before.present, before.can_come) == ("before", 0, 4)
+    during = outlook(terms, facts, NOW)
     assert (during.phase, during.can_come, during.can_change, during.result) == ("open", 0, True, None)
-    assert during.own.can_do == ("change-vote", "declare")
     lost = stands((FOR, AGAINST, AGAINST, AGAINST))
-    after = outlook(terms, lost, CLOSES, "vice")
-    assert (after.phase, after.result, after.can_change, after.own.can_do) == ("closed", Result.LOST, False, ())
+    after = outlook(terms, lost, CLOSES)
+    assert (after.phase, after.result, after.can_change) == ("closed", Result.LOST, False)
     level = small("{count: for, more_than: 1/2, of: votes_cast}", casting="true")
-    tied = outlook(level, facts, CLOSES, "chair")
+    tied = outlook(level, facts, CLOSES)
     assert (tied.result, {one.value for one in tied.waiting_for}) == (Result.TIED, {"casting-vote"})
-    assert tied.own.can_do == ("casting-vote",)
 
 
 def test_what_a_ruling_would_do():
@@ -149,33 +147,6 @@ def test_without_a_seat_that_the_quorum_needs_no_answer_makes_one(seat, reachabl
     facts = record("financial", channel=REMOTE, ballots=votes(pharmacy=FOR))
     (seen,) = outlook(cluster(), facts, NOW, pending=[seat]).rulings
     assert (seen.if_recused.reachable, seen.if_taking_part.reachable) == (reachable, True)
-
-
-@pytest.mark.parametrize(
-    ("seat", "facts", "acts", "why"),
-    [
-        ("gp", {}, ("vote", "declare", "send-alternate", "give-proxy"), "in-order"),
-        ("gp", {"ballots": votes(gp=FOR)}, ("change-vote", "declare"), "in-order"),
-        ("gp", {"recused": frozenset({"gp"})}, ("send-alternate",), "recused"),
-        ("gp", {"vacant": frozenset({"gp"})}, (), "no-seat"),
-        (
-            "gp",
-            {"alternates": (Alternate(seat="gp"),)},
-            ("declare", "send-alternate", "give-proxy"),
-            "alternate-acting",
-        ),
-        ("gp", {"proxies": (proxy("gp"),)}, ("vote", "declare", "send-alternate"), "in-order"),
-        ("finance", {}, (), "not-entitled"),
-    ],
-)
-def test_what_this_reader_can_do(seat, facts, acts, why):
-    own = outlook(cluster(), record("financial", channel=REMOTE, **facts), NOW, seat).own
-    assert (own.can_do, own.vote.code) == (acts, why)
-
-
-def test_a_ballot_that_stands_is_not_changed():
-    own = outlook(small(ballots="may_change: false"), stands((FOR, None, None, None)), NOW, "chair").own
-    assert (own.can_do, own.vote.code) == (("declare",), "ballot-stands")
 
 
 @pytest.mark.parametrize("terms", [pcpg, pmg])

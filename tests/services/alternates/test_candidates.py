@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.rules.facts.findings import Refusal
 from bot.services.alternates.cover_list import ActingQuery, acting_in
-from bot.services.alternates.mandates import CandidatesQuery, who_can_be_sent
+from bot.services.alternates.mandates import CandidatesQuery, candidates, who_can_be_sent
 from bot.services.alternates.nominations import (
     AnswerNomination,
     NominateAlternate,
@@ -66,7 +66,7 @@ async def test_nobody_is_offered_where_a_ruling_lets_nobody_act(world):
 
 async def test_for_some_time_nobody_is_offered_who_sits_in_the_body(world):
     brief = await world.ask(acting_in, ActingQuery, PEOPLE["dental"], body=world.body)
-    ids = {person for person, _ in brief.people}
+    ids = {person for person, _ in await world.look(lambda tx: candidates(tx, world.body, "dental"))}
     assert COLLEAGUE in ids
     assert ids.isdisjoint(PEOPLE.values())
     assert {person for person, _ in brief.members} == set(PEOPLE.values()) - {PEOPLE["dental"]}

@@ -106,6 +106,6 @@ async def test_a_message_to_a_channel_reads_as_its_body_says_and_english_where_t
 
 async def test_only_those_in_charge_are_offered_the_channel_and_only_in_it(world):
     offered = await world.ask(languages_of, LanguagesQuery, LEAD, channel=CHANNEL)
-    assert (offered.language, offered.body.id) == ("en", world.body)
+    assert offered.body.id == world.body
     assert (await world.ask(languages_of, LanguagesQuery, DENTAL, channel=CHANNEL)).body is None
     assert (await world.ask(languages_of, LanguagesQuery, LEAD)).body is None

@@ -178,15 +178,6 @@ class TestRatification:
 
 
 class TestWhatIsStillNeeded:
-    async def test_the_reader_learns_what_is_open_to_the_own_seat(self, world):
-        decision = await world.opened()
-        own = (await world.brief(decision, PEOPLE["gp"])).outlook.own
-        assert (own.seat, own.can_do) == ("gp", ("vote", "declare", "send-alternate", "give-proxy"))
-        await world.vote(decision, "gp")
-        assert (await world.brief(decision, PEOPLE["gp"])).outlook.own.can_do == ("change-vote", "declare")
-        assert (await world.brief(decision)).outlook.own is None
-        assert (await world.brief(decision, "U99")).outlook.own is None
-
     async def test_a_pending_ruling_says_what_it_would_change(self, world):
         decision = await world.opened()
         await world.votes(decision, SEATS[:6])

@@ -5,7 +5,6 @@ from __future__ import annotations
 from datetime import date, timedelta
 
 from bot.services.duties.marking_done import SayDutyDone, say_duty_done
-from bot.services.meetings.calling import CallingQuery, calling
 from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from tests.services.duties.owing import named, owed
@@ -22,10 +21,8 @@ async def reported(world):
 
 
 async def missing(world, meeting):
-    """Return the missing reports, which are the same when a meeting is called and when it is run."""
-    form = await world.ask(calling, CallingQuery, CHIEF, body=world.body, settled=True)
+    """Return the missing reports that are shown when the meeting is run."""
     there = (await look(world, meeting, CHIEF)).around.reports
-    assert form.reports == there
     return [one.since for one in there]
 
 

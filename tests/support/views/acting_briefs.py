@@ -7,7 +7,6 @@ from datetime import timedelta
 
 from bot.services.alternates.chairs_deputy import ProposingBrief
 from bot.services.alternates.cover_list import ActingBrief, Carrier, MandateLine
-from bot.services.alternates.mandate_periods import MeetingLine
 from bot.services.briefs.absences import Absence, AwayBrief
 from bot.text import words
 from bot.views.people import chairs_deputy
@@ -58,7 +57,6 @@ def brief(own="Rhydfelin Cluster", terms="cluster", **changes) -> ActingBrief:
         seats=("dental", "ahp"),
         names={"U0LEAD": "Carys Llewellyn"},
         carriers=(Carrier(person="U0LEAD", name=own, seat=b.terms().seat("lead").title),),
-        meetings=(MeetingLine(id="M0", kind="ordinary", held_at=b.MEETING.held_at, zone="Europe/London"),),
     )
     return dataclasses.replace(default, **changes)
 

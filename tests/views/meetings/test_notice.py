@@ -9,12 +9,12 @@ import pytest
 from bot.services.console.steps import Stage
 from bot.services.meetings.calling import MissingReport
 from bot.text import words
-from bot.views.meetings import forms, pages
+from bot.views.meetings import pages
 from bot.views.messages import AT_MEETINGS
 from storage.facts import MinutesState
 from tests.support.views.meetings.around_briefs import with_around
 from tests.support.views.meetings.consoles import screen
-from tests.support.views.meetings.meeting_briefs import DATA, HELD, TERMS, brief, called, calling, closed, reader
+from tests.support.views.meetings.meeting_briefs import DATA, HELD, TERMS, brief, called, closed, reader
 from tests.support.views.reading import buttons, controls, read
 
 SAY = words().at(HELD)
@@ -88,8 +88,7 @@ def test_a_message_has_at_most_three_buttons_and_a_menu(kind):
             assert list_actions(controls(message.blocks))[3:] in ([], ["menu"])
 
 
-def test_an_outstanding_report_is_shown_at_the_meeting_but_not_when_calling_one():
+def test_an_outstanding_report_is_shown_at_the_meeting():
     report = MissingReport(duty=next(duty for duty in TERMS.duties if duty.title), clause="4.1", since=None)
     meeting = brief(around=replace(brief().around, reports=(report,)))
     assert "Not done yet" in " ".join(read(screen(meeting, Stage.DECLARATIONS)["blocks"]))
-    assert forms.calling(calling(reports=(report,)), SAY) == forms.calling(calling(), SAY)
