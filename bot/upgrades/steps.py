@@ -19,7 +19,7 @@ from bot.services.ledger.spending import is_committed_amount_due
 from bot.services.participants.confidentiality import can_read_decision
 from bot.services.participants.cover import list_current_cover
 from bot.services.participants.decision_roles import SECRETARIAT
-from bot.services.registers.release_checks import Cause, ChangedBalancesQuery, list_changed_balances
+from bot.services.registers.release_checks import Cause, ReleaseCheckQuery, list_changed_balances
 from bot.services.results.facts import is_spending
 from bot.services.results.status import MayAct, read_status
 from bot.services.shared_writes.messages import notify_about_body, tell_those_in_charge
@@ -143,7 +143,7 @@ def ask_about_standing_deputies(tx: Transaction, body_id: str) -> None:
 
 def announce_changed_balances(tx: Transaction, body_id: str) -> None:
     """Send each secretary one list of the decisions that count differently against the budgets, if they may read it."""
-    body, changes = tx.body(body_id), list_changed_balances(tx, ChangedBalancesQuery(act=tx.act, body=body_id))
+    body, changes = tx.body(body_id), list_changed_balances(tx, ReleaseCheckQuery(act=tx.act, body=body_id))
     if body is None or not changes:
         return
     decisions = {change.decision: row for change in changes if (row := tx.decision(change.decision))}

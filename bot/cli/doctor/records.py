@@ -13,14 +13,10 @@ from bot.services.consequences import open_store
 from bot.services.registers.release_checks import (
     Cause,
     ChangedBalance,
-    ChangedBalancesQuery,
     Doubt,
-    DoubtfulResultsQuery,
     Fault,
-    OverlookedRulingsQuery,
     RedatedSpending,
-    RedatedSpendingQuery,
-    UnauthorisedVotesQuery,
+    ReleaseCheckQuery,
     list_changed_balances,
     list_doubtful_results,
     list_overlooked_rulings,
@@ -62,7 +58,7 @@ _ADVICE = "The result stands. Tell the committee's secretary, who can check the 
 async def check_rulings(store: Store, bodies: Iterable[Body]) -> list[Remark]:
     remarks = []
     for body in bodies:
-        query = OverlookedRulingsQuery(act=Act(team=body.team, person="", request="", via="doctor"), body=body.id)
+        query = ReleaseCheckQuery(act=Act(team=body.team, person="", request="", via="doctor"), body=body.id)
         for overlooked in await store.read(list_overlooked_rulings, query):
             day = f"{overlooked.ruled_at.day} {overlooked.ruled_at:%B %Y}"
             problem = (
@@ -75,7 +71,7 @@ async def check_rulings(store: Store, bodies: Iterable[Body]) -> list[Remark]:
 async def check_cover(store: Store, bodies: Iterable[Body]) -> list[Remark]:
     remarks = []
     for body in bodies:
-        query = UnauthorisedVotesQuery(act=Act(team=body.team, person="", request="", via="doctor"), body=body.id)
+        query = ReleaseCheckQuery(act=Act(team=body.team, person="", request="", via="doctor"), body=body.id)
         for vote in await store.read(list_unauthorised_votes, query):
             problem = _COVER_PROBLEMS[vote.fault].format(name=vote.name, ref=vote.ref)
             remarks.append(note(problem, _IF_OPEN_COVER if vote.is_open else IF_CLOSED))
@@ -85,7 +81,7 @@ async def check_cover(store: Store, bodies: Iterable[Body]) -> list[Remark]:
 async def check_results(store: Store, bodies: Iterable[Body]) -> list[Remark]:
     remarks = []
     for body in bodies:
-        query = DoubtfulResultsQuery(act=Act(team=body.team, person="", request="", via="doctor"), body=body.id)
+        query = ReleaseCheckQuery(act=Act(team=body.team, person="", request="", via="doctor"), body=body.id)
         for result in await store.read(list_doubtful_results, query):
             problem = _RESULT_PROBLEMS[result.doubt].format(name=result.name, ref=result.ref)
             remarks.append(
@@ -97,9 +93,9 @@ async def check_results(store: Store, bodies: Iterable[Body]) -> list[Remark]:
 async def check_spending(store: Store, bodies: Iterable[Body]) -> list[Remark]:
     remarks = []
     for body in bodies:
-        query = RedatedSpendingQuery(act=Act(team=body.team, person="", request="", via="doctor"), body=body.id)
+        query = ReleaseCheckQuery(act=Act(team=body.team, person="", request="", via="doctor"), body=body.id)
         remarks += [note(_describe(spending), _ADVICE) for spending in await store.read(list_redated_spending, query)]
-        changes = await store.read(list_changed_balances, ChangedBalancesQuery(act=query.act, body=body.id))
+        changes = await store.read(list_changed_balances, query)
         remarks += [note(_explain(change), _ADVICE) for change in changes if change.cause is not Cause.REDATED]
     return remarks
 

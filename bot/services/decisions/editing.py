@@ -290,7 +290,7 @@ class VoteExtended:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ExtensionQuery:
+class ChangeQuery:
     act: Act
     decision: str
     channel: str = ""
@@ -323,7 +323,7 @@ def extend_vote(tx: Transaction, command: ExtendVote) -> VoteExtended | Refusal 
     )
 
 
-def find_extension_limit(tx: Transaction, query: ExtensionQuery) -> datetime | Finding:
+def find_extension_limit(tx: Transaction, query: ChangeQuery) -> datetime | Finding:
     """Return the latest deadline that the user can choose, or why they can't extend the vote. Read-only."""
     decision = find_visible_decision(tx, query.decision, query.act.person, query.channel)
     if decision is None:
@@ -510,13 +510,6 @@ class VoteChanged:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ChangeQuery:
-    act: Act
-    decision: str
-    channel: str = ""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class ChangeOptions:
     """What one person may change now. `latest` is the latest deadline that they can choose, or why there is none."""
 
@@ -539,7 +532,7 @@ def read_change_options(tx: Transaction, query: ChangeQuery) -> ChangeOptions | 
     roles = offices(tx, decision, terms, person)
     return ChangeOptions(
         title_bar=check_title_editable(tx, facts, terms, roles, person),
-        latest=find_extension_limit(tx, ExtensionQuery(act=query.act, decision=decision.id, channel=query.channel)),
+        latest=find_extension_limit(tx, ChangeQuery(act=query.act, decision=decision.id, channel=query.channel)),
         adds_papers=check_may_change_papers(tx, decision, terms, person) is None,
         sends_note=_check_may_send_note(tx, facts, terms, person) is None,
         corrects=may_correct(tx, facts, terms, roles, person) and check_free_to_end(facts, terms, person) is None,

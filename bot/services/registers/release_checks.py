@@ -49,7 +49,7 @@ SAME_TITLE_WITHIN = timedelta(days=366)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class RedatedSpendingQuery:
+class ReleaseCheckQuery:
     act: Act
     body: str
 
@@ -68,7 +68,7 @@ class RedatedSpending:
     """The name of the budget that it was charged to, if that budget did not run on the day of the meeting."""
 
 
-def list_redated_spending(tx: Transaction, query: RedatedSpendingQuery) -> tuple[RedatedSpending, ...]:
+def list_redated_spending(tx: Transaction, query: ReleaseCheckQuery) -> tuple[RedatedSpending, ...]:
     body, upgraded_at = tx.body(query.body), tx.upgraded_at(query.body)
     if body is None or upgraded_at is None:
         return ()
@@ -121,12 +121,6 @@ class Cause(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ChangedBalancesQuery:
-    act: Act
-    body: str
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class ChangedBalance:
     """It has no title or cost, which may be confidential. `budget` is a name, or "" if there is none."""
 
@@ -136,7 +130,7 @@ class ChangedBalance:
     cause: Cause
 
 
-def list_changed_balances(tx: Transaction, query: ChangedBalancesQuery) -> tuple[ChangedBalance, ...]:
+def list_changed_balances(tx: Transaction, query: ReleaseCheckQuery) -> tuple[ChangedBalance, ...]:
     """Return the decisions whose effect on a balance changed at the upgrade, oldest first."""
     upgraded_at = tx.upgraded_at(query.body)
     if upgraded_at is None:
@@ -151,7 +145,7 @@ def list_changed_balances(tx: Transaction, query: ChangedBalancesQuery) -> tuple
         versions = {version.decision: version for version in read_versions(tx, decisions, upgraded_at)}
         for account in build_ledger([*versions.values()], upgraded_at):
             causes += _list_causes(account, versions, upgraded_at)
-    redated = {row.ref for row in list_redated_spending(tx, RedatedSpendingQuery(act=query.act, body=query.body))}
+    redated = {row.ref for row in list_redated_spending(tx, query)}
     causes += [(name, Cause.REDATED) for name, row in earlier.items() if row.ref in redated]
     changes = [_describe_changed_balance(tx, earlier[name], cause) for name, cause in causes if name in earlier]
     return tuple(sorted(changes, key=lambda change: get_closing_order(earlier[change.decision])))
@@ -196,12 +190,6 @@ class Doubt(Enum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class DoubtfulResultsQuery:
-    act: Act
-    body: str
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class DoubtfulResult:
     ref: str
     state: DecisionState
@@ -210,7 +198,7 @@ class DoubtfulResult:
     """The name of the person who should not have acted, or empty if the fault was in the count."""
 
 
-def list_doubtful_results(tx: Transaction, query: DoubtfulResultsQuery) -> tuple[DoubtfulResult, ...]:
+def list_doubtful_results(tx: Transaction, query: ReleaseCheckQuery) -> tuple[DoubtfulResult, ...]:
     """List a committee's decisions that one of these faults could have changed, oldest first."""
     leavers, results = dict(_list_withdrawals_by_leavers(tx, query.body)), []
     for decision in filter(None, map(tx.decision, reversed(tx.decision_ids(query.body)))):
@@ -318,12 +306,6 @@ def _had_left(tx: Transaction, body: str, person: str, at: datetime) -> bool:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class OverlookedRulingsQuery:
-    act: Act
-    body: str
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class OverlookedRuling:
     ref: str
     is_open: bool
@@ -332,7 +314,7 @@ class OverlookedRuling:
     ruled_at: datetime
 
 
-def list_overlooked_rulings(tx: Transaction, query: OverlookedRulingsQuery) -> tuple[OverlookedRuling, ...]:
+def list_overlooked_rulings(tx: Transaction, query: ReleaseCheckQuery) -> tuple[OverlookedRuling, ...]:
     """List a committee's decisions in which a person who had been ruled out had a vote, oldest first."""
     stored: list[Conflict | ItemConflict] = [*tx.conflicts_of(query.body), *tx.item_conflicts_of(query.body)]
     rulings = [(entry, occasion) for entry in stored if entry.ruling and (occasion := get_occasion(tx, entry))]
@@ -400,12 +382,6 @@ class Fault(Enum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class UnauthorisedVotesQuery:
-    act: Act
-    body: str
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class UnauthorisedVote:
     ref: str
     is_open: bool
@@ -413,7 +389,7 @@ class UnauthorisedVote:
     fault: Fault
 
 
-def list_unauthorised_votes(tx: Transaction, query: UnauthorisedVotesQuery) -> tuple[UnauthorisedVote, ...]:
+def list_unauthorised_votes(tx: Transaction, query: ReleaseCheckQuery) -> tuple[UnauthorisedVote, ...]:
     """List a committee's votes that were cast without authority, oldest decision first."""
     mandates, votes = tx.mandates_ever(query.body), []
     for decision_id in reversed(tx.decision_ids(query.body)):

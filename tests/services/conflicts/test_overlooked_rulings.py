@@ -10,7 +10,7 @@ import pytest
 
 from bot.cli.doctor.records import check_rulings
 from bot.rules.facts.record import THIRD_EDITION, Ruling
-from bot.services.registers.release_checks import OverlookedRulingsQuery, list_overlooked_rulings
+from bot.services.registers.release_checks import ReleaseCheckQuery, list_overlooked_rulings
 from storage.transaction import Transaction
 from tests.services.conflicts.helpers.matters import SECOND_DEADLINE, VAN, declare, lost_after_ruling, name_deputy, rule
 from tests.support.services.world import COLLEAGUE
@@ -36,7 +36,7 @@ async def retyped(world, deadline=SECOND_DEADLINE, **changes):
 
 
 async def overlooked(world):
-    return [each.name for each in await world.ask(list_overlooked_rulings, OverlookedRulingsQuery, body=world.body)]
+    return [each.name for each in await world.ask(list_overlooked_rulings, ReleaseCheckQuery, body=world.body)]
 
 
 async def test_a_closed_decision_is_named_with_the_member_and_the_day_of_the_ruling(world):

@@ -10,7 +10,7 @@ from bot.cli.doctor.records import check_results
 from bot.rules.facts.record import Choice, Ruling
 from bot.services.decisions.opening import take_back
 from bot.services.meetings.ratification import Ratify, check_answer, store_answer
-from bot.services.registers.release_checks import Doubt, DoubtfulResultsQuery, list_doubtful_results
+from bot.services.registers.release_checks import Doubt, ReleaseCheckQuery, list_doubtful_results
 from storage.facts import Step, StepKind
 from tests.model.counting import PCPG
 from tests.model.replay import replay
@@ -34,7 +34,7 @@ def list_doubts_after(life, person, write):
 
     life.database.run(service, Query, person)
     tx = life.database.read()
-    results = list_doubtful_results(tx, DoubtfulResultsQuery(act=tx.act, body=life.body))
+    results = list_doubtful_results(tx, ReleaseCheckQuery(act=tx.act, body=life.body))
     return [(result.doubt, result.name) for result in results]
 
 
