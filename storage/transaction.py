@@ -24,7 +24,7 @@ from storage.queries.digests import DigestQueries
 from storage.queries.duties import DutyQueries
 from storage.queries.feeds import FeedQueries
 from storage.queries.interests import InterestQueries
-from storage.queries.log import REFUSED
+from storage.queries.log import REFUSED, PendingEvent
 from storage.queries.matter_questions import MatterQuestionQueries
 from storage.queries.note_drafts import NoteDraftQueries
 from storage.queries.petitions import PetitionQueries
@@ -45,6 +45,8 @@ R = TypeVar("R")
 class Consequences:
     """The services that run at the end of a transaction. Storage may not import them, so each store is given them."""
 
+    follow: Callable[[Transaction, list[PendingEvent]], None]
+    """Queues the messages about results that these events call for. It may log nothing."""
     settle: Callable[[Transaction, str, set[str]], None]
     """Stores and queues what follows, given a body that logged an event, and the IDs of the decisions that changed."""
     announce: Callable[[Transaction, list[str]], None]
@@ -93,6 +95,7 @@ class Transaction(
     def __init__(self, *given: Any, consequences: Consequences | None = None, **named: Any) -> None:
         super().__init__(*given, **named)
         self._consequences = consequences
+        self._followed_events = 0
         self._settled_events = 0
         self._messages: list[tuple[dict[str, Any], bool]] = []
         self._replacements: dict[str, tuple[str, str]] = {}
@@ -234,9 +237,14 @@ class Transaction(
 
     @contextmanager
     def without_messages(self) -> Iterator[None]:
-        """Drop whatever is posted inside the block. Messages that already exist still follow the change."""
+        """Drop whatever is posted inside the block, and the results' messages that its events call for.
+
+        Messages that already exist still follow the change.
+        """
+        self._follow_events()
         count = len(self._messages)
         yield
+        self._follow_events()
         del self._messages[count:]
 
     def replace_message_data(self, key: str, data: Mapping[str, object]) -> None:
@@ -323,12 +331,20 @@ class Transaction(
         events = [entry for entry in self._entries[self._settled_events :] if not entry.type.endswith(REFUSED)]
         if self._consequences is None or self._is_own_response(len(events)):
             return
+        self._follow_events()
         for event in events:
             self._changes.add(event.data)
         decisions = set(self._changes.decisions)
         for body in sorted({event.body for event in events if event.body}):
             self._consequences.settle(self, body, decisions)
+        self._follow_events()  # Settling can end a tie.
         self._settled_events = len(self._entries)
+
+    def _follow_events(self) -> None:
+        events = self._entries[self._followed_events :]
+        self._followed_events = len(self._entries)
+        if events and self._consequences is not None:
+            self._consequences.follow(self, events)
 
     def ends_with_event(self, kinds: Collection[str], decision: str) -> bool:
         """Return whether every event so far is about this decision, and the last has one of these types."""

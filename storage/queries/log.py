@@ -123,7 +123,9 @@ _SELECT_INSTALLATION = select(_instance.c.uuid)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class _Entry:
+class PendingEvent:
+    """An event that a transaction has logged, and will append when it finishes."""
+
     body: str
     type: str
     data: Mapping[str, Any]
@@ -165,7 +167,7 @@ def lock_head(link: DbConnection, team: str, body: str) -> None:
 class AuditLogQueries(OutcomeQueries):
     def __init__(self, *given: Any, **named: Any) -> None:
         super().__init__(*given, **named)
-        self._entries: list[_Entry] = []
+        self._entries: list[PendingEvent] = []
         self._erased: set[str] | None = None
         self._tracker = RowTracker(self._link, self.team)
         if self._writing:
@@ -189,7 +191,7 @@ class AuditLogQueries(OutcomeQueries):
         if decision in self._ended and not type.endswith(REFUSED):
             self._ended.discard(decision)  # once per transaction
             self.unsettle(decision)
-        self._entries.append(_Entry(body=body, type=type, data=plain(payload), decision=decision, terms=terms))
+        self._entries.append(PendingEvent(body=body, type=type, data=plain(payload), decision=decision, terms=terms))
 
     def text(self, words: str) -> str:
         """Store free text outside the log, and return the salted hash (commitment) to log in its place, in hex."""
@@ -286,7 +288,7 @@ class AuditLogQueries(OutcomeQueries):
 
     def _write_log(self) -> None:
         self._attach_changes()
-        by_body: dict[str, list[_Entry]] = {}
+        by_body: dict[str, list[PendingEvent]] = {}
         for entry in self._entries:
             by_body.setdefault(entry.body, []).append(entry)
         passes_hold = any(entry.type.endswith(_PASSES_HOLD) for entry in self._entries)
@@ -307,7 +309,7 @@ class AuditLogQueries(OutcomeQueries):
             for entry in {entry.body: entry for entry in self._entries}.values():
                 entry.extra["erased"] = sorted(erased)
 
-    def _append(self, body: str, entries: list[_Entry], *, passes_hold: bool) -> None:
+    def _append(self, body: str, entries: list[PendingEvent], *, passes_hold: bool) -> None:
         at = self._asked or self.now()
         origin = self.origin(body)
         place = ("log", self.team, origin)
@@ -333,7 +335,7 @@ class AuditLogQueries(OutcomeQueries):
         self._link.noted[place] = (size, leaf, at, lost_since)
         self._link.at_the_end(place, _ADVANCE_HEAD, by_team=self.team, by_origin=origin, size=size, leaf=leaf, at=at)
 
-    def _build_event(self, entry: _Entry, event: dict[str, Any]) -> dict[str, Any]:
+    def _build_event(self, entry: PendingEvent, event: dict[str, Any]) -> dict[str, Any]:
         """Build the event document. The keys must stay in sorted order, because `encode` does not sort them."""
         act = self.act
         return {

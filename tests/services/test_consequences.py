@@ -1,4 +1,4 @@
-"""A service only logs its facts. Requests, agendas and cover follow, except where nothing may."""
+"""A service only logs its facts. Results, requests, agendas and cover follow, except where nothing may."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from bot.services.alternates.cover import has_unsettled_cover
-from storage.facts import PresenceState
+from storage.facts import PresenceState, Said
 from tests.services.agenda.helpers.next_agenda import list_items
 from tests.support.services.meeting_world import called, here
 from tests.support.services.meetings.following import carried
@@ -74,6 +74,64 @@ async def test_a_committee_on_hold_catches_up_when_the_hold_ends(world, decision
     assert await read_consequences(world) == NOTHING
     await world.do(lambda tx, _: tx.thaw(world.body) and tx.log(world.body, "test:hold:ended", {}), Query, "")
     assert await read_consequences(world) == AGENDA
+
+
+@pytest.fixture
+async def unposted(world, decision):
+    """Return a carried vote that has no result in the channel, so that announcing it shows as a new message."""
+    execute(str(world.store._engine.database.url), "DELETE FROM outbox WHERE kind = 'result'")
+    return decision
+
+
+@pytest.mark.parametrize(
+    ("event", "data", "is_posted"),
+    [
+        ("slack:casting:given", {}, True),
+        ("slack:signature:given", {}, True),
+        ("slack:decision:disclosed", {}, True),
+        ("slack:ratification:recorded", {}, True),
+        ("slack:ratification:recorded", {"correction": "its own notice"}, False),
+        ("slack:entry:confirmed", {"result": "carried"}, True),
+        ("slack:entry:confirmed", {}, False),
+        ("slack:statement:made", {"kind": Said.LACKS_AUTHORITY.value}, True),
+        ("slack:ballot:objected", {}, False),
+        ("slack:signature:refused", {}, False),
+        ("slack:comment:made", {}, False),
+    ],
+)
+async def test_a_result_is_announced_after_an_event_that_changes_it(world, unposted, event, data, is_posted):
+    await world.do(lambda tx, _: tx.log(world.body, event, data, decision=unposted), Query, "U00")
+    assert len(await world.parcels("result")) == int(is_posted)
+
+
+async def test_an_upgrade_announces_no_result(world, unposted):
+    await log(world, unposted, "slack:result:confirmed", via="upgrade")
+    assert await world.parcels("result") == []
+
+
+async def test_what_happened_before_the_close_in_one_act_is_left_to_the_close(world, unposted):
+    def state_and_close(tx, _):
+        tx.log(world.body, "slack:statement:made", {"kind": Said.LACKS_AUTHORITY.value}, decision=unposted)
+        tx.log(world.body, "clock:decision:closed", {}, decision=unposted)
+
+    await world.do(state_and_close, Query, "U00")
+    assert await world.parcels("result") == []
+
+
+@pytest.mark.parametrize(("when", "posted"), [("before", 1), ("inside", 0), ("after", 1)])
+async def test_only_the_events_inside_a_silent_block_are_not_announced(world, unposted, when, posted):
+    def confirm(tx, _):
+        def log_if(place):
+            if place == when:
+                tx.log(world.body, "slack:result:confirmed", {}, decision=unposted)
+
+        log_if("before")
+        with tx.without_messages():
+            log_if("inside")
+        log_if("after")
+
+    await world.do(confirm, Query, "U00")
+    assert len(await world.parcels("result")) == posted
 
 
 async def test_accepting_to_be_a_named_deputy_leaves_no_cover_unsettled(world):

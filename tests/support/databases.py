@@ -65,7 +65,8 @@ def copy_of(url: str, tmp_path: Path) -> str:
 
 def open_bare_store(url: str, clock=None) -> Store:
     """Return a store in which nothing has consequences. It is for tests of storage alone, whose terms are not real."""
-    return Store(create_engine(url), clock, Consequences(settle=lambda *_: None, announce=lambda *_: None))
+    nothing = Consequences(follow=lambda *_: None, settle=lambda *_: None, announce=lambda *_: None)
+    return Store(create_engine(url), clock, nothing)
 
 
 def kind_of(url: str) -> str:

@@ -56,8 +56,9 @@ from bot.services.bodies.seating import (
 from bot.services.corrections.confirming import log_entered
 from bot.services.corrections.meeting_record import Edits, list_closed_motions
 from bot.services.corrections.motions import Poll, recount_motion, take_poll
-from bot.services.decisions.casting_vote import follow_step, review_ties
+from bot.services.decisions.casting_vote import review_ties
 from bot.services.decisions.confirming import settle_entry
+from bot.services.decisions.reopening import redraw_earlier
 from bot.services.meetings.attendance import noted
 from bot.services.meetings.chairing import notify_chairs
 from bot.services.participants.attendance_history import get_first_day
@@ -68,6 +69,7 @@ from bot.services.participants.meeting_roles import JUST_AFTER, after_votes, loa
 from bot.services.participants.presiding import presides_there
 from bot.services.results.facts import DecisionFacts
 from bot.services.results.rules_input import load_facts
+from bot.services.shared_writes.messages import refresh_result
 from bot.services.shared_writes.sittings import change
 from storage.facts import Appointment, AppointmentState, Body, Decision, Draft, PlaceKind, Version
 from storage.facts.around_meetings import Chairing
@@ -511,4 +513,6 @@ def _recount(tx: Transaction, meeting: MeetingFacts, polls: list[Poll], ident: s
     for poll in polls:
         if (motion := tx.decision(poll.facts.decision.id)) is not None:
             recount_motion(tx, motion, poll, Edits(author=author), ())
-            follow_step(tx, tx.decision(motion.id) or motion, "")
+            recounted = tx.decision(motion.id) or motion
+            refresh_result(tx, recounted)  # Other corrections log the same events, and have a notice of their own.
+            redraw_earlier(tx, recounted)

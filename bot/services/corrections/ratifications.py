@@ -38,7 +38,6 @@ from bot.services.results.second_person import can_take_effect
 from bot.services.results.ties import apply_casting_reply, find_casting_vote, get_casting_vote, is_casting_second_hand
 from bot.services.shared_writes.confirmations import build_vote_fields, request_confirmations
 from bot.services.shared_writes.meeting_messages import remove_from_sent_receipts
-from bot.services.shared_writes.messages import refresh_result
 from bot.services.votes.show_of_hands import Hand
 from storage.facts import AgendaItem, Decision, ItemKind, ItemState, Ratification
 from storage.facts.around_meetings import Sending
@@ -505,7 +504,6 @@ def _store_answer(
             log_answer(tx, decision, answer, "correction", correction)
     if entry is not None:
         release_answer(tx, meeting.meeting, entry, is_correct=False)
-        request_confirmations(tx, entry.meeting)
     _update_item(tx, meeting, question, is_answered=answer is not None)
     return Recount(is_changed=True)
 
@@ -564,7 +562,8 @@ def settle_deputy(
     for entry in list_entries(tx, meeting.meeting):
         if entry.is_approval and reply.seat in entry.awaited_deputies and is_waiting(tx, entry):
             _settle_approval(tx, meeting, entry, reply, store_copies)
-    request_confirmations(tx, meeting.meeting.id)
+    if not reply.sent:  # Someone else may have to confirm in the deputy's place.
+        request_confirmations(tx, meeting.meeting.id)
     update_draft(tx, meeting.meeting.id, store_copies)
 
 
@@ -607,7 +606,6 @@ def _settle_ratification(
     elif answer is not None and answer.ratified == earlier.ratified:  # It did not wait, so only its figures change.
         void_answer(tx, decision, earlier, "sending", reply.id)
         log_answer(tx, decision, answer, "sending", reply.id)
-        refresh_result(tx, decision)
 
 
 def _recount(tx: Transaction, decision: Decision, earlier: Ratification, vote: MeetingVote) -> Ratification | None:

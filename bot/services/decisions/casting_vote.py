@@ -11,7 +11,6 @@ from bot.rules.facts.record import CastingEnd, Choice
 from bot.rules.terms.parts import Terms
 from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.checks.permissions import Role, check_permission, check_timing, not_met
-from bot.services.decisions.reopening import redraw_earlier
 from bot.services.participants.presiding import Presider, presider
 from bot.services.results.facts import CASTING_ENDS, DecisionFacts
 from bot.services.results.outcomes import A_WORD, opened_again, outcome_now, overtaken
@@ -219,18 +218,16 @@ def end_tie(
     kind = next(kind for kind, end in CASTING_ENDS.items() if end is why)
     seat, person = (by.seat, by.person) if by else ("", "")
     tx.add(Step(team=decision.team, decision=decision.id, kind=kind, seat=seat, person=person, at=at))
-    result = follow_step(tx, decision, person)
+    if person:
+        refresh_notification(tx, "casting-request", decision, person, decision.id)
+    result = read_tie_result(tx, decision)
     tx.log(decision.body, CASTING_EVENTS[kind], {"seat": seat, "result": result.value}, decision=decision.id)
     return result
 
 
-def follow_step(tx: Transaction, decision: Decision, person: str) -> Result:
-    """Refresh what shows a closed decision, and return its result."""
+def read_tie_result(tx: Transaction, decision: Decision) -> Result:
+    """Return what a tie has come to, after the steps that are stored so far."""
     outcome = outcome_now(tx, load_facts(tx, decision))
-    if person:
-        refresh_notification(tx, "casting-request", decision, person, decision.id)
-    refresh_result(tx, decision)
-    redraw_earlier(tx, decision)
     return outcome.result if outcome else Result.TIED
 
 
@@ -249,7 +246,8 @@ def give_casting_vote(tx: Transaction, command: GiveCastingVote) -> CastingGiven
     tx.add(replace(_build_step(tx, decision, StepKind.CASTING, voter, tx.now()), choice=command.choice))
     data = {"seat": voter.seat, "choice": command.choice.value}
     tx.log(decision.body, CASTING_EVENTS[StepKind.CASTING], data, decision=decision.id)
-    result = follow_step(tx, decision, voter.person)
+    refresh_notification(tx, "casting-request", decision, voter.person, decision.id)
+    result = read_tie_result(tx, decision)
     return CastingGiven(decision=decision.id, ref=decision.ref, seat=voter.seat, choice=command.choice, result=result)
 
 
@@ -330,7 +328,6 @@ def confirm_result(tx: Transaction, command: ConfirmResult) -> Confirmed | Refus
     tx.log(decision.body, "slack:result:confirmed", data, decision=decision.id)
 
     refresh_notification(tx, "confirmation-request", decision, command.act.person, decision.id)
-    refresh_result(tx, decision)
     return Confirmed(decision=decision.id, ref=decision.ref)
 
 

@@ -11,7 +11,7 @@ from bot.rules.facts.findings import Finding, Refusal, Result
 from bot.rules.facts.record import Channel
 from bot.services.checks.permissions import not_met
 from bot.services.decisions.form_data import OpenDecision, as_kept
-from bot.services.decisions.reopening import list_everybody, redraw_earlier
+from bot.services.decisions.reopening import list_everybody
 from bot.services.decisions.signature import REQUEST
 from bot.services.interests.suggestions import bearing
 from bot.services.matters.interests import list_interests
@@ -23,7 +23,7 @@ from bot.services.results.outcomes import get_closing_order, outcome_now
 from bot.services.results.rules_input import load_facts
 from bot.services.results.withdrawals import WITHDRAWN
 from bot.services.shared_writes.matter_questions import list_reviewers, raise_question
-from bot.services.shared_writes.messages import announce, notify, refresh_result
+from bot.services.shared_writes.messages import announce, notify
 from bot.services.shared_writes.refusals import refuse_in
 from storage.facts import Body, Conflict, Decision, DecisionState
 from storage.facts.matter_questions import MatterQuestion
@@ -162,8 +162,6 @@ def withdraw_action(tx: Transaction, decision: Decision, *, by: str, reason: str
     tx.log(decision.body, WITHDRAWN, data, decision=decision.id)
     withdrawn = tx.decision(decision.id) or decision
     _tell_everyone(tx, withdrawn, by)
-    refresh_result(tx, withdrawn)
-    redraw_earlier(tx, withdrawn)
 
 
 def _tell_everyone(tx: Transaction, decision: Decision, by: str) -> None:

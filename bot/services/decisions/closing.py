@@ -14,7 +14,6 @@ from bot.rules.terms.parts import Terms
 from bot.services.decisions.casting_vote import ask_for_casting_vote
 from bot.services.decisions.interests import apply_to_decision, reseat_interests
 from bot.services.decisions.reminders import tell_missed
-from bot.services.decisions.reopening import redraw_earlier
 from bot.services.participants.contacts import is_crowd
 from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.results.facts import DecisionFacts, get_body, is_decided_alone, load_proxies
@@ -203,7 +202,6 @@ def _announce_result(
         announce(tx, "result", decision)
     refresh_card(tx, decision)
     send_confidential_copies(tx, decision)
-    redraw_earlier(tx, decision)
     facts = replace(
         facts, decision=replace(facts.decision, state=DecisionState.CLOSED, new_officers=facts.new_officers)
     )

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from bot.rules.facts.findings import Refusal
 from bot.services.checks.permissions import check_permission, not_met
 from bot.services.participants.confidentiality import can_read_decision
 from bot.services.participants.decision_roles import offices
-from bot.services.shared_writes.messages import refresh_result, send_confidential_copies
+from bot.services.shared_writes.messages import send_confidential_copies
 from bot.services.shared_writes.refusals import refuse, refuse_unknown
-from storage.facts import Act, DecisionState
+from storage.facts import Act
 from storage.queries.inbox import service_result
 from storage.transaction import Transaction
 
@@ -44,7 +44,4 @@ def disclose(tx: Transaction, command: Disclose) -> Disclosed | Refusal:
         send_confidential_copies(tx, decision)
         tx.update_decision(decision.id, confidential=None)
         tx.log(decision.body, "slack:decision:disclosed", {"ref": decision.ref}, decision=decision.id)
-        decision = replace(decision, confidential=None)
-        if decision.state is DecisionState.CLOSED:
-            refresh_result(tx, decision)
     return Disclosed(decision=decision.id, ref=decision.ref)

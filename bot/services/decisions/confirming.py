@@ -15,10 +15,8 @@ from bot.services.decisions.casting_vote import (
     awaits_chair,
     confirm_result,
     end_due_tie,
-    follow_step,
 )
 from bot.services.decisions.recorded_attendance import confirm_proxy_vote
-from bot.services.decisions.reopening import redraw_earlier
 from bot.services.participants.meeting_facts import MeetingFacts
 from bot.services.participants.meeting_roles import load_meeting, roles_at
 from bot.services.participants.presiding import presider
@@ -39,7 +37,6 @@ from bot.services.shared_writes.confirmations import (
     add_entry_step,
     map_rule_confirmers,
     request_action_confirmation,
-    request_confirmations,
     request_rule_confirmations,
     select_part,
 )
@@ -84,7 +81,6 @@ def answer_entries(tx: Transaction, command: AnswerEntries) -> EntriesAnswered |
         _record_entry_answer(tx, facts, is_correct=command.is_correct)
     for facts in settled:
         _follow_answer(tx, facts, is_correct=command.is_correct)
-    request_confirmations(tx, meeting.meeting.id)
     return EntriesAnswered(refs=tuple(facts.decision.ref for facts in answerable))
 
 
@@ -113,8 +109,6 @@ def settle_entry(tx: Transaction, facts: DecisionFacts, *, is_correct: bool) -> 
     """Confirm or refuse a result as a later meeting decided. The caller has checked that, and locked the decision."""
     _record_entry_answer(tx, facts, is_correct=is_correct)
     _follow_answer(tx, facts, is_correct=is_correct)
-    if facts.room is not None:
-        request_confirmations(tx, facts.room.meeting)
 
 
 def _check_answer(tx: Transaction, meeting: MeetingFacts, facts: DecisionFacts, *, is_correct: bool) -> Finding | None:
@@ -149,8 +143,6 @@ def _follow_answer(tx: Transaction, facts: DecisionFacts, *, is_correct: bool) -
         confirm_result(tx, ConfirmResult(act=tx.act, decision=decision.id))
     if not is_correct and facts.recorded_casting is not None:
         end_due_tie(tx, EndTie(act=tx.act, decision=decision.id))
-    follow_step(tx, decision, "")
-    redraw_earlier(tx, decision)
     for author in () if is_correct else list_authors(facts):
         if author != person:
             notify(tx, "entry-refused", decision, author, decision.id, data={"by": person})
@@ -197,7 +189,6 @@ def answer_rules(tx: Transaction, command: AnswerRules) -> RulesAnswered | Refus
             _record_rule_answer(tx, decision, rule, command.verdict, reason)
     answered = [decision for decision, rules in asked if rules]
     for decision in answered:
-        follow_step(tx, decision, "")
         request_rule_confirmations(tx, decision)
         is_settled = (outcome := ended(tx, decision)) is not None and not outcome.unchecked_rules
         if is_settled and tabled is None and decision.opened_by != tx.act.person:  # An edited card alerts no one.

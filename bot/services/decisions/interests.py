@@ -31,7 +31,6 @@ from bot.services.checks.permissions import check_timing
 from bot.services.decisions.casting_vote import EndTie, end_due_tie
 from bot.services.decisions.proposals import may_open_some
 from bot.services.decisions.ratification import settle_answer
-from bot.services.decisions.reopening import redraw_earlier
 from bot.services.matters.headings import list_governed_motions
 from bot.services.matters.interests import (
     MatterInterest,
@@ -56,7 +55,7 @@ from bot.services.results.outcomes import outcome_now, overtaken
 from bot.services.results.roll import list_participants
 from bot.services.results.rules_input import build_record, load_facts
 from bot.services.results.write_ups import find_release_time
-from bot.services.shared_writes.messages import announce, notify, notify_each_time, refresh_result
+from bot.services.shared_writes.messages import announce, notify, notify_each_time
 from bot.services.shared_writes.ruling_requests import (
     announce_earlier_ruling,
     announce_predecessors_ruling,
@@ -280,8 +279,6 @@ def rule_after_close(tx: Transaction, decision: Decision, conflict: Conflict, ru
     notice = {**data, "by": tx.act.person}
     announce(tx, "ruling-given", decision, notice, about=conflict.id)
     notify(tx, "ruled-after-close", decision, conflict.declared_by, conflict.id, data=notice)
-    refresh_result(tx, decision)
-    redraw_earlier(tx, decision)
     settle_answer(tx, facts)
 
 

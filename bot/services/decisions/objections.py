@@ -31,8 +31,7 @@ from bot.services.results.disputes import check_withdrawable, dispute_of, is_sto
 from bot.services.results.facts import DecisionFacts
 from bot.services.results.outcomes import outcome_now
 from bot.services.results.rules_input import apply_denials, load_facts
-from bot.services.shared_writes.confirmations import request_confirmations
-from bot.services.shared_writes.messages import announce, is_new_post, notify, refresh_notification, refresh_result
+from bot.services.shared_writes.messages import announce, is_new_post, notify, refresh_notification
 from bot.services.shared_writes.refusals import refuse, refuse_unknown
 from bot.services.shared_writes.set_aside_votes import end_set_aside, restore_members_vote
 from bot.services.votes.ballots import BallotCast, CastBallot, cast_ballot
@@ -104,8 +103,6 @@ def deny(tx: Transaction, command: Deny) -> Denied | Refusal | FieldErrors:
     others = [] if denial.of_proxy else apply_to_meeting(tx, denial, is_announced=is_covered)
     if is_new:
         _announce_denial(tx, facts, denial, others)
-    if denial.of_proxy:
-        request_confirmations(tx, denial.meeting)
     return Denied(decision=decision.id, ref=decision.ref, seat=counted.seat, disputed=_is_disputed(tx, facts))
 
 
@@ -210,8 +207,7 @@ def record_absence(
 ) -> list[str]:
     """Record or withdraw the absence of a member who objects to a vote that was recorded for them at a meeting.
 
-    The caller announces the objection to that vote, and refreshes the decision's messages. `is_announced` and the
-    result are as in `apply_to_meeting`.
+    The caller announces the objection to that vote. `is_announced` and the result are as in `apply_to_meeting`.
     """
     tabled, person = tx.tabled(decision.id), tx.act.person
     if tabled is None or (is_absent and is_minuted(tx, tabled.meeting)):
@@ -294,7 +290,6 @@ def _process_denial(tx: Transaction, facts: DecisionFacts, stored: list[Denial])
     decision = facts.decision
     for denial in stored:
         log_denial(tx, decision.body, denial, disputed=_is_disputed(tx, facts))
-    refresh_result(tx, decision, is_announced=True)
     settle_answer(tx, facts)
 
 
@@ -415,8 +410,6 @@ def _store_objection(tx: Transaction, facts: DecisionFacts, vote: RecordedVote, 
     notice = {"ballot": vote.ballot, "seat": vote.seat, "voided": voided}
     _notify_concerned(tx, decision, vote, about, {**notice, "absent": command.was_absent, "others": others})
     _refresh_receipt(tx, decision, vote, notice)
-    if decision.state is DecisionState.CLOSED:
-        refresh_result(tx, decision, is_announced=True)
     return Objected(decision=decision.id, ref=decision.ref, ballot=vote.ballot, voided=voided)
 
 
@@ -528,7 +521,6 @@ def _resume_decision(
     receipt = {**data, "received": vote.received.value, "choice": choice.value}
     _refresh_receipt(tx, decision, vote, receipt)
     if decision.state is DecisionState.CLOSED:
-        refresh_result(tx, decision, is_announced=True)
         settle_answer(tx, facts)
 
 

@@ -63,7 +63,6 @@ from bot.services.decisions.reopening import (
     check_free_to_restart,
     find_reopened,
     find_waiting_in_words,
-    redraw_earlier,
     skip_consensus,
     tell_everybody,
     tell_those_who_acted,
@@ -471,7 +470,6 @@ def enter(
     decision = carry_spending(tx, decision)
     if earlier is not None:
         skip_consensus(tx, decision, earlier)
-        redraw_earlier(tx, decision)
     if decision.channel is not Channel.MEETING:
         apply_to_decision(tx, decision)
         refresh_card(tx, decision)
@@ -572,7 +570,6 @@ def take_back(tx: Transaction, decision: Decision, *, by: str, reason: str, is_r
     cause = {"restored": True} if is_restored else {}
     data = {"ref": decision.ref, "reason": tx.text(reason), **cause}
     tx.log(decision.body, "slack:decision:withdrawn", data, decision=decision.id)
-    redraw_earlier(tx, decision)
     announce(tx, "withdrawn", decision, {"by": by, "reason": reason, **cause})
     tell_those_who_acted(tx, "withdrawn", decision, {"by": by, "reason": reason, **cause})
     send_confidential_copies(tx, decision)

@@ -24,7 +24,7 @@ from bot.services.results.rules_input import load_facts
 from bot.services.results.second_person import is_answer_unchecked, list_answer_givers
 from bot.services.shared_writes.confirmations import build_vote_fields, hold_entry
 from bot.services.shared_writes.meeting_messages import remove_from_sent_receipts
-from bot.services.shared_writes.messages import announce, list_deputies, list_members, notify, refresh_result
+from bot.services.shared_writes.messages import announce, list_deputies, list_members, notify
 from bot.services.shared_writes.ruling_requests import answered
 from bot.services.shared_writes.sittings import tick
 from storage.facts import Decision, ItemKind, ItemState, Meeting, Ratification
@@ -39,7 +39,7 @@ STARTING = "starting"
 
 
 def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer: Ratification) -> None:
-    """Store a meeting's ratification or refusal, and update every message and agenda that mentions the decision.
+    """Store and announce a meeting's ratification or refusal.
 
     An answer that depends on a ruling requests that ruling, and takes effect once it is given.
     """
@@ -52,7 +52,6 @@ def record_answer(tx: Transaction, decision: Decision, meeting: Meeting, answer:
     if not answer.waits:
         apply_earlier_denials(tx, decision.id, meeting.id)
         announce_answer(tx, decision, meeting, answer)
-    refresh_result(tx, decision)
     for meeting_id in dict.fromkeys((meeting.id, tx.sitting_now(decision.body) or meeting.id)):
         tick(tx, meeting_id, ItemKind.RATIFICATION, decision.id, answer.at)
 
@@ -92,7 +91,6 @@ def hold_answer(tx: Transaction, decision: Decision, meeting: MeetingFacts, answ
     if not answer.ratified:
         send_stop_notices(tx, decision, meeting.meeting, entry.id, is_unconfirmed=True)
     tick(tx, entry.meeting, ItemKind.RATIFICATION, decision.id, answer.at)
-    _refresh_held_answer(tx, decision)
 
 
 def release_answer(tx: Transaction, meeting: Meeting, entry: MeetingEntry, *, is_correct: bool) -> None:
@@ -107,11 +105,6 @@ def release_answer(tx: Transaction, meeting: Meeting, entry: MeetingEntry, *, is
         record_answer(tx, decision, meeting, replace(answer, at=tx.now(), waits=waits))
     elif not is_correct:
         lift_stop_notices(tx, decision)
-    _refresh_held_answer(tx, decision)
-
-
-def _refresh_held_answer(tx: Transaction, decision: Decision) -> None:
-    refresh_result(tx, decision)
 
 
 def _list_stopped(tx: Transaction, decision: Decision) -> list[str]:

@@ -66,11 +66,11 @@ def check_free_to_restart(tx: Transaction, earlier: Decision | None, person: str
     return None
 
 
-def redraw_earlier(tx: Transaction, decision: Decision) -> None:
+def redraw_earlier(tx: Transaction, decision: Decision, *, left_out: Collection[str] = ()) -> None:
     """Follow a change of result: refresh the versions that it may replace or revive."""
     others = [version for version in list_versions(tx, decision) if version.id != decision.id]
     for version in others:
-        if version.state is DecisionState.CLOSED:
+        if version.state is DecisionState.CLOSED and version.id not in left_out:
             tx.unsettle(version.id)
             _refresh_version(tx, version)
     if others:

@@ -19,7 +19,6 @@ from bot.rules.facts.record import Channel
 from bot.rules.terms.parts import Terms
 from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text
 from bot.services.checks.permissions import check_permission, not_met
-from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.spending_notices import list_spending_proposers
 from bot.services.participants.attendance import not_sent
 from bot.services.participants.contacts import clocks_of, list_outside
@@ -123,9 +122,6 @@ def store_signature(tx: Transaction, facts: DecisionFacts, signature: Signature)
     tx.log(decision.body, f"slack:signature:{action}", {**data, "reason": logged_reason}, decision=decision.id)
 
     _announce_signature(tx, facts, {**data, "reason": reason, "at": signature.at.isoformat()}, signature.at)
-    if not signature.signed or facts.signature is not None:
-        # A refusal leaves in force what the decision would replace, and a signature after it ends that again.
-        redraw_earlier(tx, decision)
 
 
 def bar_to_signing(terms: Terms, facts: DecisionFacts, person: str) -> Finding | None:
@@ -268,10 +264,9 @@ def _list_proposers_to_tell(tx: Transaction, facts: DecisionFacts, *, is_signed:
 
 
 def redraw_signing(tx: Transaction, facts: DecisionFacts) -> None:
-    """Refresh every message that requests the decision's signature or says that one is awaited."""
+    """Refresh each request for the decision's signature."""
     decision = facts.decision
     refresh_requests(tx, REQUEST, decision, signatories(tx, tx.terms_on(decision), facts))
-    refresh_result(tx, decision)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

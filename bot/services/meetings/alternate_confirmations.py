@@ -19,7 +19,6 @@ from bot.services.participants.meeting_roles import after_votes, load_meeting
 from bot.services.results.outcomes import outcome_now
 from bot.services.results.rules_input import load_facts
 from bot.services.results.status import DecisionStatus, read_status
-from bot.services.shared_writes.confirmations import request_confirmations
 from bot.services.shared_writes.meeting_messages import announce_at, retell_at, tell_at
 from bot.services.shared_writes.messages import refresh_result, update_result
 from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
@@ -81,8 +80,6 @@ def answer_sending(tx: Transaction, command: AnswerSending) -> SendingAnswered |
     settled = [decision.ref for decision in decided if _settle_result(tx, decision, before[decision.id])]
     if answer.sent and answer.stand_in:
         _prompt_ratifications(tx, meeting)
-    if answer.sent:
-        request_confirmations(tx, meeting.meeting.id)  # The deputy may now be the second person.
 
     retell_at(tx, "alternate-noted", meeting, answer.member, sending.id, sending=sending.id, settled=settled)
     if settled or answer.attends or not answer.sent:

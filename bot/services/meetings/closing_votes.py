@@ -14,7 +14,7 @@ from bot.rules.facts.record import CastingEnd, Choice
 from bot.rules.terms.parts import Terms, as_for
 from bot.services.agenda.items import AFTER_A_VOTE, find_imposed_state, pass_on_deferral
 from bot.services.checks.permissions import check_timing, not_met
-from bot.services.decisions.casting_vote import end_tie, follow_step
+from bot.services.decisions.casting_vote import end_tie, read_tie_result
 from bot.services.decisions.closing import Closed, close_and_announce
 from bot.services.decisions.recorded_attendance import apply_earlier_denials, tell_counted
 from bot.services.matters.interests import has_interest
@@ -267,7 +267,7 @@ def record_casting_vote(tx: Transaction, command: RecordCastingVote) -> CastingR
     add_entry_step(tx, motion, StepKind.CASTING_RECORDED, seat=voter.seat, choice=command.choice)
     data = {"seat": voter.seat, "choice": command.choice}
     tx.log(motion.body, ENTRY_EVENTS[StepKind.CASTING_RECORDED], data, decision=motion.id)
-    return CastingRecorded(decision=motion.id, result=follow_step(tx, motion, ""))
+    return CastingRecorded(decision=motion.id, result=read_tie_result(tx, motion))
 
 
 def find_voter_to_record(

@@ -59,7 +59,6 @@ from bot.services.participants.meeting_roles import (
 from bot.services.results.outcomes import A_WORD, decided_under, ended, is_unconfirmed, list_motions, put_before
 from bot.services.results.referrals import find_deciding_motion, led_to, list_referrals
 from bot.services.results.roll import take_roll
-from bot.services.shared_writes.confirmations import request_confirmations
 from bot.services.shared_writes.meeting_messages import (
     announce_at,
     refresh_panel,
@@ -571,7 +570,6 @@ def _announce_closure(tx: Transaction, meeting: MeetingFacts, closer: str) -> No
     """Post a summary in the channel, and ask for the draft minutes to be checked. That request offers their files."""
     announce_at(tx, "meeting-over", meeting)
     reopened = meeting.sitting.reopened_at
-    request_confirmations(tx, meeting.meeting.id)
     retire_past_cover(tx, meeting.body.id, meeting=meeting.meeting.id)
     secretariat = tx.officers(meeting.body.id, SECRETARIAT)
     for person in dict.fromkeys((closer, *secretariat)):

@@ -31,7 +31,6 @@ from bot.services.shared_writes.confirmations import (
     WaitingEntry,
     list_requests,
     map_other_entries,
-    request_confirmations,
 )
 from bot.services.shared_writes.meeting_messages import tell_at
 from bot.services.shared_writes.messages import refresh_result
@@ -78,7 +77,6 @@ def answer_write_up(
     answered = answer_entries(tx, replace(command, decisions=shown)) if shown else None
     for entry in entries:
         _follow_answer(tx, meeting, entry, store_copies, is_correct=command.is_correct)
-    request_confirmations(tx, meeting.meeting.id)
     _follow_answers(tx, meeting.meeting.id, store_copies, is_correct=command.is_correct)
     return answered if isinstance(answered, EntriesAnswered) else EntriesAnswered(refs=())
 
@@ -100,8 +98,6 @@ def settle_nominated(
             release_entry(tx, meeting, replace(entry, nominee=None), store_copies)
         else:
             void_entry(tx, meeting, entry)
-    if waiting:
-        request_confirmations(tx, meeting.meeting.id)
     update_draft(tx, meeting.meeting.id, store_copies)
 
 

@@ -354,13 +354,12 @@ def hold_entry(
     nominee: str | None = None,
     deputies: tuple[str, ...] = (),
 ) -> MeetingEntry:
-    """Store a ratification or an approval of minutes as to be confirmed, and ask for that."""
+    """Store a ratification or an approval of minutes as to be confirmed."""
     entry = replace(_build_entry(tx, meeting, kind, about, by or tx.act.person), note=note, vote=vote, nominee=nominee)
     entry = replace(entry, deputy_seats=" ".join(deputies) or None)
     hold_appointments(tx, meeting)
     _store_entry(tx, meeting, entry)
     add_to_batch(tx, meeting.body.id, entry.meeting, about)
-    request_confirmations(tx, meeting.meeting.id)
     return entry
 
 

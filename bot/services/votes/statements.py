@@ -15,7 +15,7 @@ from bot.services.participants.decision_roles import Right, check_alternate_conf
 from bot.services.participants.presiding import presider
 from bot.services.participants.recusals import is_barred_from_speaking, recusals_on
 from bot.services.participants.viewers import get_viewer_roles
-from bot.services.shared_writes.messages import announce, list_deputies, list_members, notify, refresh_result
+from bot.services.shared_writes.messages import announce, list_deputies, list_members, notify
 from bot.services.shared_writes.refusals import refuse, refuse_unknown
 from storage.facts import Act, Decision, DecisionState, MinutesState, Said, Statement
 from storage.facts.stating import Comment
@@ -296,10 +296,7 @@ def need_approval(tx: Transaction, command: NeedApproval) -> Stated | Refusal:
     decision, terms, right = admitted
     if (finding := _check_approval_allowed(tx, decision, terms)) is not None:
         return refuse(tx, "approval", finding, decision)
-    stated = state(tx, decision, statement_of(tx, decision, right, Said.LACKS_AUTHORITY, ""))
-    if decision.state is DecisionState.CLOSED:
-        refresh_result(tx, decision)
-    return stated
+    return state(tx, decision, statement_of(tx, decision, right, Said.LACKS_AUTHORITY, ""))
 
 
 def _check_approval_allowed(tx: Transaction, decision: Decision, terms: Terms) -> Finding | None:

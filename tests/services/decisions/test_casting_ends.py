@@ -11,6 +11,7 @@ from bot.evidence.bundle import Export, export
 from bot.evidence.verifier import main as auditor
 from bot.jobs import periodic
 from bot.rules.facts.record import Choice, Ruling
+from bot.services import consequences
 from bot.services.briefs.explanation import VerifyQuery, verify
 from bot.services.conflicts.declaring_and_ruling import DeclareOnItem, RuleOnItem, declare_on_item, rule_on_item
 from bot.services.decisions import casting_vote
@@ -255,7 +256,7 @@ async def test_the_job_ends_it_when_the_fifth_working_day_ends(world, monkeypatc
     world.now = deadline - timedelta(hours=1)
     await periodic.sweep(world.store)
     refreshed = []
-    monkeypatch.setattr(casting_vote, "refresh_result", lambda _, tie: refreshed.append(tie.id))
+    monkeypatch.setattr(consequences, "refresh_result", lambda _, tie, **__: refreshed.append(tie.id))
     world.now = deadline
     await periodic.sweep(world.store)
     await assert_ended(world, decision, "lapsed")
