@@ -381,6 +381,8 @@ def put_or_note(tx: Transaction, command: PutOrNote) -> object:
         return result
     ref = str(result.finding.facts["ref"])
     item = tx.item(motion.item)
+    if item is not None and _covers_confidential_part(tx, item, motion):
+        return replace(result, finding=replace(result.finding, code="decided-since-confidential"))
     if item is None or ref not in _list_chosen(tx, item, motion) or not _can_note(tx, item, motion):
         return result
     notes = f"{item.note}\n\n{command.write_note(ref, is_lost=_find_result(tx, command) is Result.LOST)}".strip()
@@ -416,12 +418,14 @@ def _list_chosen(tx: Transaction, item: AgendaItem, motion: PutDecision) -> list
     return [decision.ref for decision in chosen]
 
 
-def _can_note(tx: Transaction, item: AgendaItem, motion: PutDecision) -> bool:
+def _covers_confidential_part(tx: Transaction, item: AgendaItem, motion: PutDecision) -> bool:
     """A public heading's notes must not hold a motion that covers a confidential part."""
     covers = motion.covers
     if covers is None:
         covers = tuple(part.id for part in list_parts(tx.items(item.meeting), item.id))
-    if item.confidential is None and find_scope(tx, item, covers).confidential is not None:
-        return False
+    return item.confidential is None and find_scope(tx, item, covers).confidential is not None
+
+
+def _can_note(tx: Transaction, item: AgendaItem, motion: PutDecision) -> bool:
     meeting = load_meeting(tx, item.meeting)
     return meeting is not None and can_write_notes(tx, meeting, item.id, motion.act.person)

@@ -35,6 +35,8 @@ finding-agenda-past = Mae dyddiad y cyfarfod wedi mynd heibio, felly ni anfonir 
     .next = Dewiswch Cofnodi’r cyfarfod i’w gofnodi.
 finding-decided-since = Byddai’r cynnig hwn yn disodli { $ref }, a benderfynwyd ar ôl y cyfarfod hwn
     .next = Cofnodwch ef yn nodiadau’r eitem yn lle hynny.
+finding-decided-since-confidential = Byddai’r cynnig hwn yn disodli { $ref }, a benderfynwyd ar ôl y cyfarfod hwn
+    .next = Cofnodwch ef yn nodiadau’r is-eitem gyfrinachol yn lle hynny. Mae nodiadau’r pennawd yn gyhoeddus.
 
 ## Minutes that are kept outside Quorate
 

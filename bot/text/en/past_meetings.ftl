@@ -35,6 +35,8 @@ finding-agenda-past = The meeting’s date has passed, so its agenda isn’t sen
     .next = Choose Record meeting to write it up.
 finding-decided-since = This motion would replace { $ref }, which was decided after this meeting
     .next = Record it in the item’s notes instead.
+finding-decided-since-confidential = This motion would replace { $ref }, which was decided after this meeting
+    .next = Record it in the confidential sub-item’s notes instead. The heading’s notes are public.
 
 ## Minutes that are kept outside Quorate
 

@@ -46,7 +46,7 @@ async def test_it_is_noted_unless_that_would_publish_a_confidential_part(world, 
     later = await read(world, await carry(world, 7000, matter=heading.matter))
     response, notes = await choose(world, heading, later.id, covers=(part.id,) if is_covered else ())
     if is_covered:
-        refused(response, "decided-since")
+        refused(response, "decided-since-confidential")
         assert not notes
     else:
         assert response == MotionNoted(replaced_by=later.ref)

@@ -351,6 +351,7 @@ MEETING_TIMES: Mapping[str, str] = {
     "notice-after-meeting": "A past meeting's notice is dated after the meeting.",
     "agenda-past": "The agenda of a past meeting is not sent.",
     "decided-since": "A past meeting's motion would replace a decision that was taken later. Facts: ref.",
+    "decided-since-confidential": "The same, for a public heading's motion on a confidential part. Facts: ref.",
     "minutes-date-late": "Minutes to approve must be of a past meeting on an earlier day.",
     "minutes-not-here": "The meeting cannot approve minutes, because of its notice.",
     "minutes-known": "Quorate already has the meeting whose minutes are being added.",
