@@ -123,7 +123,7 @@ async def test_a_database_that_somebody_holds_keeps_it_no_longer_and_the_waiting
 
 HANGING = """
 import asyncio, time
-from bot.shutdown import ShutdownSignal
+from bot.runtime.shutdown import ShutdownSignal
 
 async def main():
     told = ShutdownSignal(0.3)

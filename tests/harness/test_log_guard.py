@@ -13,7 +13,7 @@ SUITE = """
 import logging, multiprocessing, subprocess, sys
 import pytest, structlog
 from structlog.testing import capture_logs
-from bot.logs import set_up_logs
+from bot.runtime.logs import set_up_logs
 from tests.support.log_guard import check_output, watch_logs
 
 log = structlog.get_logger()

@@ -40,8 +40,8 @@ def installed(environment, source):
 
 FILES = """
 from datetime import UTC, datetime
-from bot.papers import Paper
-from bot.writers import OF_PAPER, written
+from bot.documents.model.paper import Paper
+from bot.documents.writers import OF_PAPER, written
 facts = dict.fromkeys(("title", "subtitle", "body", "status", "foot", "page_of"), "x")
 paper = Paper(**facts, lang="en-GB", at=datetime(2027, 1, 18, tzinfo=UTC), parts=())
 print([form for form in OF_PAPER if written(paper, form)])
