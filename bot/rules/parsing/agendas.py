@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from enum import StrEnum
-from itertools import pairwise
+from itertools import pairwise, zip_longest
+from string import ascii_uppercase
+from typing import NamedTuple
 
 MIN_INDENT = 2
 _PART = r"(?:[a-z]|\([a-z]{1,4}\)|\((?:\d{1,2})\))"
@@ -20,9 +22,9 @@ NUMBER = re.compile(
       | \(?(?P<letters>[a-z]|[ivx]{{2,5}}|[A-Z]|[IVX]{{2,5}})[.)]
       | (?P<stem>\d{{1,4}}|[a-zA-Z]|[IVX]{{2,5}})[A-Z]\.
       | (?P<outer>\d{{1,4}}|[IVX]{{1,5}})\.[a-zA-Z](?:\.\d\d?)*[.)]
-    )(?:(?:(?:\ ?[-–—:|])?\ |[,;|](?!\ ?\d)\ ?)(?P<title>.+)
-      | (?:(?<=[.)])|(?<=\.\d)|(?<=\.\d\d))
-        (?P<joined>(?:[A-Z][a-z]|(?<=\))[A-Z]|(?<=\d[.)])(?![ivx]+\b)[a-zA-Z]{{2}}).*))?""",
+    )(?:(?:(?:\ ?[-–—:|])?\ |[,;|\]](?!\ ?\d)\ ?)(?P<title>.+)
+      | (?<=[\d.)])
+        (?P<joined>(?:[A-Z][a-z]|[A-Z]{{3}}|(?<=\))[A-Z]|(?<=\d[.)])(?![ivx]+\b)[a-zA-Z]{{2}}).*))?""",
     re.VERBOSE | re.ASCII,
 )
 _NOT_A_NUMBER = re.compile(r"[\d.]+(?:st|nd|rd|th|af|il|[ap]m)|\d\d?/\d\d?/\d{4}")
@@ -47,11 +49,18 @@ _BULLET = re.compile(r"^[•·◦▪▫‣⁃●○■□➢➤✓✔☐*–—\
 
 
 # Find which lines of a pasted agenda start with its own numbers. Any other figure is a part of its line's text.
-# The agenda's style is the first kind of number that it uses twice: 7, VII or 52/27. In that style, a figure with a
-# full stop or bracket is always a number, and a bare one only if it continues the series.
+# The agenda's style is the first kind of number that it uses twice: 7, VII or 52/27. Its figures can be read in several
+# ways. The reading with most points for regularity is taken, so that one slip does not spoil the lines after it.
+
+_STEPS = {1: 12, 2: 4, 3: 2}  # A number is this much more than the last in its list.
+_START = 4  # A list starts at 1, or is indented under its item.
+_BARE = -5  # A number has no full stop or bracket, so it needs the support of a series or of its first part.
+_ODD = -8  # A number is punctuated unlike those of all the items before it, and starts no list.
+_INNER = -0.01  # A number is in a list under an item. So one that could continue either list is an item.
+_READINGS_KEPT = 20
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True, kw_only=True, eq=False)
 class _Figure:
     """The digits at the start of a line, which may be its number."""
 
@@ -62,8 +71,7 @@ class _Figure:
     part: str
     """What follows the main item's number, such as ".1" or "a"."""
     is_marked: bool
-    label: str
-    """As it was typed, with its punctuation."""
+    punctuation: str
     is_in_sentence: bool
     indent: int
 
@@ -71,9 +79,20 @@ class _Figure:
     def is_first_part(self) -> bool:
         return self.part.strip(".()") in ("1", "01", "a", "A")
 
-    def follows(self, other: _Figure) -> bool:
-        steps = [new - old for new, old in zip(self.value, other.value, strict=False) if new != old]
-        return steps == [1] and len(self.value) == len(other.value)
+    def count_from(self, other: _Figure) -> int:
+        """Return how much higher this is, or 0 if the two differ in more than one of their counts."""
+        steps = [new - old for new, old in zip_longest(self.value, other.value, fillvalue=0) if new != old]
+        return steps[0] if len(steps) == 1 else 0
+
+    def continues(self, other: _Figure) -> bool:
+        is_next = self.count_from(other) == 1 or (self.value == other.value and self.value != (1,))
+        return is_next and (self.punctuation, self.indent) == (other.punctuation, other.indent)
+
+
+class _Reading(NamedTuple):
+    points: float
+    mains: tuple[_Figure, ...]
+    inner: _Figure | None = None  # The latest number of a list under the last of `mains`.
 
 
 def list_numbers(texts: Sequence[str], indents: Sequence[int], restart: int | None) -> list[re.Match[str] | None]:
@@ -82,11 +101,9 @@ def list_numbers(texts: Sequence[str], indents: Sequence[int], restart: int | No
     serials = {match["serial"] for match in matches.values() if match["serial"]}
     figures = [figure for at, match in matches.items() if (figure := _read_figure(at, match, indents[at], serials))]
     letters = {at: match["letters"] for at, match in matches.items() if match["letters"]}
-    numbered = {
-        at for at in matches.keys() - {figure.at for figure in figures} if _is_lettered(matches[at], at, letters)
-    }
+    numbered = {at for at in matches.keys() - {f.at for f in figures} if _is_lettered(matches[at], at, letters)}
     series = {
-        style: _select_series([figure for figure in figures if figure.style == style], restart)
+        style: _select_series([figure for figure in figures if figure.style == style], [restart or 0])
         for style in {figure.style for figure in figures}
     }
     uses = {
@@ -97,8 +114,7 @@ def list_numbers(texts: Sequence[str], indents: Sequence[int], restart: int | No
     style = min(uses, key=lambda style: (not uses[style][1:], not uses[style], uses[style], style))
     if style == _CAPITALS and uses[style]:  # Figures are then the numbers of parts, and restart under each capital.
         plain = [figure for figure in figures if figure.style == _PLAIN and not figure.part]
-        before: list[_Figure | None] = [None, *plain]
-        numbered |= {f.at for f, last in zip(plain, before, strict=False) if f.is_marked or _continues(f, last, plain)}
+        numbered |= {f.at for f in plain if f.is_marked} | {f.at for f in _select_series(plain, uses[style])}
     else:
         numbered |= {figure.at for figure in series.get(style if uses[style] else _PLAIN, ())}
     return [matches[at] if at in numbered else None for at in range(len(texts))]
@@ -125,69 +141,55 @@ def _read_figure(at: int, match: re.Match[str], indent: int, serials: Collection
         value=tuple(map(int, re.findall(r"\d+", main))),
         part=text.removeprefix(main).removesuffix(".0"),
         is_marked=is_marked,
-        label=match["label"],
+        punctuation=re.sub(r"\w", "", match["label"]).replace(":", "."),
         is_in_sentence=is_in_sentence,
         indent=indent,
     )
 
 
-def _select_series(figures: Sequence[_Figure], restart: int | None) -> list[_Figure]:
+def _select_series(figures: Sequence[_Figure], restarts: Sequence[int]) -> list[_Figure]:
     """Return the figures of one style that are numbers, if that is the agenda's style."""
     candidates = [figure for figure in figures if not figure.part]
-    if candidates and candidates[0].label[0] != "(":  # A figure such as (2) has another shape, so it starts no item.
-        candidates = [figure for figure in candidates if figure.label[0] != "("]
-    mains: list[_Figure] = []
-    inner = None
+    if candidates and "(" not in candidates[0].punctuation:  # A figure such as (2) then starts no item.
+        candidates = [figure for figure in candidates if "(" not in figure.punctuation]
+    readings = [_Reading(0, (lead,) if (lead := _find_lead(figures)) else ())]
+    headings = {first.at for first, then in pairwise(figures) if then.is_first_part and then.value == first.value}
     for figure in candidates:
-        last = mains[-1] if mains else _find_lead(figures)
-        if last and _is_inner(figure, last, inner, candidates, restart):
-            inner = figure
-        elif figure.is_marked or _continues(figure, last, figures):
-            mains.append(figure)
-            inner = None
+        support = 0 if figure.is_marked else _BARE + _STEPS[1] * (figure.at in headings)
+        longer = (new for old in readings for new in _extend(old, figure, support, restarts))
+        distinct = {(new.mains[-2:], new.inner): new for new in sorted(longer, key=lambda new: new.points)}
+        readings = sorted(distinct.values(), key=lambda new: -new.points)[:_READINGS_KEPT]
+    mains = [figure for figure in readings[0].mains if not figure.part]
     return [figure for figure in figures if figure in mains or (figure.part and _is_part(figure, mains, figures))]
 
 
 def _find_lead(figures: Sequence[_Figure]) -> _Figure | None:
     """Return the first figure if the agenda starts in the middle of a series, as with 27.44 and then 27.45."""
-    for first, second in pairwise(figures[:2]):
-        counts = [int(figure.part[1:]) for figure in (first, second) if re.fullmatch(r"\.\d+", figure.part)]
-        if first.value == second.value and counts[1:] and counts[1] == counts[0] + 1:
-            return first
-    return None
+    counts = [int(figure.part[1:]) for figure in figures[:2] if re.fullmatch(r"\.\d+", figure.part)]
+    is_series = counts[1:] and counts[1] == counts[0] + 1 and figures[0].value == figures[1].value
+    return figures[0] if is_series else None
 
 
-def _is_inner(
-    figure: _Figure, last: _Figure, inner: _Figure | None, figures: Sequence[_Figure], restart: int | None
-) -> bool:
-    """Return whether a figure is in a list under the item `last`. `inner` is that list's latest, if it has started."""
-    if restart is not None and (inner or last).at < restart < figure.at:
-        return False
-    onward = pairwise(other for other in figures if other.at >= figure.at)
-    repeats = {other.value for before, other in onward if not other.follows(before)}
-    is_next_item = figure.follows(last) and figure.value not in repeats
-    if figure.indent >= last.indent + MIN_INDENT:
-        return inner is not None or not is_next_item
-    if figure.value == (1,):
-        return last.value > (1,) or (last.value == (1,) and (2,) in repeats)
-    if inner is None or inner.indent >= last.indent + MIN_INDENT or is_next_item:
-        return False
-    return figure.follows(inner) or figure.value == inner.value
-
-
-def _continues(figure: _Figure, last: _Figure | None, figures: Sequence[_Figure]) -> bool:
-    """Return whether a figure follows the last number, or leads to the next. Digits alone can't end marked numbers."""
-    later = [other for other in figures if other.at > figure.at]
-    mains = [other for other in later if not other.part]
-    is_last = not any(other.follows(figure) or (other.is_marked and other.value > figure.value) for other in mains)
-    if last and figure.follows(last) and not (last.is_marked and is_last and figure.label.isdigit()):
-        return not any(other.is_marked and other.value == figure.value for other in mains[:1])
-    if any(other.is_first_part and other.value == figure.value for other in later[:1]):
-        return True
-    if last is None and (figure.value == (1,) or figure.style != _PLAIN):
-        return any(other.follows(figure) for other in mains)
-    is_interruption = last is not None and figure.value != (1,) and any(other.follows(last) for other in mains)
-    return not is_interruption and any(other.follows(figure) for other in mains[:1])
+def _extend(reading: _Reading, figure: _Figure, support: int, restarts: Sequence[int]) -> Iterator[_Reading]:
+    """Yield the reading with the figure as text, as an item's number, and as a number in a list under the last item."""
+    points, mains, inner = reading.points + support, reading.mains, reading.inner
+    is_first = not mains or any(mains[-1].at < row < figure.at for row in restarts)
+    is_odd = not is_first and all(figure.punctuation != main.punctuation for main in mains)
+    counts = [figure.count_from(main) for main in mains[-2:]] or [0]
+    if not figure.is_marked or (is_odd and counts[-1] <= 0):
+        yield reading
+    step = _STEPS.get(1 if counts[:-1] == [2] else counts[-1], 0)  # The last number may have been mistyped.
+    if is_first:
+        yield _Reading(points + (_START if figure.value == (1,) else step), (*mains, figure))
+        return
+    is_indented = figure.indent > mains[-1].indent
+    if not is_indented or (counts[-1] > 0 and not (inner and inner.indent > mains[-1].indent)):
+        yield _Reading(points + (0 if is_indented and counts[-1] > 1 else step) + _ODD * is_odd, (*mains, figure))
+    if inner and figure.continues(inner):
+        yield _Reading(points + _STEPS.get(figure.count_from(inner), _START) + _INNER, mains, figure)
+    elif is_indented or figure.value == (1,) or not figure.is_marked:
+        is_start = is_indented or (figure.value == (1,) and mains[-1].value != (1,))
+        yield _Reading(points + (_START if is_start else _ODD * is_odd) + _INNER, mains, figure)
 
 
 def _is_part(figure: _Figure, mains: Sequence[_Figure], figures: Sequence[_Figure]) -> bool:
@@ -201,7 +203,7 @@ def _is_part(figure: _Figure, mains: Sequence[_Figure], figures: Sequence[_Figur
         before = re.sub(r"\d+$", lambda last: str(int(last[0]) - 1).zfill(len(last[0])), figure.part)
         is_next = before.endswith((".0", ".00")) or any(other.part == before for other in siblings)
         return is_next or figure.is_marked or not figure.is_in_sentence
-    if not any(second.follows(first) or second.value == first.value for first, second in pairwise(mains)):
+    if not any(second.count_from(first) == 1 or second.value == first.value for first, second in pairwise(mains)):
         # These lines are additions, whose headings may be on the agenda already.
         return figure.is_marked or not figure.is_in_sentence or len(siblings) > 1
     is_in_order = all(first < second for first, second in pairwise([*above, figure.value, *below]))
@@ -227,9 +229,7 @@ def _is_date(serial: str) -> bool:
 
 
 def _are_neighbours(first: str, second: str) -> bool:
-    if len(first) == len(second) == 1 and abs(ord(first) - ord(second)) == 1:
-        return True
-    return first in ROMAN and second in ROMAN and abs(ROMAN.index(first) - ROMAN.index(second)) == 1
+    return any({first, second} == set(pair) for series in (ascii_uppercase, ROMAN) for pair in pairwise(series))
 
 
 @dataclass(frozen=True, slots=True)
@@ -243,6 +243,8 @@ class AgendaLine:
     indent: int = 0
     row: int = 0
     """Its index among the rows of the text that are not blank."""
+    typed: str = ""
+    """The whole row, without any bullet."""
     heading: int | None = None
     """The index of the line that it is under, once someone has changed the depth of a part."""
 
@@ -341,9 +343,9 @@ def _is_bulleted(rows: Sequence[AgendaLine], matches: Sequence[re.Match[str] | N
 
 
 def _read_row(row: str, at: int) -> AgendaLine:
-    typed = " ".join(row.split())
-    title = _BULLET.sub("", typed)
-    return AgendaLine("", title, bullet=typed.removesuffix(title).strip(), indent=len(row) - len(row.lstrip()), row=at)
+    whole, indent = " ".join(row.split()), len(row) - len(row.lstrip())
+    title = _BULLET.sub("", whole)
+    return AgendaLine("", title, bullet=whole.removesuffix(title).strip(), indent=indent, row=at, typed=title)
 
 
 def divide_line(line: AgendaLine) -> list[AgendaLine]:
@@ -360,10 +362,10 @@ def divide_line(line: AgendaLine) -> list[AgendaLine]:
 
 
 def list_readings(line: AgendaLine) -> set[str]:
-    """Return each title that a line's item may be stored under. An earlier release took more figures as numbers."""
+    """Return each title that a line's item may be stored under. Earlier releases took other figures as numbers."""
     match = NUMBER.fullmatch(line.title)
     rest = match and (match["title"] or match["joined"])
-    return {line.title, str(line), line.label + line.title, rest or line.title}
+    return {line.title, str(line), line.typed or line.title, rest or line.title}
 
 
 def _number_headings(lines: list[AgendaLine]) -> list[AgendaLine]:

@@ -40,11 +40,9 @@ from storage.facts import AgendaItem, ItemKind, StandingItem
 from storage.transaction import Transaction
 
 _BARE_FIGURE = "9"
-
 _INTRODUCES_DECISION = re.compile(r"ratif|cadarnh|:", re.IGNORECASE)
-_MIN_CAPITALS = 3
-"""Capitals mark the items only if this many lines have them, and one line in this many. Fewer may be abbreviations."""
-
+_MIN_TITLES = 3
+"""Fewer lines than this may stand out by chance. Capitals are also needed on one line in this many."""
 _CLOCK = re.compile(r"\b\d\d?(?:(?:[.:]\d\d)? ?[ap]\.?m|:\d\d)\b")
 
 
@@ -184,7 +182,7 @@ def match_lines(
 
 
 def mark_parts(lines: Sequence[AgendaLine], matches: Iterable[Match], section: int | None = None) -> list[AgendaLine]:
-    """Make each unnumbered line below a main number, bullet or line in capitals a sub-item.
+    """Make each unnumbered line below a main number, bullet or title a sub-item.
 
     `section`, which starts Part II, is an item. An existing item keeps its role. A standing item is lifted out only
     after the last number.
@@ -195,13 +193,15 @@ def mark_parts(lines: Sequence[AgendaLine], matches: Iterable[Match], section: i
     labels = [line.label for line in lines]
     numbered = [at for at, label in enumerate(labels) if label and not is_relative(label, labels)]
     is_plain = not any(line.bullet or line.has_number for line in lines[:1])
-    capitals = [] if numbered or not is_plain else _list_capitals(lines)
+    titles = [] if numbered or not is_plain else _list_titles(lines)
     with_marks = numbered if is_plain else [at for at, line in enumerate(lines) if line.bullet or line.has_number]
+    wholes = [line for line in lines if strip_marks(line.label).isdigit()]
+    has_lost_numbers = wholes and all(line.bullet and line.typed == line.title for line in wholes)
     marked = []
     family: set[str] = set()
     for at, line in enumerate(lines):
         item = items.get(at)
-        heads = capitals or (numbered if line.bullet else with_marks)
+        heads = titles or (with_marks if not line.bullet else [] if has_lost_numbers else numbered)
         above = max((head for head in heads if head < at), default=None)
         if line.has_number or line.is_chosen:
             label = line.label
@@ -209,12 +209,13 @@ def mark_parts(lines: Sequence[AgendaLine], matches: Iterable[Match], section: i
             # A bullet that someone has already made an item stays one when the agenda is pasted again.
             is_repeated = above in items and bool(item and item.title and not (item.label or is_automatic(item)))
             label = "" if is_repeated and _is_main_item(item) else SUB_ITEM
-        elif at == section or at in capitals or _is_main_item(item):
+        elif at == section or at in titles or _is_main_item(item):
             label = ""
         elif item and item.heading in family:
             label = SUB_ITEM
         else:
-            is_closing = at in placed and _is_standing(placed[at]) and at > max(heads, default=0)
+            is_business = item is not None and (item.kind is ItemKind.MATTER or is_about_decision(item))
+            is_closing = at in placed and not is_business and at > max(heads, default=0)
             label = "" if above is None or is_closing else SUB_ITEM
         marked.append(replace(line, label=label))
         family = set() if not label or at in numbered else family
@@ -222,12 +223,17 @@ def mark_parts(lines: Sequence[AgendaLine], matches: Iterable[Match], section: i
     return marked
 
 
-def _list_capitals(lines: Sequence[AgendaLine]) -> list[int]:
-    """Return the lines in capitals, if that is how the agenda marks its items. A note may follow in lower case."""
+def _list_titles(lines: Sequence[AgendaLine]) -> list[int]:
+    """Return the items, if they stand out by their capitals, or because sentences describe most of them."""
     plain = [at for at, line in enumerate(lines) if not line.label]
     capitals = [at for at in plain if re.split(r" [-–—(·]|: ", lines[at].title)[0].isupper()]
-    is_marker = capitals[:1] == [0] and len(capitals) >= max(_MIN_CAPITALS, len(plain) / _MIN_CAPITALS)
-    return capitals if is_marker else []
+    if capitals[:1] == [0] and len(capitals) >= max(_MIN_TITLES, len(plain) / _MIN_TITLES):
+        return capitals
+    wrapped = {at for at in plain if lines[at].title[0].islower()}
+    prose = {at for at in plain if lines[at].title.endswith(".") or wrapped & {at, at + 1}}
+    titles = [at for at in plain if at not in prose]
+    described = sum(at + 1 in prose for at in titles)
+    return titles if titles[:1] == [0] and described >= max(_MIN_TITLES, 2 * (len(titles) - described)) else []
 
 
 def _is_main_item(item: AgendaItem | None) -> bool:
@@ -244,10 +250,6 @@ def _restore_form(line: AgendaLine, item: AgendaItem | None) -> AgendaLine:
     if item is None or line.is_chosen or line.title == item.title or line.text != _format_item(item):
         return line
     return replace(line, label=item.label or "", title=item.title)
-
-
-def _is_standing(match: Match) -> bool:
-    return match.item is None or not (match.item.kind is ItemKind.MATTER or is_about_decision(match.item))
 
 
 def _match_as_given(
@@ -431,7 +433,7 @@ class Revision:
     """A paste and its matches so far. Items that the person may not read have no effect on it."""
 
     def __init__(self, matches: Sequence[Match], lines: Sequence[AgendaLine]) -> None:
-        self._matches = matches
+        self._matches, self._lines = matches, lines
         self._business = [
             (match, match.item)
             for match in matches
@@ -461,25 +463,21 @@ class Revision:
         if item.id not in self._by_id:
             return False
         is_expected = self._is_revised or (self._is_whole and not item.label)
-        return any(is_expected or self._has_title(item, at) for at in self._list_free())
+        return any(is_expected or self._has_title(item, at) for at in _list_free_lines(self._matches, self._lines))
 
     def may_have_line(self, item: AgendaItem) -> bool:
         """Return whether a line that is about to become a new item could be a standing item that was pasted before."""
-        return self._is_revised and bool(item.title and self._list_free())
-
-    def _list_free(self) -> list[int]:
-        taken = {match.line for match in self._matches}
-        return [at for at in range(len(self._words)) if at not in taken]
+        return self._is_revised and bool(item.title and _list_free_lines(self._matches, self._lines))
 
     def _match_unique(self, can_be: Callable[[AgendaItem, int], bool]) -> bool:
-        free = self._list_free()
+        free = _list_free_lines(self._matches, self._lines)
         unmatched = (item for match, item in self._business if match.line is None)
         options = {item.id: [at for at in free if can_be(item, at)] for item in unmatched}
         wanted = [at for found in options.values() for at in found]
         for ident, found in options.items():
             if len(found) == 1 and wanted.count(found[0]) == 1:
                 self._by_id[ident].line = found[0]
-        return free != self._list_free()
+        return free != _list_free_lines(self._matches, self._lines)
 
     def _has_title(self, item: AgendaItem, at: int) -> bool:
         return bool(self._words[at]) and self._item_words[item.id] == self._words[at]

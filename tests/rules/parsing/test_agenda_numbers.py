@@ -112,7 +112,38 @@ def test_the_style_is_the_first_that_is_used_twice(case):
     assert_numbers(case)
 
 
-@pytest.mark.parametrize("form", ["{},{}", "{}; {}", "{} | {}", "{} — {}", "ITEM {}: {}", "{}.{}"])
+@pytest.mark.parametrize(
+    "case",
+    [
+        "[1] Roof|[2] Hall|[2] Park|[4] Pond|[5] Gate",
+        "[1] Roof|[2] Hall|[33] Park|[4] Pond",
+        "[1] Roof|[2] Hall|[4] Park|[6] Pond|[7] Gate",
+        "[1.] Roof|[2.] Hall|   [4.] Park|   [5.] Pond|[6.] Gate",
+        "[1.] Roof|[2] Hall|[3.] Park|[4] Pond",
+        "[1] Roof|[2] Hall|[4.] Park",
+        "[21] Roof|[22] Hall|22. Survey of the hall|[23] Park|23. Map of the park|[24] Pond",
+        "[2.] Roof|[3.] Hall|1) Door|2) Floor|3) Stage|4) Lights",
+        "[2.] Roof|[3.] Planning|12 Mill Lane|13 Mill Lane",
+        "[1.] Roof|[2.] Hall|[41] Park|[42] Pond|[43] Gate|[44] Path",
+    ],
+)
+def test_the_most_regular_reading_of_the_whole_agenda_is_taken(case):
+    assert_numbers(case)
+
+
+def test_a_bare_number_may_touch_its_title_if_it_is_in_the_series():
+    lines = read_agenda("1Roof\n2HALL\n40Acre Field\n3G pitch\n3Park")
+    assert list(map(str, lines)) == ["1 Roof", "2 HALL", "40Acre Field", "3G pitch", "3 Park"]
+
+
+@pytest.mark.parametrize("row", ["2 - Pay", "2Pay", "Item 2 Pay", "2, Pay"])
+def test_a_line_may_be_stored_with_a_number_that_was_once_text(row):
+    line = read_agenda(f"1 Roof\n{row}\n3 Hall")[1]
+    assert line.title == "Pay"
+    assert row in list_readings(line)
+
+
+@pytest.mark.parametrize("form", ["{},{}", "{}; {}", "{}] {}", "{} | {}", "{} — {}", "ITEM {}: {}", "{}.{}"])
 @pytest.mark.parametrize("case", [str.upper, str.lower])
 def test_other_separators_and_letter_case(form, case):
     titles = [case("Roof"), case("Hall")]

@@ -156,6 +156,32 @@ async def test_capitals_can_mark_the_items_and_a_number_in_another_shape_is_a_re
     assert check.outline == outline.split("|")
 
 
+@pytest.mark.parametrize(
+    "outline",
+    [
+        "Roof|- To agree a quote.|Hall|- To hear from the|- caretaker.|Staff|- To set pay.|- It rose in May.|Close",
+        "Roof|To agree a quote.|Hall|To set fees.|Park",
+        "Roof|Hall.|Park|Pond|Gate.|Path|Keys|Staff.|Bins",
+        "To agree a quote.|Roof|To set fees.|Hall|To set pay.|Staff|To buy a gate.",
+    ],
+)
+async def test_titles_are_the_items_only_if_sentences_describe_most_of_them(world, outline):
+    check = await show(world, await called(world, matters=""), *outline.replace("- ", "").split("|"))
+    assert check.outline == outline.split("|")
+
+
+async def test_a_bullet_that_stands_for_a_lost_number_does_not_take_the_next_items(world):
+    lines = ("* Roof", "* Staff", "2.1 Pay", "* Hall", "    * Door", "* Park")
+    check = await show(world, await called(world, matters=""), *lines)
+    assert check.outline == ["Roof", "2. Staff", "- 2.1 Pay", "Hall", "- Door", "Park"]
+
+
+async def test_a_line_whose_number_was_once_text_is_still_withheld_from_the_notice(world):
+    meeting = await called(world, matters="Pay")
+    pay = replace((await read_items(world, meeting))["Pay"], title="2 - Pay")
+    assert split_notice("1 Roof\n2 - Pay\n3 Hall", [pay], {pay.id})[0] == "1 Roof\n3 Hall"
+
+
 async def test_a_lettered_line_with_no_item_above_can_be_made_a_part(world):
     meeting = await called(world, matters="")
     await (await show(world, meeting, "a) Roof", "b) Tiles", "c) Hall")).answer(parts=["b) Tiles"])
@@ -274,6 +300,7 @@ async def test_a_part_whose_number_includes_its_headings_goes_to_part_two_alone(
         ("* Exits|* Phones|1. Roof|2. Hall|3. Park|* Pond", "Exits|Phones|1. Roof|2. Hall|3. Park|- Pond"),
         ("* Exits|1. Roof|2. Park|* Pond|* Gate", "Exits|1. Roof|2. Park|- Pond|- Gate"),
         ("* Exits|* Phones|* Films|1. Roof|2. Park", "Exits|Phones|Films|1. Roof|2. Park"),
+        ("* 1. Roof|* Tiles|* 2. Hall", "1. Roof|- Tiles|2. Hall"),
         ("* Roof|* Hall|3. Staff|4. Park|* Pond", "Roof|Hall|3. Staff|4. Park|- Pond"),
     ],
 )

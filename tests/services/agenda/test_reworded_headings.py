@@ -106,4 +106,4 @@ def test_an_unnumbered_line_before_a_first_part_is_its_missing_heading(text, lab
 
 async def test_bulleted_headings_get_their_own_parts(world):
     meeting = await called(world, matters="- Reports\n9.1 Shop\n- FINANCE\n10.1 Balances\n- Visits")
-    assert await read_headings(world, meeting) == {"Shop": "Reports", "Balances": "FINANCE", "Visits": "Balances"}
+    assert await read_headings(world, meeting) == {"Shop": "Reports", "Balances": "FINANCE"}
