@@ -52,11 +52,11 @@ _BULLET = re.compile(r"^[•·◦▪▫‣⁃●○■□➢➤✓✔☐*–—\
 # The agenda's style is the first kind of number that it uses twice: 7, VII or 52/27. Its figures can be read in several
 # ways. The reading with most points for regularity is taken, so that one slip does not spoil the lines after it.
 
-_STEPS = {1: 12, 2: 4, 3: 2}  # A number is this much more than the last in its list.
-_START = 4  # A list starts at 1, or is indented under its item.
-_BARE = -5  # A number has no full stop or bracket, so it needs the support of a series or of its first part.
-_ODD = -8  # A number is punctuated unlike those of all the items before it, and starts no list.
-_INNER = -0.01  # A number is in a list under an item. So one that could continue either list is an item.
+_STEPS = {1: 1200, 2: 400, 3: 200}  # A number is this much more than the last in its list.
+_START = 400  # A list starts at 1, or is indented under its item.
+_BARE = -500  # A number has no full stop or bracket, so it needs the support of a series or of its first part.
+_ODD = -800  # A number is punctuated unlike those of all the items before it, and starts no list.
+_INNER = -1  # A number is in a list under an item, and again if it starts a second. This settles ties for the item.
 _READINGS_KEPT = 20
 
 
@@ -90,7 +90,7 @@ class _Figure:
 
 
 class _Reading(NamedTuple):
-    points: float
+    points: int
     mains: tuple[_Figure, ...]
     inner: _Figure | None = None  # The latest number of a list under the last of `mains`.
 
@@ -189,7 +189,7 @@ def _extend(reading: _Reading, figure: _Figure, support: int, restarts: Sequence
         yield _Reading(points + _STEPS.get(figure.count_from(inner), _START) + _INNER, mains, figure)
     elif is_indented or figure.value == (1,) or not figure.is_marked:
         is_start = is_indented or (figure.value == (1,) and mains[-1].value != (1,))
-        yield _Reading(points + (_START if is_start else _ODD * is_odd) + _INNER, mains, figure)
+        yield _Reading(points + (_START if is_start else _ODD * is_odd) + _INNER * (2 if inner else 1), mains, figure)
 
 
 def _is_part(figure: _Figure, mains: Sequence[_Figure], figures: Sequence[_Figure]) -> bool:
