@@ -20,6 +20,7 @@ from bot.services.briefs.decision import DecisionBrief
 from bot.services.briefs.meeting import MeetingBrief, meeting_brief
 from bot.services.briefs.messages import (
     CurrentData,
+    GivenActionQuery,
     ItemRequest,
     LodgedVotesQuery,
     PromptQuery,
@@ -28,6 +29,7 @@ from bot.services.briefs.messages import (
     StoredWordsQuery,
     has_stored_words,
     read_current_data,
+    read_given_action,
     read_lodged_votes,
     read_meeting_reminder,
     read_prompt,
@@ -200,6 +202,8 @@ def _ask_about_meeting(message: OutboxMessage, *, owed: bool = True) -> tuple[_M
         return read_lodged_votes, _ask_about_proxy(act, message, owed=owed)
     if has_trait(message.kind, Load.CORRECTIONS):
         return read_correcting, _ask_about_corrections(act, message, act.person, owed=owed)
+    if message.kind == "action-given":
+        return read_given_action, _ask_about_action(act, message, owed=owed)
     query = MeetingQuery(act=act, meeting=str(message.data["meeting"]), reader=act.person or None, owed=owed)
     query = replace(query, with_hands=not has_trait(message.kind, Load.NO_HANDS))
     if message.kind == "meeting-tomorrow" and not message.data.get("is_warning"):
@@ -213,6 +217,11 @@ def _ask_about_receipt(act: Act, message: OutboxMessage, *, owed: bool) -> Recei
     return ReceiptQuery(
         act=act, meeting=meeting, batch=batch, entries=entries, reader=act.person, owed=owed, with_hands=False
     )
+
+
+def _ask_about_action(act: Act, message: OutboxMessage, *, owed: bool) -> GivenActionQuery:
+    meeting, action = str(message.data["meeting"]), str(message.data.get("action", ""))
+    return GivenActionQuery(act=act, meeting=meeting, action=action, reader=act.person, owed=owed, with_hands=False)
 
 
 def _ask_about_proxy(act: Act, message: OutboxMessage, *, owed: bool) -> LodgedVotesQuery:

@@ -53,6 +53,10 @@ blanks:
           meetings.kinds.ordinary.words: The clerk gives at least five clear working days’ notice in writing.
           meetings.kinds.ordinary.clear_days: 5
           meetings.kinds.urgent.clause: Regulation 45(5)
+          meetings.kinds.extraordinary.clause: Regulation 45
+          meetings.kinds.extraordinary.clear_days: 5
+          meetings.kinds.extraordinary.notice_by.clause: Regulation 45(4)
+          meetings.kinds.extraordinary.notice_by.words: The clerk gives at least five clear working days’ notice in writing.
           meetings.on_request.clause: ""
           meetings.rhythm.clause: Regulation 45
           meetings.rhythm.words: The governors meet in every school term.
@@ -78,6 +82,10 @@ blanks:
           meetings.kinds.ordinary.words: The clerk gives at least five clear working days’ notice in writing.
           meetings.kinds.ordinary.clear_days: 5
           meetings.kinds.urgent.clause: Regulation 45(5)
+          meetings.kinds.extraordinary.clause: Regulation 45
+          meetings.kinds.extraordinary.clear_days: 5
+          meetings.kinds.extraordinary.notice_by.clause: Regulation 45(4)
+          meetings.kinds.extraordinary.notice_by.words: The clerk gives at least five clear working days’ notice in writing.
           meetings.on_request.clause: ""
           meetings.rhythm.clause: Regulation 45
           meetings.rhythm.words: The governors meet in every school term.
@@ -151,6 +159,12 @@ meetings:
       clause: Regulation 13(5)
       words: The Chair can shorten the notice for urgent business. The notice must say that it is urgent.
       called_by: [chair]
+    extraordinary:
+      clause: Regulation 13(2)
+      words: The governors or the Chair can have the clerk call a further meeting, with the usual notice.
+      called_by: [chair, secretariat]
+      clear_days: 7
+      notice_by: {clause: Regulation 13(4), words: The clerk gives at least seven clear days’ notice in writing.}
   on_request:
     clause: Regulation 13(3)
     words: If three governors ask for a meeting in writing, the clerk must call it promptly.

@@ -23,7 +23,9 @@ from bot.handlers.core.meeting_answers import (
     respond_to_meeting_form,
     tick_actions_and_store,
 )
+from bot.handlers.core.people import fetch_person_if_unknown
 from bot.rules.facts.findings import Refusal
+from bot.services.bodies.profiles import PersonQuery, is_known
 from bot.services.minutes.action_log import ActionsQuery, find_kept_action, is_draft_left_alone, read_action_log
 from bot.services.minutes.actions import (
     ActionAdded,
@@ -100,7 +102,7 @@ async def ask_to_add(context: HandlerContext, interaction: Interaction) -> Answe
 
 
 async def add(context: HandlerContext, interaction: Interaction) -> Answer:
-    if error := await _check_one_owner(context, interaction):
+    if error := await _check_owner(context, interaction):
         return error
     meeting, field = (
         interaction.value.partition(" ")[0],
@@ -138,7 +140,7 @@ async def ask_about_action(context: HandlerContext, interaction: Interaction) ->
 
 
 async def change(context: HandlerContext, interaction: Interaction) -> Answer:
-    if error := await _check_one_owner(context, interaction):
+    if error := await _check_owner(context, interaction):
         return error
     command = ChangeAction(
         act=interaction.act,
@@ -216,13 +218,18 @@ def _read_owner(interaction: Interaction) -> str:
     return EVERYONE if interaction.entered("everyone") else interaction.entered("owner")
 
 
-async def _check_one_owner(context: HandlerContext, interaction: Interaction) -> Answer:
-    if interaction.entered("everyone") and interaction.entered("owner"):
-        return {
-            "response_action": "errors",
-            "errors": {"owner": (await context.words(interaction)).say("action-everyone.both")},
-        }
-    return None
+async def _check_owner(context: HandlerContext, interaction: Interaction) -> Answer:
+    """Refuse two owners, or one whose name can't be found for the minutes."""
+    if not (owner := interaction.entered("owner")):
+        return None
+    await fetch_person_if_unknown(context, interaction, owner)
+    if interaction.entered("everyone"):
+        key = "action-everyone.both"
+    elif await context.read(is_known, PersonQuery(act=interaction.act, person=owner)):
+        return None
+    else:
+        key = "action-owner.unknown"
+    return {"response_action": "errors", "errors": {"owner": (await context.words(interaction)).say(key)}}
 
 
 def _get_metadata(interaction: Interaction) -> str:

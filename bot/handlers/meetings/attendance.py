@@ -148,17 +148,15 @@ async def note_attendance(context: HandlerContext, interaction: Interaction) -> 
     arriving = {value for value in present if value.startswith(ARRIVING)}
     seats |= dict.fromkeys(present - was_present - arriving, "present")
     seats |= {guest_key(who): "present" for seat, who in staying.items() if (seat, who) in meeting.ruled_deputies}
-    departed = tuple(
-        seat.removeprefix(DEPUTY)
-        for seat in sorted(gone)
-        if interaction.entered(attendance.WHY) == attendance.HAS_MOVED
-    )
+    has_moved = interaction.entered(attendance.WHY) == attendance.HAS_MOVED
+    departed = tuple(seat.removeprefix(DEPUTY) for seat in sorted(gone) if has_moved)
     changes = NoteOthers(
         act=interaction.act,
         meeting=interaction.value,
         seats=seats,
         departed=departed,
         members_left=tuple(sorted(members_left)),
+        is_late=has_moved,
     )
     return await _save_lists(context, interaction, changes, arriving)
 
@@ -175,9 +173,8 @@ async def _save_lists(
             break
         seat, _, person = value.removeprefix(ARRIVING).partition(":")
         act = replace(interaction.act, request=f"{interaction.act.request}:{seat}")
-        result = await context.run(
-            note_acting, NoteActing(act=act, meeting=interaction.value, seat=seat, person=person)
-        )
+        arrival = NoteActing(act=act, meeting=interaction.value, seat=seat, person=person, is_late=changes.is_late)
+        result = await context.run(note_acting, arrival)
         if isinstance(result, Refusal) and (changes.seats or changes.members_left or number):
             text = await explain_partial_save(context, interaction, result, "attendance-done.partly")
             await refresh_parent_modal(context, interaction, text)

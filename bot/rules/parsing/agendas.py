@@ -442,6 +442,13 @@ _INTERESTS = """
     dispensation dispensations request requests accordance with under code conduct
     datgan datganiad datganiadau buddiant buddiannau fuddiant fuddiannau diddordeb ddiddordeb personol
 """
+_NEXT = r"next (\w+ )*meeting|cyfarfod nesaf"
+_NEXT_MEETING = f"""
+    next meeting date time place venue location details of the and to note confirm agree confirmation will be held on at
+    council parish town community full ordinary board committee governing body
+    monday tuesday wednesday thursday friday saturday sunday st nd rd th am pm {" ".join(_MONTHS)}
+    cyfarfod nesaf dyddiad amser lleoliad y r a ac nodi cadarnhau
+"""
 _NAMES = (
     (Standing.APOLOGIES, r"apologies|ymddiheuriadau", f"{_OPENING} apologies ymddiheuriadau"),
     (Standing.WELCOME, r"welcome|croeso|call to order", _OPENING),
@@ -470,6 +477,15 @@ def find_standing(title: str) -> Standing | None:
     text, uncommon = " ".join(words), set(words).difference(_COMMON.split())
     named = (name for name, needed, allowed in _NAMES if uncommon <= set(allowed.split()) and re.search(needed, text))
     return next(named, None)
+
+
+def names_next_meeting(title: str) -> bool:
+    """Return whether a title names the date of the next meeting, and nothing else.
+
+    "Items for the next meeting" is ordinary business.
+    """
+    words = re.findall(r"[^\W\d_]+", get_subject(title).casefold())
+    return set(words) <= set(_NEXT_MEETING.split()) and bool(re.search(_NEXT, " ".join(words)))
 
 
 def can_mean_day(title: str, day: date) -> bool:

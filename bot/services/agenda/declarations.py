@@ -25,6 +25,8 @@ from storage.facts.around_meetings import NothingDeclared
 from storage.queries.inbox import service_result
 from storage.transaction import Transaction
 
+NOBODY_DECLARES = "slack:meeting:nobody-declares"
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DeclareNothing:

@@ -7,11 +7,12 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
+from typing import Any
 
 from bot.rules.conduct.actors import asks_for_authority
 from bot.rules.decision.quorum import Quorum
 from bot.rules.facts.findings import Outcome, Waiting
-from bot.services.agenda.declarations import list_nil_seats, silent_seats, unanswered, undeclared
+from bot.services.agenda.declarations import NOBODY_DECLARES, list_nil_seats, silent_seats, unanswered, undeclared
 from bot.services.agenda.items import find_item_deadline
 from bot.services.agenda.papers import Papers, papers_of
 from bot.services.briefs.items import ItemBrief
@@ -25,6 +26,7 @@ from bot.services.meetings.apologies import (
     list_requests,
     load_absent,
 )
+from bot.services.meetings.attendance import CAME_LATE
 from bot.services.meetings.calling import MissingReport, missing_reports
 from bot.services.meetings.quorum import quorum_at
 from bot.services.meetings.rescheduling import check_may_change_venue, why_not_move
@@ -356,6 +358,10 @@ class Minuted:
     """The absent officer whose deputy started a vote, by the ID of the item that brought it to the meeting."""
     needs_unconfirmed_deputy: bool = False
     """The meeting would not be quorate without the deputies whom their members have yet to confirm."""
+    is_none_declared: bool = False
+    """Whoever ran the meeting answered that there were no interests, or no others."""
+    late_arrivals: Mapping[tuple[str, datetime], str] = field(default_factory=dict)
+    """By person and time, each arrival that was entered as one, with the ID of the item that was open."""
 
     @property
     def people(self) -> set[str]:
@@ -377,12 +383,16 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
     unconfirmed = {row.person for row in doubted(sendings) if row.sent is None and not row.stand_in}
     late, _ = _find_arrivals(tx, house, without=not_sent(sendings))
     moved = {*late, *(attended.attendance.find_broken_seats() if attended.attendance else ())}
+    late_arrivals = _map_late_arrivals(tx, house)
+    moved |= {stay.seat for stay in stays if (stay.person, stay.since) in late_arrivals}
     moved -= _find_seats_at_every_item(tx, house, stays) if house.sitting.taken_order else set()
     chair, item_chairs = find_chairs(tx, house, stays)
     following = next(iter(tx.meetings(house.body.id, after=house.meeting.held_at)), None)
     return replace(
         attended,
         chair=chair,
+        is_none_declared=bool(_list_logged(tx, house, NOBODY_DECLARES)),
+        late_arrivals=late_arrivals,
         what_happened=_map_what_happened(tx, house.meeting),
         interests_to_confirm=_find_interests_to_confirm(tx, house.meeting),
         item_chairs=item_chairs,
@@ -401,6 +411,20 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         next_venue=sitting.place if following and (sitting := tx.sitting(following.id)) else "",
         replaces_draft=house.sitting.reopened_at is not None and _was_sent_before_reopening(tx, house.meeting),
     )
+
+
+def _list_logged(tx: Transaction, house: MeetingFacts, kind: str) -> list[Mapping[str, Any]]:
+    """Return the data of the events of one type that were logged about a meeting since it began."""
+    meeting = house.meeting
+    events = tx.entries_since(meeting.body, kind, min(meeting.held_at, house.sitting.began_at or meeting.held_at))
+    logged = (*(json.loads(event.bytes)["data"] for event in events), *tx.pending_data(meeting.body, (kind,)))
+    return [data for data in logged if data["meeting"] == meeting.id]
+
+
+def _map_late_arrivals(tx: Transaction, house: MeetingFacts) -> dict[tuple[str, datetime], str]:
+    items = {entry: data["item"] for data in _list_logged(tx, house, CAME_LATE) for entry in data["entries"]}
+    entries = tx.comings(house.meeting.id) if items else ()
+    return {(entry.person, entry.at): items[entry.id] for entry in entries if entry.id in items}
 
 
 def _map_started_for(tx: Transaction, meeting: Meeting) -> dict[str, str]:

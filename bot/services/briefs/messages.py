@@ -50,6 +50,7 @@ from bot.services.interests.suggestions import (
 from bot.services.matters.headings import list_parts
 from bot.services.matters.interests import find_entry, find_recorder, is_mistaken_entry
 from bot.services.meetings.ratification import find_pending_ratifications
+from bot.services.minutes.actions import is_owner
 from bot.services.minutes.minutes import find_draft_to_approve
 from bot.services.participants.attendance import latest
 from bot.services.participants.batch_reads import read_decisions, read_votes
@@ -277,6 +278,17 @@ def _describe(tx: Transaction, brief: MeetingBrief, entry: MeetingEntry, reader:
 def _map_present(tx: Transaction, entry: MeetingEntry) -> dict[str, str]:
     there = tx.present_seats(entry.meeting, until=entry.at)
     return {seat: person for seat, person in there.items() if entry.vote and seat in entry.vote.present}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GivenActionQuery(MeetingQuery):
+    action: str
+
+
+def read_given_action(tx: Transaction, query: GivenActionQuery) -> MeetingBrief | None:
+    """An action's owner can always read the message about it, even if they may see nothing else of its meeting."""
+    is_own = is_owner(tx, query.action, query.act.person)
+    return meeting_brief(tx, replace(query, owed=query.owed or is_own))
 
 
 def read_meeting_reminder(tx: Transaction, query: MeetingQuery) -> MeetingBrief | None:

@@ -41,7 +41,13 @@ from bot.services.decisions.casting_vote import review_ties
 from bot.services.decisions.objections import dispute_attendance, void_recorded_vote
 from bot.services.decisions.recorded_attendance import list_business_ids
 from bot.services.meetings.apologies import ask_absent, sent_apologies, welcome_back
-from bot.services.participants.attendance import NOT_THERE, find_attenders, list_doubtful_stays, load_attendance_list
+from bot.services.participants.attendance import (
+    ARRIVED,
+    NOT_THERE,
+    find_attenders,
+    list_doubtful_stays,
+    load_attendance_list,
+)
 from bot.services.participants.contacts import is_crowd, list_outside
 from bot.services.participants.cover import list_absences, list_meeting_cover
 from bot.services.participants.meeting_facts import MeetingFacts, dispersed
@@ -84,6 +90,7 @@ from storage.facts import (
     MandateKind,
     OfferState,
     PersonKind,
+    Presence,
     PresenceState,
     ProxyVote,
     RecordedVote,
@@ -105,6 +112,9 @@ NO_ONE = "none"
 """In place of a seat, the answer that someone is not there as a deputy."""
 
 NAME_LIMIT = 90
+
+CAME_LATE = "slack:meeting:came-late"
+"""Before the first business, only this event tells a late arrival from a name that was missed off the list."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -250,6 +260,8 @@ class NoteOthers:
     """The seats or guests, such as those in `Noted.doubts`, who are confirmed to have been there and left."""
     members_left: tuple[str, ...] = ()
     """The seats whose member has left since making room for a deputy. In `seats`, leaving applies to the deputy."""
+    is_late: bool = False
+    """Anyone who is added is said to have arrived after the start."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -260,6 +272,7 @@ class NoteActing:
     meeting: str
     seat: str
     person: str
+    is_late: bool = False
 
 
 @service_result
@@ -476,7 +489,7 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
         return refuse_at(tx, "attendance", finding, meeting)
 
     now = tx.now()
-    places = _find_places(tx, meeting)
+    places, earlier = _find_places(tx, meeting), tx.comings(meeting.meeting.id)
     attenders = find_attenders(tx, meeting.meeting.id) if list_business_ids(tx, meeting.meeting.id) else set()
     for seat, state_name in changes.items():
         state = PresenceState(state_name)
@@ -496,8 +509,17 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
     for stay in (stays[seat] for seat in command.departed if seat in stays):
         note(tx, meeting, stay.seat, stay.person, PresenceState.LEFT, now)
     _note_members_left(tx, meeting, sorted({*command.members_left, *excused}))
+    if command.is_late:
+        _log_late_arrivals(tx, meeting, earlier)
     doubts = tuple(seat for seat in removed if seat in stays)
     return replace(noted(tx, meeting, is_attendance_taken=True), doubts=doubts)
+
+
+def _log_late_arrivals(tx: Transaction, meeting: MeetingFacts, earlier: Sequence[Presence]) -> None:
+    """Log the arrivals that have been added to the `earlier` entries, with the item that is open."""
+    ident, known = meeting.meeting.id, {entry.id for entry in earlier}
+    if entries := [entry.id for entry in tx.comings(ident) if entry.id not in known and entry.state in ARRIVED]:
+        tx.log(meeting.body.id, CAME_LATE, {"meeting": ident, "item": meeting.sitting.item, "entries": entries})
 
 
 def _read_apologies(
@@ -622,9 +644,11 @@ def note_acting(tx: Transaction, command: NoteActing) -> Noted | Refusal:
     if finding is not None:
         return refuse_at(tx, "attendance", finding, meeting)
 
-    now = tx.now()
+    now, earlier = tx.now(), tx.comings(meeting.meeting.id)
     vouch(tx, meeting, command.seat, command.person, now)
     note(tx, meeting, command.seat, command.person, PresenceState.ACTING, now)
+    if command.is_late:
+        _log_late_arrivals(tx, meeting, earlier)
     _seat_deputy(tx, meeting, command.seat, command.person, now)
     request_address_checks(tx, meeting.body.id)
     return noted(tx, meeting)

@@ -12,7 +12,7 @@ from bot.rules.conduct.meetings import may_close_meeting
 from bot.rules.decision.outcome import is_referred_to_parent
 from bot.rules.facts.findings import Finding, Outcome, Refusal, Result, Waiting
 from bot.services.agenda.automatic_items import prepared, update_agendas
-from bot.services.agenda.declarations import declarations_item, silent_seats
+from bot.services.agenda.declarations import NOBODY_DECLARES, declarations_item, silent_seats
 from bot.services.agenda.items import (
     AFTER_A_VOTE,
     announce_carried_rulings,
@@ -685,7 +685,7 @@ def nobody_declares(tx: Transaction, command: NobodyDeclares) -> NobodyDeclared 
             team=tx.team, id=tx.new_id(), meeting=meeting.meeting.id, seat=seat, person=meeting.there[seat], at=tx.now()
         )
         tx.add(fact)
-    tx.log(meeting.body.id, "slack:meeting:nobody-declares", {"meeting": meeting.meeting.id, "of_seats": silent})
+    tx.log(meeting.body.id, NOBODY_DECLARES, {"meeting": meeting.meeting.id, "of_seats": silent})
     item = declarations_item(tx, meeting)
     if item is not None and item.id == meeting.sitting.item:
         settled = settle_item(tx, SettleItem(act=command.act, item=item.id, outcome=ItemState.DONE, note=item.note))

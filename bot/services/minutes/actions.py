@@ -62,6 +62,12 @@ def _list_numbered(tx: Transaction, body: str) -> tuple[ActionPoint, ...]:
     return tuple(action for action in actions if action.id not in freed)
 
 
+def is_owner(tx: Transaction, action: str, person: str) -> bool:
+    """Return whether an action is still this person's. Its owner may read it, whatever else they may not."""
+    found = tx.get(ActionPoint, action) if action else None
+    return found is not None and found.removed_at is None and bool(person) and found.owner == person
+
+
 def find_confidential(tx: Transaction, actions: Iterable[ActionPoint]) -> frozenset[str]:
     """Return the IDs of the actions whose agenda items are confidential."""
     items = {action.id: action.item for action in actions if action.item}

@@ -151,7 +151,7 @@ def list_callers(tx: Transaction, body: Body, terms: Terms, kind: str) -> tuple[
 
 def find_extra_meeting_kind(terms: Terms) -> str:
     """Return the kind of meeting for business that cannot wait. Without such a kind, it is another ordinary one."""
-    kinds = terms.meetings.kinds
+    kinds = sorted(terms.meetings.kinds, key=lambda kind: kind != "urgent")
     return next((kind for kind in kinds if kind not in _SCHEDULED_KINDS), ORDINARY if ORDINARY in kinds else "")
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from bot.rules.conduct.votes import may_deputise_from
+from bot.services.minutes.actions import is_owner
 from bot.services.participants.body_roles import bodies_of, find_people_of, has_part, list_bodies_with, may_sit
 from bot.services.participants.contacts import plain_name
 from bot.services.participants.cover import list_asked_deputies
@@ -124,7 +125,7 @@ class SubjectQuery:
 
 
 def find_own_message(tx: Transaction, query: OwnMessageQuery) -> OutboxMessage | None:
-    """Return a message if it is addressed to the person, and they still have a part in its body.
+    """Return a message if it is addressed to the person, and they have a part in its body or own its action.
 
     A key comes from the person's own press, never from a link. They are owed that answer even if they have left.
     """
@@ -132,7 +133,10 @@ def find_own_message(tx: Transaction, query: OwnMessageQuery) -> OutboxMessage |
     if not query.id:
         return message if (message := tx.message(query.key)) is not None and message.to == person else None
     message = tx.message_to(person, query.id)
-    return None if message is None or (message.body and not has_part(tx, message.body, person)) else message
+    if message is None or not message.body or has_part(tx, message.body, person):
+        return message
+    is_own_action = message.kind == "action-given" and is_owner(tx, str(message.data.get("action", "")), person)
+    return message if is_own_action else None
 
 
 def list_own_messages(tx: Transaction, query: SubjectQuery) -> list[OutboxMessage]:

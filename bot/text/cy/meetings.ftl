@@ -415,7 +415,7 @@ settle-referred = Cyfeiriwyd
 settle-goes-on = Mae cynnig heb ei benderfynu eto, felly mae’r eitem hon yn symud i’r cyfarfod nesaf{ $cited }.
 settle-in-dispute = Heb gytundeb am yr eildro, felly’r weithdrefn anghydfod sy’n delio â hi nawr{ $cited }.
 settle-note = Nodiadau ar gyfer y cofnodion
-    .hint = Crynhowch y drafodaeth mewn ychydig frawddegau.
+    .hint = Crynhowch y drafodaeth. Daw’r nodiadau cyn canlyniadau’r eitem.
 settled-done = Wedi’i gadw ar gyfer y cofnodion.
 
 ## Actions
@@ -424,6 +424,7 @@ action-words = Cam gweithredu
     .hint = Un frawddeg, ar gyfer y cofnodion.
 action-owner = Pwy fydd yn ei wneud?
     .hint = Ar gyfer sawl person neu rywun o’r tu allan, enwch nhw yn y cam gweithredu yn lle hynny.
+    .unknown = Ni roddodd Slack eu henw. Rhowch gynnig arall arni, neu enwch nhw yn y cam gweithredu.
 action-due = Dyddiad cau
 action-keeps = A yw hyn yn ymrwymo partner sy’n absennol?
 action-keeps-yes = Ydy, yn unol â safbwynt ysgrifenedig y partner
@@ -493,6 +494,7 @@ notes-other-item = Dangos nodiadau eitem arall
     .hint = Nid oes lle i bob un ar unwaith. Mae eich newidiadau’n aros yn y ffurflen.
 minutes-cut = Nid oes lle i’r gweddill yma. Lawrlwythwch y cofnodion i’w ddarllen.
 notes-amended-done = Mae’r nodiadau wedi’u cadw. Bydd yr aelodau’n eu gweld pan anfonwch y drafft.
+notes-order = Daw’r nodiadau cyn canlyniadau’r eitem.
 notes-venue = Lleoliad
 notes-summary = Beth ydych wedi’i newid?
     .hint = Caiff yr aelodau ddrafft newydd, a rhestrir hyn gyda’r cywiriadau.

@@ -42,6 +42,7 @@ download-both-parts = Rhannau I a II
 
 ## Attendance
 
+minute-meeting = Cyfarfod { $day }
 minute-called-for = { $day }, galwyd ar gyfer { $time }
 minute-ended-at = { $from }, daeth i ben am { $until }
 minute-list-present = Yn bresennol:
@@ -56,6 +57,7 @@ minute-vacancies = { $count ->
     }
     .including = Roedd { $count } o swyddi gwag, gan gynnwys { $roles }.
 minute-person = { $name } ({ $details })
+minute-people = { $names } (pob un o’r { $count }: { $details })
 minute-as-chair = { CAP($chair) }
 minute-in-chair = yn y gadair
 minute-as-secretary = Ysgrifennydd
@@ -93,6 +95,10 @@ minute-until-after = tan { $time }, ar ôl { $item }
 minute-from-between = cyrhaeddodd rhwng { $items }
 minute-left-between = gadawodd am { $time }, rhwng { $items }
     .untimed = gadawodd rhwng { $items }
+minute-left-before = gadawodd am { $time }, cyn { $item }
+    .untimed = gadawodd cyn { $item }
+minute-until-before = tan { $time }, cyn { $item }
+    .untimed = tan rywbryd cyn { $item }
 minute-left-later = gadawodd am { $time }, rywbryd ar ôl { $item }
     .untimed = gadawodd rywbryd ar ôl { $item }
 minute-until-between = tan { $time }, rhwng { $items }
@@ -150,7 +156,7 @@ minute-own-ruling = Dewisodd { $who } { $ruling ->
 minute-happened = { $ruling ->
     [take-part] Cymerodd { $who } ran yn yr eitem
     [speak] Arhosodd { $who } ond ni phleidleisiodd
-   *[withdraw] Gadawodd { $who } yr ystafell
+   *[withdraw] Gadawodd { $who } yr ystafell ar gyfer yr eitem
 }.
     .recalled = Roedd { $who } wedi datgan buddiant, { $ruling ->
         [take-part] a chymerodd ran
@@ -162,6 +168,7 @@ minute-happened = { $ruling ->
         [speak] arhosodd { $who } ond ni phleidleisiodd
        *[withdraw] gadawodd { $who } yr ystafell
     }.
+minute-returned = Yna dychwelodd { $who } i’r ystafell.
 minute-late-ruling = Ar ôl y bleidlais, dyfarnodd { $by } { $counted ->
     [yes] fod { $who } yn cyfrif
    *[no] nad oedd { $who } yn cyfrif
@@ -183,15 +190,15 @@ minute-interests-scope = { $scope ->
    *[all] Mae’r rhestr hon ar gyfer y cyfarfod cyfan, pryd bynnag y datganwyd pob buddiant.
 }
 minute-no-interests = { $scope ->
-    [part-one] Ni ddatganwyd unrhyw fuddiannau yn Rhan I.
+    [part-one] Ni ddatganwyd unrhyw fuddiannau sy’n ymwneud â Rhan I. Cofnodir unrhyw rai sy’n ymwneud â Rhan II yn y rhan honno.
    *[all] Ni ddatganwyd unrhyw fuddiannau.
 }
 minute-no-other-interests = { $scope ->
-    [part-one] Ni ddatganwyd unrhyw fuddiannau eraill yn Rhan I.
+    [part-one] Ni ddatganwyd unrhyw fuddiannau eraill sy’n ymwneud â Rhan I. Cofnodir unrhyw rai sy’n ymwneud â Rhan II yn y rhan honno.
    *[all] Ni ddatganwyd unrhyw fuddiannau eraill.
 }
 minute-no-declarations-recorded = { $scope ->
-    [part-one] Ni chofnodwyd unrhyw ddatganiadau yn Rhan I.
+    [part-one] Ni chofnodwyd unrhyw ddatganiadau sy’n ymwneud â Rhan I.
    *[all] Ni chofnodwyd unrhyw ddatganiadau.
 }
 
@@ -213,9 +220,9 @@ minute-views = Anfonodd { $who } y sylwadau hyn ar yr eitem hon:
 minute-views-on-all = Anfonodd { $who } y sylwadau hyn ar yr agenda gyfan:
 minute-left-off = Gadawodd { $who } yr eitem hon oddi ar yr agenda: { $title }.
 minute-next = Dyddiad y cyfarfod nesaf:
+minute-next-under-item = Cynhelir y cyfarfod nesaf { MEDDAL($details) }.
 minute-next-venue = { $moment }. Lleoliad: { $venue }
 minute-result-resolved = PENDERFYNWYD
-minute-result-agreed = CYTUNWYD
 minute-result-not-carried = GWRTHODWYD
 minute-result-not-agreed = DIM CYTUNDEB
 minute-result-not-ratified = HEB EI GADARNHAU
@@ -319,6 +326,7 @@ log-includes-disputed = Yn cynnwys { $amount } sydd mewn anghydfod.
 ## Actions
 
 minute-action = CAM GWEITHREDU { $number }:
+minute-owner-in-action = Gweler y cam
 minute-action-unnumbered = CAM GWEITHREDU:
 
 ## Notice of decision

@@ -45,7 +45,7 @@ minutes-decided-on = Text of the motion:
 minutes-disputed = Members have since disputed this record. No action may be taken until the dispute is settled. { $way }
 answer-waits-short = The outcome awaits a ruling on a declared interest.
 answer-fell-short = The outcome no longer stood after a ruling on a declared interest.
-paper-status-none = First draft: not yet sent to members
+paper-status-none = First draft, subject to approval
 paper-status-draft = Draft 1, sent to members on { $day }
 paper-status-corrected = Draft { $number } of { $day }, with { $count ->
         [one] 1 correction

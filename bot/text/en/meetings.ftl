@@ -416,7 +416,7 @@ settle-referred = Referred
 settle-goes-on = A motion is still to be decided, so this item moves to the next meeting{ $cited }.
 settle-in-dispute = Not agreed at the second attempt, so the dispute procedure now applies{ $cited }.
 settle-note = Notes for the minutes
-    .hint = Summarise the discussion in a few sentences.
+    .hint = Summarise the discussion. Notes are printed before the item’s results.
 settled-done = Saved for the minutes.
 
 ## Actions
@@ -425,6 +425,7 @@ action-words = Action
     .hint = One sentence, for the minutes.
 action-owner = Who will do it?
     .hint = For several people or an outsider, name them in the action instead.
+    .unknown = Slack didn’t give their name. Try again, or name them in the action instead.
 action-due = Due date
 action-keeps = Does this commit an absent partner?
 action-keeps-yes = Yes, in line with their written position
@@ -500,6 +501,7 @@ notes-other-item = Show another item’s notes
     .hint = They don’t all fit at once. Your changes stay in the form.
 minutes-cut = The rest doesn’t fit here. Download the minutes to read it.
 notes-amended-done = Notes saved. Members will see them when you send the draft.
+notes-order = Notes are printed before the item’s results.
 notes-venue = Venue
 notes-summary = What have you changed?
     .hint = Members get a new draft, and this is listed with the corrections.

@@ -51,6 +51,7 @@ download-both-parts = Parts I and II
 
 ## Attendance
 
+minute-meeting = Meeting on { $day }
 minute-called-for = { $day }, called for { $time }
 minute-ended-at = { $from }, ended at { $until }
 minute-list-present = Present:
@@ -65,6 +66,10 @@ minute-vacancies = { $count ->
     }
     .including = There were { $count } vacancies, including { $roles }.
 minute-person = { $name } ({ $details })
+minute-people = { $names } ({ $count ->
+        [2] both
+       *[other] all { $count }
+    } { $details })
 minute-as-chair = { CAP($chair) }
 minute-in-chair = in the chair
 minute-as-secretary = Secretary
@@ -101,6 +106,10 @@ minute-until-after = until { $time }, after { $item }
 minute-from-between = arrived between { $items }
 minute-left-between = left at { $time }, between { $items }
     .untimed = left between { $items }
+minute-left-before = left at { $time }, before { $item }
+    .untimed = left before { $item }
+minute-until-before = until { $time }, before { $item }
+    .untimed = until some point before { $item }
 minute-left-later = left at { $time }, at some point after { $item }
     .untimed = left at some point after { $item }
 minute-until-between = until { $time }, between { $items }
@@ -158,7 +167,7 @@ minute-own-ruling = { CAP($who) } chose to { $ruling ->
 minute-happened = { CAP($who) } { $ruling ->
     [take-part] took part in the item
     [speak] stayed but did not vote
-   *[withdraw] left the room
+   *[withdraw] left the room for the item
 }.
     .recalled = { CAP($who) } had an interest and { $ruling ->
         [take-part] took part
@@ -170,6 +179,7 @@ minute-happened = { CAP($who) } { $ruling ->
         [speak] stayed but did not vote
        *[withdraw] left the room
     }.
+minute-returned = { CAP($who) } then returned to the room.
 minute-late-ruling = After the vote, { $by } ruled that { $who } { $counted ->
     [yes] was to be counted
    *[no] was not to be counted
@@ -191,15 +201,15 @@ minute-interests-scope = { $scope ->
    *[all] This list covers the whole meeting, whenever each interest was declared.
 }
 minute-no-interests = { $scope ->
-    [part-one] No interests were declared in Part I.
+    [part-one] No interests were declared that relate to Part I. Any that relate to Part II are minuted there.
    *[all] No interests were declared.
 }
 minute-no-other-interests = { $scope ->
-    [part-one] No other interests were declared in Part I.
+    [part-one] No other interests were declared that relate to Part I. Any that relate to Part II are minuted there.
    *[all] No other interests were declared.
 }
 minute-no-declarations-recorded = { $scope ->
-    [part-one] No declarations were recorded in Part I.
+    [part-one] No declarations were recorded that relate to Part I.
    *[all] No declarations were recorded.
 }
 
@@ -221,9 +231,9 @@ minute-views = { CAP($who) } sent these views on this item:
 minute-views-on-all = { CAP($who) } sent these views on the whole agenda:
 minute-left-off = Left off the agenda by { $who }: { $title }.
 minute-next = Date of next meeting:
+minute-next-under-item = The next meeting will be on { $details }.
 minute-next-venue = { $moment }. Venue: { $venue }
 minute-result-resolved = RESOLVED
-minute-result-agreed = AGREED
 minute-result-not-carried = NOT CARRIED
 minute-result-not-agreed = NOT AGREED
 minute-result-not-ratified = NOT RATIFIED
@@ -339,6 +349,7 @@ log-includes-disputed = Includes { $amount } that is disputed.
 ## Actions
 
 minute-action = ACTION { $number }:
+minute-owner-in-action = See action
 minute-action-unnumbered = ACTION:
 
 ## Notice of decision

@@ -346,7 +346,9 @@ def _bind_to_step(block: Block, key: str, nonce: str) -> Block:
 
 
 def _ask_notes(item: ItemBrief, entered: Entered, words: Words) -> list[Block]:
-    field = Field(name=f"{NOTES}{item.item.id}", label=words.say("settle-note"), optional=True)
+    field = Field(
+        name=f"{NOTES}{item.item.id}", label=words.say("settle-note"), hint=words.say("notes-order"), optional=True
+    )
     return render_boxes(field, str(item.item.note), words, entered.boxes.get(field.name))
 
 

@@ -13,7 +13,7 @@ from bot.services.checks.visibility import WITHHELD
 from bot.text import BOTH, Words, own, own_lines, person, plainly
 from bot.text import words as words_in
 from bot.views.components import form, pages
-from bot.views.components.blocks import Block, Message, button, paragraph, primary, quote, rich, section
+from bot.views.components.blocks import Block, Message, button, context, paragraph, primary, quote, rich, section
 from bot.views.components.documents import file_button
 from bot.views.components.form import TYPING, Field, get_field_name, is_box, question, read_boxes, render_boxes
 from bot.views.components.message_parts import Data, renders, text_of
@@ -46,6 +46,7 @@ def notes(brief: MeetingBrief, words: Words) -> Block:
             *render_times(brief, words),
             render_venue(brief, words),
             *([rich(paragraph(words.say("minutes-notes-in-file")))] if brief.file is not None else []),
+            context(words.say("notes-order")),
             *note_fields(brief, words),
         ],
         words,

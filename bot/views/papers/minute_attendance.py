@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -32,10 +33,11 @@ from bot.views.papers.minute_parts import (
     name_member,
     name_person,
 )
-from storage.facts import ItemKind
+from storage.facts import ItemKind, StandingItem
 
 MAX_IN_A_LINE = 150
 """The most characters of names with roles or organisations that are run together."""
+_BRACKETS = re.compile(r"\((?:[^()]|\([^()]*\))*\)")
 
 
 def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
@@ -107,7 +109,7 @@ def _join(names: Sequence[str], words: Words) -> str:
     detailed = "".join(name for name in names if "(" in name or "," in name)
     if len(names) > 1 and sum(len(run.words) for run in runs(detailed, words)) > MAX_IN_A_LINE:
         return "".join(f"\n{name}" for name in names)
-    line = ("; " if any("," in name.partition("(")[0] for name in names) else ", ").join(names)
+    line = ("; " if any("," in _BRACKETS.sub("", name) for name in names) else ", ").join(names)
     return line[:1].upper() + line[1:]
 
 
@@ -282,11 +284,11 @@ def _list_attending(brief: MeetingBrief, words: Words) -> list[str]:
     stays = (stay for stay in brief.attendance.stays if stay.seat not in brief.terms.seat_ids)
     present = {group[0].person for group in _group_present(brief)}
     stays = (stay for stay in stays if stay.person not in present)
-    lines, guests = [], 0
+    lines: list[tuple[list[str], list[str]]] = []
+    together: dict[tuple[str, ...], list[str]] = {}
+    guests = 0
     groups = _group_stays(stays, [place.id for place in brief.terms.attendees])
-    for group in sorted(
-        groups, key=lambda group: (not group[0].seat, group[0].person not in brief.minuted.secretaries)
-    ):
+    for group in sorted(groups, key=lambda group: _rank_attender(group[0], brief)):
         place, who = group[0].seat, group[0].person
         is_secretary = who in brief.minuted.secretaries
         if not (place or is_secretary or is_named(who, brief)):
@@ -296,9 +298,27 @@ def _list_attending(brief: MeetingBrief, words: Words) -> list[str]:
         if is_named(who, brief) and (place or is_secretary):
             details.append(words.called(title_of(brief.terms, place)) if place else words.say("minute-as-secretary"))
         details += _describe_represented(place, brief, words)
-        times = _describe_invitation(who, brief, words) or _describe_times(group, brief, words)
-        lines.append(_add_details(name_person(who, brief, words), [*details, *times], words))
-    return [*lines, words.say("minute-guests", count=guests)] if guests else lines
+        invitation = _describe_invitation(who, brief, words)
+        times = [] if invitation else _describe_times(group, brief, words)
+        names = together.setdefault(tuple(times), []) if times and not details else []
+        if not names:
+            lines.append((names, [*details, *invitation, *times]))
+        names.append(name_person(who, brief, words))
+    listed = [_describe_together(names, details, words) for names, details in lines]
+    return [*listed, words.say("minute-guests", count=guests)] if guests else listed
+
+
+def _rank_attender(stay: Stay, brief: MeetingBrief) -> tuple[bool, bool, float]:
+    """Those with a place come first, then the secretary, and then guests in the order in which they were entered."""
+    entered = stay.since.timestamp() if stay.since and not stay.seat else 0
+    return not stay.seat, stay.person not in brief.minuted.secretaries, entered
+
+
+def _describe_together(names: Sequence[str], details: Sequence[str], words: Words) -> str:
+    """Give the details once for guests who came and left together."""
+    if len(names) == 1:
+        return _add_details(names[0], details, words)
+    return words.say("minute-people", names=words.listing(names), count=len(names), details="; ".join(details))
 
 
 def _describe_invitation(who: str, brief: MeetingBrief, words: Words) -> list[str]:
@@ -313,7 +333,7 @@ def _add_details(name: str, details: Sequence[str], words: Words) -> str:
 def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) -> list[str]:
     """Say from which item someone was present, which items they missed, and when they left."""
     stays, moments = brief.attendance.join_swaps(stays), list_moments(brief)
-    stays_on = _is_still_in_room(stays, moments, brief)
+    stays_on, entered = _is_still_in_room(stays, moments, brief), stays[0]
     if moments != sorted(moments):
         stays, moments = _follow_corrected_order(stays, _redate_declarations(moments, brief))
     since, until, is_timed = stays[0].since, stays[-1].until, not stays[-1].is_corrected
@@ -331,6 +351,8 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
             details.append(words.say("minute-from-between", items=_cite_both(last_missed, first, brief, words)))
         else:
             details.append(words.say("minute-from-item", item=cite_positions([first], brief, words)))
+    else:
+        details += _describe_first_arrival(entered, brief, words)
     between = [
         moment for moment in moments if (since is None or since <= moment.at) and (until is None or moment.at <= until)
     ]
@@ -346,6 +368,18 @@ def _describe_times(stays: Sequence[Stay], brief: MeetingBrief, words: Words) ->
         else:
             details.append(_say_with_time(key, until if is_timed else None, brief, words))
     return details
+
+
+def _describe_first_arrival(stay: Stay, brief: MeetingBrief, words: Words) -> list[str]:
+    """Describe an arrival that was entered as one before any business was. It is at the item that was open, if any."""
+    if stay.since is None or (opened := brief.minuted.late_arrivals.get((stay.person, stay.since))) is None:
+        return []
+    items = {number: entry.item for number, entry in brief.agenda}
+    numbers = (moment.number for moment in list_moments(brief) if stay.covers(moment.at))
+    first = next((number for number in numbers if items[number].kind is not ItemKind.DECLARATIONS), None)
+    if first is not None and items[first].id == opened and items[first].standing != StandingItem.WELCOME:
+        return [words.say("minute-from-item", item=cite_positions([first], brief, words))]
+    return [_say_with_time("minute-from", stay.since, brief, words)]
 
 
 def _is_still_in_room(stays: Sequence[Stay], moments: Sequence[Moment], brief: MeetingBrief) -> bool:
@@ -381,7 +415,11 @@ def _place_departure(last: int, following: int | None, brief: MeetingBrief, word
         return "during", facts
     if not list_untimed(last, following, brief):
         return "after", facts
-    return ("later", facts) if following is None else ("between", {"items": _cite_both(last, following, brief, words)})
+    if following is None:
+        return "later", facts
+    if brief.label(following).is_numbered and not brief.label(last).is_numbered:
+        return "before", {"item": cite_positions([following], brief, words)}
+    return "between", {"items": _cite_both(last, following, brief, words)}
 
 
 def _cite_both(earlier: int, later: int, brief: MeetingBrief, words: Words) -> str:

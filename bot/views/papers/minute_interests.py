@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from itertools import dropwhile
 from typing import TypeAlias
 
 from bot.documents.model import Para
 from bot.documents.model.paper import Part
+from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.services.briefs.items import ItemBrief
 from bot.services.briefs.meeting import MeetingBrief
@@ -18,10 +20,16 @@ from bot.views.components.labels import name_directors
 from bot.views.decisions.interests import NATURE, after_close
 from bot.views.meetings.items import cite_item, cite_positions
 from bot.views.papers.layout import runs
-from bot.views.papers.minute_parts import is_own_chair, name_member, name_person
+from bot.views.papers.minute_parts import is_own_chair, list_moments, name_member, name_person, sort_as_taken
 from storage.facts import Conflict, InError, ItemConflict, ItemKind, ItemState, SittingState
 
 Entry: TypeAlias = Conflict | ItemConflict
+
+_OF_INTERESTS = re.compile(
+    r"declar|disclos|interest|dispensation|withdr[ae]w|recus|abstain|left the|datg[ae]n|[bf]uddian|diddordeb|gadawodd",
+    re.IGNORECASE,
+)
+"""Notes with any of these words may give their own account of what was declared."""
 
 
 def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingBrief, words: Words) -> list[Part]:
@@ -48,10 +56,12 @@ def _may_have_other_interests(brief: MeetingBrief) -> bool:
     """Return whether Part I may have an interest that the declarations don't list.
 
     It may be in the notes on the declarations, in an item that was left off, or from an earlier vote or meeting.
+    Notes can hold one unless the meeting answered that there were none, and they don't speak of any.
     """
     items = [item for _, item in brief.part_one]
     declarations = {item.item.id for item in items if item.item.kind is ItemKind.DECLARATIONS}
-    if any(item.item.note for item in items if declarations & {item.item.id, item.item.heading}):
+    notes = "".join(item.item.note for item in items if declarations & {item.item.id, item.item.heading})
+    if notes and (not brief.minuted.is_none_declared or _OF_INTERESTS.search(notes)):
         return True
     if any(item.interests for item in brief.left_off if item.confidential is None):
         return True
@@ -134,6 +144,30 @@ def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBri
     if names := [name_member(seat, brief, words) for seat in dict.fromkeys(barred) if seat not in listed]:
         sentences.append(words.say("full-stop", sentence=words.say("item-recused", seats=words.listing(names))))
     return list(dict.fromkeys(sentences))
+
+
+def describe_returns(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
+    """Say who came back after leaving the room for an item, if the record has them at the business that followed."""
+    entries = (entries[-1] for entries in _group_entries(item) if not _is_after_the_vote(entries, item))
+    withdrawn = (entry for entry in entries if entry.ruling is Ruling.WITHDRAW and entry.in_error is not InError.AGREED)
+    people = dict.fromkeys(entry.declared_by for entry in withdrawn if _is_as_happened(entry, item, brief))
+    names = [name_person(who, brief, words) for who in people if _was_back_after(item, who, brief)]
+    return [words.say("minute-returned", who=words.listing(names))] if names else []
+
+
+def _was_back_after(item: ItemBrief, who: str, brief: MeetingBrief) -> bool:
+    """Part I says nothing that depends on Part II, where the member may have had another interest."""
+    moments, stays = list_moments(brief), [stay for stay in brief.attendance.stays if stay.person == who]
+    taken = sort_as_taken(brief.agenda, brief)
+    for number, later in list(dropwhile(lambda pair: pair[1].item.id != item.item.id, taken))[1:]:
+        is_hidden = later.is_withheld or (later.confidential is not None and item.confidential is None)
+        is_barred = any(stay.seat in _list_barred(later) for stay in stays)
+        if is_hidden or is_barred or any(entry.declared_by == who for entry in later.interests):
+            return False
+        times = [moment.at for moment in moments if moment.number == number]
+        if times and later.item.kind is not ItemKind.DECLARATIONS and later.item.id != item.item.heading:
+            return any(stay.covers(times[0]) for stay in stays)
+    return False
 
 
 def _find_recording(entry: Entry, item: ItemBrief, brief: MeetingBrief) -> str | None:

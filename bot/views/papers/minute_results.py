@@ -366,7 +366,7 @@ def _make_result_label(result: str, put: PutBrief, outcome: Outcome, brief: Meet
     if put.agreed:
         return words.say("minute-by-consensus" if result == "resolved" else "paper-result", result=label)
     if put.reached.was_agreed:
-        return words.say("paper-result", result=words.say("minute-result-agreed") if result == "resolved" else label)
+        return words.say("paper-result", result=label)
     return _add_figures(result, put, outcome, brief, words, has_figures=has_figures)
 
 

@@ -123,7 +123,7 @@ def _make_action_row(action: ActionPoint, brief: MeetingBrief, words: Words) -> 
         task = (*task, *runs(f" {words.say('action-kept')}", words))
     if action.earlier:
         task = (*task, *runs(f" ({words.say('status-before')})", words))
-    owner = name_person(action.owner, brief, words) if action.owner else ""
+    owner = name_person(action.owner, brief, words) if action.owner else words.say("minute-owner-in-action")
     return {
         "number": runs(brief.minuted.action_numbers.get(action.id, ""), words),
         "action": task,

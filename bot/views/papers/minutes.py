@@ -13,8 +13,10 @@ from itertools import dropwhile, takewhile
 from bot.documents.model import Bullets, Heading, Para
 from bot.documents.model.kept import said_in
 from bot.documents.model.paper import Paper, Part, find_section
+from bot.rules.parsing.agendas import names_next_meeting
 from bot.rules.parsing.text import PLACE_LIMIT
 from bot.services.agenda.items import is_other_business
+from bot.services.agenda.schedule import ORDINARY
 from bot.services.briefs.editions import as_recorded, list_awaited, list_awaited_under
 from bot.services.briefs.items import ItemBrief
 from bot.services.briefs.meeting import MeetingBrief
@@ -41,7 +43,13 @@ from bot.views.papers.layout import (
     typed,
 )
 from bot.views.papers.minute_attendance import list_attendance
-from bot.views.papers.minute_interests import describe_interests, has_own_interests, list_declarations, recall_interests
+from bot.views.papers.minute_interests import (
+    describe_interests,
+    describe_returns,
+    has_own_interests,
+    list_declarations,
+    recall_interests,
+)
 from bot.views.papers.minute_parts import (
     describe_item_chair,
     describe_outside_approval,
@@ -190,7 +198,7 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
         notice: list[Part] = [make_sentence("paper-stood-down" if brief.sitting.reason else "minute-cancelled", words)]
         if brief.sitting.reason:
             notice.append(Para(runs=typed(brief.sitting.reason, words), look="note"))
-        return paper_of(brief, "minutes", words.say("paper-status-stood-down"), notice, words)
+        return _make_paper(brief, "minutes", words.say("paper-status-stood-down"), notice, words)
     lead = "" if brief.sitting.minutes is MinutesState.APPROVED else words.say("paper-until-approved")
     lead = describe_outside_approval(brief, words) or lead
     late_papers = papers_lines(brief, words) if brief.around.papers.late else []
@@ -202,10 +210,20 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
     parts += _build_section("actions", _list_actions(brief, words), words)
     parts += _build_section("money", _list_spending(brief, words), words)
     parts += _build_section("corrections", [] if brief.part_two else _list_corrections(brief, words), words)
-    parts += _describe_next_meeting(brief, words)
+    parts += [] if _find_next_meeting_item(brief) else _describe_next_meeting(brief, words)
     parts = [*_keep_last_with_next(parts), *_build_section("approval", _list_approval(brief, words), words)]
-    paper = replace(paper_of(brief, "minutes", status(brief, words), parts, words), contents="")
+    paper = replace(_make_paper(brief, "minutes", status(brief, words), parts, words), contents="")
     return add_part_two(paper, _build_part_two(brief, words) if brief.has_part_two else [], brief, words)
+
+
+def _make_paper(brief: MeetingBrief, kind: str, status: str, parts: list[Part], words: Words) -> Paper:
+    """The heading gives a meeting's type only if it is not the usual one."""
+    paper = paper_of(brief, kind, status, parts, words)
+    if brief.sitting.name or brief.meeting.kind != ORDINARY:
+        return paper
+    return replace(
+        paper, subtitle=words.say("minute-meeting", day=words.date(brief.meeting.held_at, brief.meeting.zone))
+    )
 
 
 def note(brief: MeetingBrief, words: Words) -> Paper:
@@ -222,7 +240,7 @@ def _build_note(brief: MeetingBrief, words: Words) -> Paper:
     parts += _build_section("there", list_attendance(brief, words), words)
     private = _list_decisions(brief.part_two, brief, words)
     private += _build_subsection("paper-actions", build_action_table(brief, words, part_two=True), words)
-    paper = paper_of(brief, "note", words.say("paper-status-note"), parts, words)
+    paper = _make_paper(brief, "note", words.say("paper-status-note"), parts, words)
     return add_part_two(paper, private or [make_sentence("minute-summary-none.all", words)], brief, words)
 
 
@@ -434,16 +452,18 @@ def _is_section_title(item: ItemBrief, brief: MeetingBrief) -> bool:
 
 def _minute_item(number: int, item: ItemBrief, lines: list[ItemBrief], brief: MeetingBrief, words: Words) -> list[Part]:
     """`lines` are the agenda's own words under the item, which come before anything that the meeting did."""
-    text = _make_paragraphs([numbered_title(line, brief, words) for line in lines], words)
+    text = [part for line in lines for part in _quote_line(line, brief, words)]
+    next_meeting = _make_paragraphs(_answer_next_meeting(item, brief, words), words)
     if _is_section_title(item, brief):  # This decides only its style.
-        return [_make_heading(numbered_title(item, brief, words), words), *text]
+        return [_make_heading(numbered_title(item, brief, words), words), *text, *next_meeting]
     if _is_only_text(item, brief):
-        return [*_make_paragraphs([numbered_title(item, brief, words)], words), *text]
+        return [*_quote_line(item, brief, words), *text]
     parts = _open_item(number, item, brief, words)
     parts += _make_paragraphs(describe_changes(item, brief, words, in_full=True), words)
     parts += lay_out_notes(item.item.note, words)
     parts += [*_list_views(item.item.id, brief, words), *list_results(item, brief, words)]
-    parts += list_action_lines(item.item.id, brief, words)
+    parts += [*next_meeting, *list_action_lines(item.item.id, brief, words)]
+    parts += _make_paragraphs(describe_returns(item, brief, words), words)
     if item.item.standing == StandingItem.OTHER_BUSINESS:
         parts += _make_paragraphs(_refer_to_other_business(brief, words), words)
     is_placed = item.item.standing == StandingItem.MATTERS_ARISING and bool(item.item.title)
@@ -454,6 +474,10 @@ def _minute_item(number: int, item: ItemBrief, lines: list[ItemBrief], brief: Me
         welcome = "minute-welcome" if brief.attendance.apologies else "minute-no-apologies"
         parts.append(make_sentence(welcome if item.item.standing == "welcome" else key, words))
     return [parts[0], *text, *parts[1:]]
+
+
+def _quote_line(line: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    return _make_paragraphs([numbered_title(line, brief, words), *_answer_next_meeting(line, brief, words)], words)
 
 
 def _refer_to_other_business(brief: MeetingBrief, words: Words) -> list[str]:
@@ -537,14 +561,30 @@ def _list_corrections(brief: MeetingBrief, words: Words) -> list[Part]:
     return [Bullets(items=lines)] if lines else []
 
 
-def _describe_next_meeting(brief: MeetingBrief, words: Words) -> list[Part]:
-    following = brief.minuted.next
-    if following is None:
-        return []
+def _find_next_meeting_item(brief: MeetingBrief) -> str:
+    """Return the ID of Part I's item for the date of the next meeting, or "". Only its title shows what it is."""
+    items = (entry.item for _, entry in reversed(brief.part_one) if entry.item.kind is ItemKind.MATTER)
+    return next((item.id for item in items if names_next_meeting(item.title)), "")
+
+
+def _cite_next_meeting(brief: MeetingBrief, words: Words) -> str:
+    """Return the time and venue of the next meeting, or "" if none has been called."""
+    if (following := brief.minuted.next) is None:
+        return ""
     moment, venue = describe_moment(following.held_at, following.zone, words), brief.minuted.next_venue
-    if venue:
-        moment = words.say("minute-next-venue", moment=moment, venue=linked(own(venue, PLACE_LIMIT)))
-    return [Para(runs=labelled(words.say("minute-next"), moment, words), look="next")]
+    return words.say("minute-next-venue", moment=moment, venue=linked(own(venue, PLACE_LIMIT))) if venue else moment
+
+
+def _describe_next_meeting(brief: MeetingBrief, words: Words) -> list[Part]:
+    cited = _cite_next_meeting(brief, words)
+    return [Para(runs=labelled(words.say("minute-next"), cited, words), look="next")] if cited else []
+
+
+def _answer_next_meeting(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
+    """Give the next meeting under the agenda's own item for it."""
+    if item.item.id != _find_next_meeting_item(brief) or not (cited := _cite_next_meeting(brief, words)):
+        return []
+    return [words.say("minute-next-under-item", details=cited.removesuffix("."))]
 
 
 def _list_approval(brief: MeetingBrief, words: Words) -> list[Part]:
@@ -593,6 +633,8 @@ def build_note(brief: MeetingBrief, sha256: str, words: Words) -> Paper:
     opening = takewhile(lambda part: isinstance(part, Para) and part.look == "lead", whole.parts)
     closing: list[Part] = []
     for part in dropwhile(lambda part: find_section(part) not in _CLOSING_SECTIONS, whole.parts):
+        if find_section(part) == "approval" and _find_next_meeting_item(brief):  # The note leaves out that item.
+            closing += _describe_next_meeting(brief, words)
         closing.append(part)
         if find_section(part) == "approval" and brief.readers is Readers.MEMBERS:
             closing.append(Para(runs=runs(words.say("minutes-note-hash", hash=sha256), words), keep_with_next=True))

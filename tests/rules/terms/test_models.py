@@ -12,6 +12,7 @@ from bot.cli.lint import run_lint
 from bot.rules.conduct.meetings import may_rule
 from bot.rules.facts.record import Channel
 from bot.rules.terms.reading import TermsError, read_terms
+from bot.services.petitions.meeting_requests import find_extra_meeting_kind
 from bot.terms.cases.run import check
 from bot.terms.reading import MODELS, SHIPPED, load_terms, read_terms_document
 from bot.terms.strict_yaml import ReadingError, read_yaml
@@ -155,3 +156,10 @@ def test_a_company_is_told_only_of_the_gaps_that_its_answers_leave(ruled_on, cas
     data["conflicts"]["directors_decide"], data["tie"]["casting_vote"] = ruled_on, casting_vote
     gaps = describe_model_gaps(read_terms(data), words())
     assert ("CIC" in gaps, "in the Chair’s place" in gaps) == expected
+
+
+@pytest.mark.parametrize(("country", "days"), [("england", 7), ("wales", 5), ("wales-chairs-action", 5)])
+def test_a_schools_extraordinary_meeting_needs_the_usual_notice(country, days):
+    terms = load_terms("school", {"country": country})
+    assert terms.meetings.kinds["extraordinary"].clear_days == days
+    assert find_extra_meeting_kind(terms) == "urgent"

@@ -71,7 +71,7 @@ async def test_the_first_draft_that_members_see_is_not_called_revised(world):
     meeting, _ = await hold_meeting(world)
     accepted(await world.do(reopen_meeting, ReopenMeeting, SECRETARY, meeting=meeting, reason="Too early."))
     accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=True))
-    assert "First draft: not yet sent" in await past.read_minutes(world, meeting)
+    assert "First draft, subject to approval" in await past.read_minutes(world, meeting)
     sent = await send(world, meeting)
     assert ("Draft 1, sent to members" in sent, "Revised" in sent) == (True, False)
 

@@ -53,7 +53,7 @@ async def test_a_member_who_left_the_room_is_not_counted_and_no_show_of_hands_is
     await record(committee, (await matters(committee, meeting))[0].id)
     assert (await agree(committee, meeting)).votes_for == 11
     text = said_in(minutes(await look(committee, meeting, LEAD), words()))
-    assert ("AGREED: That we do." in text, "RESOLVED" in text) == (True, False)
+    assert ("RESOLVED: That we do." in text, "unanimously" in text) == (True, False)
     assert "show of hands" not in text
 
 
@@ -70,7 +70,7 @@ async def test_a_free_proxy_is_in_favour_and_an_instruction_stands(committee, in
     ("present", "label", "row"),
     [
         (8, "Agreed without a count; 8 present; 9 needed in favour.", ("At a meeting, by vote", "meeting-vote", 8)),
-        (9, "AGREED:", ("At a meeting, agreed", "meeting-agreed", None)),
+        (9, "RESOLVED:", ("At a meeting, agreed", "meeting-agreed", None)),
     ],
 )
 async def test_what_was_only_agreed_is_exported_without_figures_unless_they_defeated_it(committee, present, label, row):

@@ -100,7 +100,7 @@ async def test_a_proxy_in_favour_leaves_it_a_consensus(world):
     assert "RESOLVED, by consensus:" in await read_minutes(world, meeting)
 
 
-@pytest.mark.parametrize(("seat", "label"), [("nursing", "AGREED:"), ("dental", "RESOLVED, by consensus:")])
+@pytest.mark.parametrize(("seat", "label"), [("nursing", "RESOLVED:"), ("dental", "RESOLVED, by consensus:")])
 async def test_a_member_who_was_left_off_the_list_joins_the_agreement(world, tmp_path, seat, label):
     meeting, item = await start_with_proxy(world, 8)
     motion = await agree(world, item)
@@ -134,7 +134,7 @@ async def test_a_correction_changes_agreement_to_hands_and_back(world, tmp_path)
     for change, label in (
         (voted(motion), "(10 for, 1 against)"),
         (voted(motion, gp="against"), "(9 for"),
-        (agreed, "AGREED:"),
+        (agreed, "RESOLVED:"),
     ):
         if await correct(world, meeting, change):
             accepted(await confirm(world, meeting))

@@ -85,7 +85,7 @@ async def test_one_tap_confirms_the_minutes_ratification_and_motion_of_a_past_me
     assert [item.decision for item in await list_agenda(world, following, "minutes")] == [earlier, meeting]
     assert len(await list_agenda(world, following, "ratification")) == 1
     draft = await read_minutes(world, meeting)
-    assert "Notice of the meeting was given outside Quorate on Wednesday 25 November 2026." in draft
+    assert "Notice of the meeting was given on Wednesday 25 November 2026." in draft
     assert (draft.count(AWAITED), draft.count("RESOLVED")) == (1, 3)
     assert [task.owners for task in named(await owed(world), "write-up-confirmation")] == [(LEAD,)]
 
@@ -270,7 +270,7 @@ async def test_approving_a_draft_from_outside_never_approves_quorates_text(world
     accepted(await answer(world, "lead", *await list_entry_ids(world, meeting)))
     assert await get_minutes_state(world, earlier) == "none"
     assert "This draft is not the approved text." in await read_minutes(world, earlier)
-    assert "27 November 2026, as circulated outside Quorate, as a true record" in await read_minutes(world, meeting)
+    assert "27 November 2026, as circulated, as a true record" in await read_minutes(world, meeting)
     assert [item.decision for item in await list_agenda(world, await call_next(world), "minutes")] == [meeting]
     refused(await world.do(send_and_store, SendMinutes, SECRETARY, meeting=earlier), "minutes-not-due")
     assert await audit(world, tmp_path) == ""

@@ -10,11 +10,14 @@ from tests.stories.meetings.helpers.long_agenda import open_screen
 from tests.support.simulated import list_dms
 from tests.support.stories.agenda_check import is_agenda_check, read_outline
 from tests.support.stories.meetings.running import CHANNEL, GP, LEAD, SECRETARY, called, day, workspace
+from tests.write_ups.meetings.secretary import Secretary
+from tests.write_ups.models import start
 
 __all__ = ["workspace"]
 
 AGENDA = "1. Roof\nIn camera\n2. Grievance\na) Caretaker\n3. Lease\n  Arrears\n4. AOB"
 SECRETS = ("Grievance", "Caretaker", "Lease", "Arrears", "AOB")
+STRANGER = "U0DIRECTOROFQUALITY"
 
 
 async def call(workspace, user=LEAD, matters=AGENDA, **notice):
@@ -179,3 +182,20 @@ async def test_the_notice_keeps_a_public_line_whose_title_is_in_part_two_as_well
     await screen.submit(part_two=[chosen], part_two_reason="Personal")
     notice = await workspace.said("Additional meeting on ")
     assert notice["text"].partition("For discussion\n")[2].splitlines() == public.split("|")
+
+
+async def test_an_owner_from_outside_the_committee_reads_only_their_own_action(workspace):
+    await workspace.move(seconds=3 * 24 * 3600)
+    screen = await call(workspace, SECRETARY, notice_date=day(workspace, -20), notice_time="09:00")
+    await screen.submit(part_two=["In camera"], part_two_reason="Personal")
+    screen = Secretary(workspace.slack, SECRETARY, CHANNEL)
+    screen.uses_agenda = True
+    await workspace.slack.dismiss(SECRETARY)
+    await start(screen)
+    for words, owner in (("Ring the solicitor", STRANGER), ("Warn the tenant", GP)):
+        await screen.tap_row("Lease", "Add action")
+        await screen.submit(words=words, owner=owner)
+    kept = await workspace.told(STRANGER, "A confidential matter")
+    window = await workspace.open_message(STRANGER, kept)
+    assert ("Ring the solicitor" in window, "solicitor" in str(kept)) == (True, False)
+    assert not any(secret in window for secret in (*SECRETS, "tenant"))

@@ -112,7 +112,7 @@ def test_an_action_stands_as_it_did_on_the_day_of_the_paper_however_late_that_is
 @pytest.mark.parametrize(
     ("state", "status", "ends"),
     [
-        ("none", "First draft: not yet sent to members", "Approval"),
+        ("none", "First draft, subject to approval", "Approval"),
         (
             "approved",
             "Approved on Thursday 3 December 2026",

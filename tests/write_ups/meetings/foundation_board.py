@@ -47,7 +47,7 @@ EVENTS = (
     Event("It runs from 9.12pm to 9.57pm", says(HEAD, "Wednesday 3 March 2027, 9:12pm to 9:57pm")),
     Event(
         "The minutes are approved",
-        says("Minutes", "RESOLVED: to approve the minutes", "17 February 2027, as circulated outside"),
+        says("Minutes", "RESOLVED: to approve the minutes", "17 February 2027, as circulated,"),
     ),
     Event("Motions have proposers and seconders", says("New director", f"Proposed by {CAT}, seconded by {DAN}")),
     Event("Reports are heard", says_only("Reports", REPORTS)),

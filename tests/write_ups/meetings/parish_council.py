@@ -91,7 +91,7 @@ EVENTS = (
     Event("A resignation is reported", says("Welcome", RESIGNATION)),
     Event(
         "An applicant is co-opted unanimously",
-        says("Co-option", f"AGREED: That {HAL} be co-opted."),
+        says("Co-option", f"RESOLVED: That {HAL} be co-opted."),
         has_row("decisions", "Co-option", DAY, "At a meeting, agreed", "Carried"),
     ),
     Event(
@@ -116,7 +116,7 @@ EVENTS = (
     Event("The meeting pauses for the public", says_only("Public questions", PAUSE)),
     Event(
         "Two planning objections pass with all in favour",
-        *(says(site, "AGREED: That the council objects") for site in ("Mill Lane", "Top Field")),
+        *(says(site, "RESOLVED: That the council objects") for site in ("Mill Lane", "Top Field")),
         *(has_row("decisions", f"Planning: {site}", DAY, "Carried") for site in ("Mill Lane", "Top Field")),
     ),
     Event(
@@ -126,7 +126,7 @@ EVENTS = (
     ),
     Event(
         "One has an appendix",
-        says("Mill Lane", "AGREED"),
+        says("Mill Lane", "RESOLVED:"),
         workaround="The secretary must attach the appendix to the minutes.",
     ),
     Event(
@@ -157,13 +157,13 @@ EVENTS = (
     ),
     Event(
         "Seven payments, £663.50 in all, pass together",
-        says("Payments", "AGREED: That the seven payments listed be made.", "£663.50"),
+        says("Payments", "RESOLVED: That the seven payments listed be made.", "£663.50"),
         has_row("log", DAY, 66350),
     ),
     Event("The clerk takes an action", says("Payments", f"ACTION 27/1: Send the payments to the bank ({SECRETARY}).")),
     Event(
         "A booking is agreed under other business",
-        says("Hall booking", "AGREED: That the hall be booked"),
+        says("Hall booking", "RESOLVED: That the hall be booked"),
         says("Any other business", "Item 19 was raised as other business."),
         in_order("Payments", "Any other business", "Hall booking"),
     ),
@@ -173,7 +173,7 @@ EVENTS = (
     ),
     Event(
         "The public are excluded by resolution",
-        says("Exclusion", "AGREED: That the press and public be excluded."),
+        says("Exclusion", "RESOLVED: That the press and public be excluded."),
         in_order("Exclusion of the public", "Confidential item"),
     ),
     Event(
