@@ -72,7 +72,7 @@ async def test_the_member_and_the_chair_are_told_who_recorded_it_and_can_answer(
     ((chair, (_, shown)),) = (await read_messages(world, "item-ruling")).items()
     assert chair == LEAD
     assert f"@{SECRETARY} recorded this. It has the effect of a ruling by you." in shown
-    assert (f"@{DENTIST} left the room." in shown, "You ruled" in shown) == (True, False)
+    assert (f"@{DENTIST} left the room for the item." in shown, "You ruled" in shown) == (True, False)
     accepted(await world.do(rule_on_item, RuleOnItem, LEAD, conflict=recorded.conflict, ruling=Ruling.SPEAK))
     assert (await world.do(withdraw_interest, WithdrawInterest, DENTIST, conflict=recorded.conflict)).asked == LEAD
 
