@@ -452,17 +452,17 @@ def _is_section_title(item: ItemBrief, brief: MeetingBrief) -> bool:
 
 def _minute_item(number: int, item: ItemBrief, lines: list[ItemBrief], brief: MeetingBrief, words: Words) -> list[Part]:
     """`lines` are the agenda's own words under the item, which come before anything that the meeting did."""
-    text = [part for line in lines for part in _quote_line(line, brief, words)]
-    next_meeting = _make_paragraphs(_answer_next_meeting(item, brief, words), words)
+    text = _make_paragraphs([numbered_title(line, brief, words) for line in lines], words)
     if _is_section_title(item, brief):  # This decides only its style.
-        return [_make_heading(numbered_title(item, brief, words), words), *text, *next_meeting]
+        return [_make_heading(numbered_title(item, brief, words), words), *text]
     if _is_only_text(item, brief):
-        return [*_quote_line(item, brief, words), *text]
+        return [*_make_paragraphs([numbered_title(item, brief, words)], words), *text]
     parts = _open_item(number, item, brief, words)
     parts += _make_paragraphs(describe_changes(item, brief, words, in_full=True), words)
     parts += lay_out_notes(item.item.note, words)
     parts += [*_list_views(item.item.id, brief, words), *list_results(item, brief, words)]
-    parts += [*next_meeting, *list_action_lines(item.item.id, brief, words)]
+    parts += _make_paragraphs(_answer_next_meeting(item, brief, words), words)
+    parts += list_action_lines(item.item.id, brief, words)
     parts += _make_paragraphs(describe_returns(item, brief, words), words)
     if item.item.standing == StandingItem.OTHER_BUSINESS:
         parts += _make_paragraphs(_refer_to_other_business(brief, words), words)
@@ -474,10 +474,6 @@ def _minute_item(number: int, item: ItemBrief, lines: list[ItemBrief], brief: Me
         welcome = "minute-welcome" if brief.attendance.apologies else "minute-no-apologies"
         parts.append(make_sentence(welcome if item.item.standing == "welcome" else key, words))
     return [parts[0], *text, *parts[1:]]
-
-
-def _quote_line(line: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
-    return _make_paragraphs([numbered_title(line, brief, words), *_answer_next_meeting(line, brief, words)], words)
 
 
 def _refer_to_other_business(brief: MeetingBrief, words: Words) -> list[str]:
@@ -563,8 +559,9 @@ def _list_corrections(brief: MeetingBrief, words: Words) -> list[Part]:
 
 def _find_next_meeting_item(brief: MeetingBrief) -> str:
     """Return the ID of Part I's item for the date of the next meeting, or "". Only its title shows what it is."""
-    items = (entry.item for _, entry in reversed(brief.part_one) if entry.item.kind is ItemKind.MATTER)
-    return next((item.id for item in items if names_next_meeting(item.title)), "")
+    matters = (entry for _, entry in reversed(brief.part_one) if entry.item.kind is ItemKind.MATTER)
+    named = (entry for entry in matters if names_next_meeting(entry.item.title))
+    return next((entry.item.id for entry in named if not _is_only_text(entry, brief)), "")
 
 
 def _cite_next_meeting(brief: MeetingBrief, words: Words) -> str:
