@@ -489,7 +489,7 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
         return refuse_at(tx, "attendance", finding, meeting)
 
     now = tx.now()
-    places, earlier = _find_places(tx, meeting), tx.comings(meeting.meeting.id)
+    places, earlier = _find_places(tx, meeting), load_attendance_list(tx, meeting.meeting.id).entries
     attenders = find_attenders(tx, meeting.meeting.id) if list_business_ids(tx, meeting.meeting.id) else set()
     for seat, state_name in changes.items():
         state = PresenceState(state_name)
@@ -518,7 +518,8 @@ def note_others(tx: Transaction, command: NoteOthers) -> Noted | Refusal:
 def _log_late_arrivals(tx: Transaction, meeting: MeetingFacts, earlier: Sequence[Presence]) -> None:
     """Log the arrivals that have been added to the `earlier` entries, with the item that is open."""
     ident, known = meeting.meeting.id, {entry.id for entry in earlier}
-    if entries := [entry.id for entry in tx.comings(ident) if entry.id not in known and entry.state in ARRIVED]:
+    added = (entry for entry in load_attendance_list(tx, ident).entries if entry.id not in known)
+    if entries := [entry.id for entry in added if entry.state in ARRIVED]:
         tx.log(meeting.body.id, CAME_LATE, {"meeting": ident, "item": meeting.sitting.item, "entries": entries})
 
 
@@ -644,7 +645,7 @@ def note_acting(tx: Transaction, command: NoteActing) -> Noted | Refusal:
     if finding is not None:
         return refuse_at(tx, "attendance", finding, meeting)
 
-    now, earlier = tx.now(), tx.comings(meeting.meeting.id)
+    now, earlier = tx.now(), load_attendance_list(tx, meeting.meeting.id).entries
     vouch(tx, meeting, command.seat, command.person, now)
     note(tx, meeting, command.seat, command.person, PresenceState.ACTING, now)
     if command.is_late:
