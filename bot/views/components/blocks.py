@@ -293,6 +293,11 @@ def _truncate_marked(sentence: str, limit: int) -> str:
     return sentence if width(sentence) <= limit else cut(plainly(sentence), limit)
 
 
+def capital(said: str) -> str:
+    """Capitalise the first letter of a text, leaving the rest unchanged."""
+    return said[:1].upper() + said[1:]
+
+
 def half(text: str) -> str:
     """Truncate text to half the limit for top-level text, without ending inside an entity or a link."""
     if count_bytes(text) <= TOP_TEXT // 2:

@@ -13,7 +13,7 @@ from bot.services.duties.lists import DutyLine
 from bot.services.participants.recusals import ToRule
 from bot.text import Words, body_words, own, person, strong
 from bot.views.bodies.setup import waiting
-from bot.views.components.blocks import Block, asking_first, button, row_button, section
+from bot.views.components.blocks import Block, asking_first, button, capital, row_button, section
 from bot.views.components.cover import proxy_choices, span
 from bot.views.decisions.buttons import choosing
 from bot.views.decisions.consensus import consenting
@@ -202,11 +202,6 @@ def format_due(duty: Duty, words: Words, *, late: bool, earlier: Sequence[Duty] 
     if IS_URGENT in duty.words:
         return words.say("card-urgent-vote" if duty.name == "vote" else "card-urgent-consent", moment=deadline)
     return words.say(f"task-due-{duty.name}" if duty.name in VOTES else "task-due", deadline=deadline)
-
-
-def capital(said: str) -> str:
-    """Capitalise the first letter of a text, leaving the rest unchanged."""
-    return said[:1].upper() + said[1:]
 
 
 def own_words(said: Mapping[str, str]) -> dict[str, str]:

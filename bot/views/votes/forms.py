@@ -16,7 +16,19 @@ from bot.services.results.ratification_votes import EVERYBODY, MeetingAsked, lis
 from bot.text import Words, body_words, holder_of, own, plainly, strong, title_of
 from bot.text.readings import is_silent_on_quorum
 from bot.views.components import fields, form, pages
-from bot.views.components.blocks import Block, Message, actions, button, context, note, paragraph, quote, rich, section
+from bot.views.components.blocks import (
+    Block,
+    Message,
+    actions,
+    button,
+    capital,
+    context,
+    note,
+    paragraph,
+    quote,
+    rich,
+    section,
+)
 from bot.views.components.fields import carrier, render_undeclared
 from bot.views.components.form import Check, Field, question, render_check
 from bot.views.decisions.buttons import CHOICES
@@ -29,7 +41,6 @@ from bot.views.decisions.spending_flags import by_money, keyed, may_take_back
 from bot.views.decisions.status import is_veto
 from bot.views.decisions.tallies import heads
 from bot.views.decisions.wording import clause_of, seat_title
-from bot.views.duties.tasks import capital
 from bot.views.votes.chairs_action import render_withdrawal_form
 
 REASON = 500
