@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.services.participants.attendance import load_attendance_list
 from bot.services.participants.confidentiality import is_item_hidden
-from bot.services.participants.cover import list_meeting_cover
+from bot.services.participants.cover import list_accepted_cover, list_meeting_cover
 from bot.services.participants.meeting_facts import MeetingFacts, dispersed
 from bot.services.participants.meeting_roles import load_meeting
 from bot.services.participants.proxy_instructions import Instructions, list_live_instructions
@@ -44,6 +44,16 @@ def update_proxy_notices(
                 _send(tx, meeting, mandate, state, len(sent))
         elif sent and state != sent[-1]:
             _send(tx, meeting, mandate, state, len(sent) - 1)
+    _end_replaced_warnings(tx, meeting, cover)
+
+
+def _end_replaced_warnings(tx: Transaction, meeting: MeetingFacts, cover: list[Mandate]) -> None:
+    """A deputy's period gives way as soon as other cover is requested, but a warning lasts until that is accepted."""
+    periods = list_accepted_cover(tx, meeting.body.id)
+    for mandate in (period for period in periods if meeting.meeting.id in period.exception_ids):
+        sent = _list_notice_states(tx, meeting, mandate)
+        if sent and sent[-1] in WARNINGS and _find_state(tx, meeting, mandate, cover, is_missed=True) == COVERED:
+            _send(tx, meeting, mandate, COVERED, len(sent) - 1)
 
 
 def _find_state(
