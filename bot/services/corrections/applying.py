@@ -20,6 +20,7 @@ from bot.services.corrections.attendance import (
     correct_attendance,
     correct_members,
     follow_corrected_rulings,
+    list_other_cover,
     map_replacements,
     store_seat_changes,
     with_recorded_members,
@@ -33,6 +34,7 @@ from bot.services.corrections.meeting_record import (
     find_chair,
     find_standing,
     list_closed_motions,
+    list_history,
     load_timeline,
 )
 from bot.services.corrections.motions import Poll, add_proxy_edits, is_reworded, recount_motion, strike_out, take_poll
@@ -510,6 +512,23 @@ def _check_attendance(tx: Transaction, meeting: MeetingFacts, change: Attendance
         return _error("state", UNCHANGED)
     seats = dict.fromkeys((change.seat, *(seat for seat, who in meeting.there.items() if who == change.person)))
     return next(filter(None, (_check_open_votes(tx, meeting, "state", seat) for seat in seats)), {})
+
+
+def check_one_seat(
+    tx: Transaction, meeting: MeetingFacts, change: Change, earlier: Sequence[RecordCorrection]
+) -> _Errors:
+    """Refuse a deputy who would act for two members on one item, once the `earlier` corrections are applied."""
+    if not isinstance(change, AttendanceChange) or change.state is not PresenceState.ACTING:
+        return {}
+    with tx.rehearse() as trial:
+        if earlier:
+            apply_corrections(trial, meeting.meeting, earlier)
+        timeline = load_timeline(trial, meeting)
+        places = timeline.map_attended(list_history(trial, meeting.meeting.id), change.person)
+    seats = tuple(list_other_cover(meeting, change, places, set(timeline.items).difference(change.missed)))
+    if not seats:
+        return {}
+    return {"state": not_met(meeting.terms, "acts-for-another", "alternates", person=change.person, seats=seats)}
 
 
 def _check_open_votes(tx: Transaction, meeting: MeetingFacts, field: str, seat: str) -> _Errors:

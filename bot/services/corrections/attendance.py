@@ -47,6 +47,17 @@ def is_cover(meeting: MeetingFacts, seat: str, person: str) -> bool:
     return meeting.holders.get(seat) not in (None, person)
 
 
+def list_other_cover(
+    meeting: MeetingFacts, change: AttendanceChange, places: Mapping[str, Sequence[str]], attended: Collection[str]
+) -> list[str]:
+    """Return the other seats in which a deputy already acts on any of these items. No one acts in two at once."""
+    return [
+        seat
+        for seat, items in places.items()
+        if seat != change.seat and is_cover(meeting, seat, change.person) and not set(items).isdisjoint(attended)
+    ]
+
+
 def map_displaced(
     tx: Transaction, meeting: MeetingFacts, timeline: Timeline, change: AttendanceChange, attended: Collection[str]
 ) -> dict[str, Presence]:
@@ -294,9 +305,10 @@ def _follow_own_line(
     attended: Collection[str],
     regained: Mapping[str, Sequence[str]],
 ) -> dict[str, list[str]]:
-    """Return the items on which someone now deputises, for each seat that a change to their own role affects."""
+    """Return the items on which someone now deputises, for each other seat that a change to one line affects."""
     if is_cover(meeting, change.seat, change.person):
-        return {}
+        others = list_other_cover(meeting, change, before, attended)
+        return {seat: [item for item in before[seat] if item not in attended] for seat in others}
     away = set(before.get(change.seat, ())).difference(attended)
     return {
         seat: [item for item in (*before.get(seat, ()), *regained.get(seat, ())) if item not in away]

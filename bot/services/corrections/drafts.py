@@ -27,7 +27,7 @@ from bot.services.checks.fields import (
     with_own_currency,
 )
 from bot.services.checks.permissions import not_met
-from bot.services.corrections.applying import UNCHANGED, check_change, preview_corrections
+from bot.services.corrections.applying import UNCHANGED, check_change, check_one_seat, preview_corrections
 from bot.services.corrections.confirming import (
     apply_if_slip,
     enter_corrections,
@@ -170,7 +170,10 @@ def draft_change(tx: Transaction, command: DraftChange) -> Drafted | Refusal | F
     if isinstance(meeting, Refusal):
         return meeting
     change = include_parts(tx, meeting, _clean(command.change))
-    return store_draft(tx, meeting, change, check_change(tx, meeting, change))
+    pending = join_waiting(tx, command.meeting, list_drafts(tx, command.meeting, tx.act.person))
+    earlier = [row for row in pending if get_subject(row.change) != get_subject(change)]
+    errors = check_change(tx, meeting, change) or check_one_seat(tx, meeting, change, earlier)
+    return store_draft(tx, meeting, change, errors)
 
 
 def _clean(change: Change) -> Change:
