@@ -10,8 +10,9 @@ from bot.demo.simulator.errors import SimulatedUserError
 from bot.demo.simulator.workspace.manifest import read_manifest
 from bot.demo.simulator.workspace.world import Person
 from tests.stories.helpers.setup_pages import DATES, USER
+from tests.support.imports.ticks import tick
 from tests.support.simulated import add_account
-from tests.support.stories.body_set_up import shown, start_setup, workspace
+from tests.support.stories.body_set_up import set_up, shown, start_setup, workspace
 from tests.support.stories.forms import read_store
 
 __all__ = ["workspace"]
@@ -60,3 +61,17 @@ async def test_a_command_can_be_typed_where_the_receipts_are(workspace):
 def test_the_simulator_refuses_a_manifest_that_names_an_event_twice():
     with pytest.raises(ValueError, match="duplicate"):
         read_manifest({"settings": {"event_subscriptions": {"bot_events": ["team_join", "team_join"]}}})
+
+
+async def test_someone_picked_for_an_unclear_row_of_a_list_is_looked_up_too(workspace):
+    slack = workspace.slack
+    add_silently(workspace, "U0PARTNER", kind="stranger", team="T0PARTNER")
+    add_silently(workspace, "U0NEWGUEST", kind="guest")
+    await set_up(workspace)
+    await slack.submit(USER, {"roster": "lead,Carys Llewellyn\nsecretariat,U0SECRETARY\ndental,Pat Rees"})
+    await tick(workspace, USER, attends=["secretariat"])
+    refused = await slack.submit(USER, {"person.3": "U0PARTNER"})
+    assert "A Slack Connect partner needs a guest account first." in refused.errors["person.3"]
+    await slack.submit(USER, {"person.3": "U0NEWGUEST"})
+    assert shown(workspace, USER)[0] == "setup.officers"
+    assert (await read_store(workspace, lambda tx: tx.person("U0NEWGUEST"))).name == "Pat Rees"

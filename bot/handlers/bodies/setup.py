@@ -69,8 +69,10 @@ from bot.services.setup.drafts import (
 from bot.services.setup.member_lists import ListQuery, TakeList, TickVoters, listed, take_list, tick_voters
 from bot.services.setup.people import (
     NameOfficers,
+    PickedQuery,
     SeatPeople,
     SetFirstDays,
+    check_picked,
     is_each_chosen,
     name_officers,
     seat_people,
@@ -505,6 +507,10 @@ async def submit_people_list(context: HandlerContext, interaction: Interaction) 
     """Save the answers to the questions about a list of people. Any new questions appear in the same form."""
     if shown := list_shown(interaction.view):
         return await _tick_voters(context, interaction, shown)
+    picked = _map_picked(interaction)
+    await fetch_people_if_unknown(context, interaction, picked.values())
+    if errors := await context.read(check_picked, PickedQuery(act=interaction.act, picked=picked)):
+        return await after(context, interaction, FieldErrors(errors=errors), "list")
     answers = {name: value or EMPTY.get(name.partition(".")[0], "") for name, value in interaction.all_entered.items()}
     result = await context.run(take_list, TakeList(act=interaction.act, draft=interaction.value, said=answers))
     if (
@@ -513,6 +519,12 @@ async def submit_people_list(context: HandlerContext, interaction: Interaction) 
     ):
         return {"response_action": "update", "view": view}
     return await after(context, interaction, result, "officers")
+
+
+def _map_picked(interaction: Interaction) -> dict[str, str]:
+    """Return the person in each field that is one of Slack's pickers."""
+    blocks = (block for block in interaction.view["blocks"] if block.get("element", {}).get("type") == "users_select")
+    return {block["block_id"]: person for block in blocks if (person := interaction.entered(block["block_id"]))}
 
 
 async def _tick_voters(context: HandlerContext, interaction: Interaction, shown: list[str]) -> Answer:

@@ -138,6 +138,23 @@ def _check_holders(
     }
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PickedQuery:
+    """The person picked in each field of a form. Slack has just been asked about them."""
+
+    act: Act
+    picked: Mapping[str, str]
+
+
+def check_picked(tx: Transaction, query: PickedQuery) -> dict[str, Finding]:
+    """Return an error for each field whose person is unknown, or can't hold a role."""
+    return {
+        name: _report_unknown(person)
+        for name, person in query.picked.items()
+        if not _can_hold_role(tx, person, looked_up=True)
+    }
+
+
 def _can_hold_role(tx: Transaction, person: str, *, looked_up: bool) -> bool:
     known = tx.person(person)
     return may_sit(known) or parse_invitee(person) is not None or (known is None and not looked_up)
