@@ -252,6 +252,8 @@ class MeetingLog:
     lines: tuple[ReturnLine, ...] = ()
     listed_earlier: tuple[str, ...] = ()
     """The references of the spending that it dealt with, but that is in the figures of an earlier meeting."""
+    awaited: tuple[str, ...] = ()
+    """The references of the spending that is in none of its figures, because a second person has yet to confirm it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -441,6 +443,9 @@ def _summarise_meetings(
         ]
         log = _add_up(asked.day(meeting.held_at), lines, len((hidden & meeting.reported | meeting.withheld) - listed))
         log = replace(log, listed_earlier=tuple(decided[name].decision.ref for name in then if name in listed))
+        if meeting.confirmed is None:
+            uncounted = (decided.get(name) for name in meeting.decisions if name not in now and name not in listed)
+            log = replace(log, awaited=tuple(line.decision.ref for line in uncounted if line and _is_awaited(tx, line)))
         sitting = meeting.sitting
         if sitting.financial_log is not None:
             on = asked.day(sitting.closed_at) if sitting.closed_at else None
@@ -457,6 +462,14 @@ def _summarise_meetings(
     ]
     if rest or hidden & unlisted:
         yield _add_up(None, rest, len(hidden & unlisted))
+
+
+def _is_awaited(tx: Transaction, line: DecisionLine) -> bool:
+    """Return whether a motion may spend once confirmed. Any withheld one may, so as not to show if it has a cost."""
+    outcome = line.outcome
+    if outcome is None or outcome.result is not Result.UNDETERMINED or Waiting.CONFIRMATION not in outcome.waiting_for:
+        return False
+    return line.withheld or is_spending(tx, line.decision)
 
 
 def _compare(

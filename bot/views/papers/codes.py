@@ -160,7 +160,7 @@ def classify_note(meeting: MeetingLog) -> str | None:
         return "unconfirmed"
     if meeting.added:
         return "added"
-    return None if meeting.decisions or meeting.withheld or meeting.listed_earlier else "nil"
+    return None if meeting.decisions or meeting.withheld or meeting.listed_earlier or meeting.awaited else "nil"
 
 
 # Results in the words that releases have fixed, for exports and the first layout of minutes. Never reword them.

@@ -298,6 +298,7 @@ def _describe_meeting(meeting: MeetingLog, words: Words) -> str | None:
     other_years = words.say("log-other-years", amount=words.money(meeting.other_years)) if meeting.other_years else ""
     earlier = words.listing(meeting.listed_earlier) if meeting.listed_earlier else ""
     later = [sentence for entry in meeting.lines for sentence in describe_changes(entry, words)]
+    later += [words.say("log-change-unconfirmed", ref=ref) for ref in meeting.awaited]
     later += [words.say("log-listed-earlier", refs=earlier)] if earlier else []
     parts = (*describe_disputed(meeting.disputed, words), other_years, withheld)
     if later and note:
