@@ -32,7 +32,7 @@ async def test_a_school_ticks_who_votes_and_answers_one_question(workspace):
     await submit(workspace, USER, roster=GOVERNORS)
     assert "Give at least one member a vote" in str((await submit(workspace, USER)).errors), "nothing is preset"
     await tick(workspace, USER, left_out=["Bob", "Cai"])
-    assert "Left out: Bob Yew; Cai Wyn" in read_page(workspace, USER)
+    assert "Left out: Bob Yew – Diocesan Nominee; Cai Wyn – Business Manager" in read_page(workspace, USER)
     await workspace.slack.press_view(USER, "setup.to.voters")
     assert len(list_fields(workspace, USER)["votes.1.0"]["element"]["initial_options"]) == 3
     await tick(workspace, USER, attends=["Cai"])

@@ -175,6 +175,7 @@ def _start_roster(reader: _Reader, table: Table, columns: Columns, rows: Sequenc
         was_read=True,
         unused=columns.unused,
         unheaded=columns.unheaded,
+        unheaded_cells=[(row.number, row[at]) for row in rows for at in columns.unheaded if row[at]],
         end_columns=tuple(
             columns.headings[at]
             for at, kind in enumerate(columns.kinds)
@@ -494,13 +495,12 @@ class _Reader:
         has_room = role.places[0] in self.places.copies if role.places else self.places.alike(role.called)
         groups = self._divide(named) if has_room or self.answers is not None else [named]
         title = self.places.get_title(role.title if role.kind is Kind.ORDINARY else role.title or role.called)
-        adds_role = role.kind is Kind.OWN and self.seating.can_add_roles
         for number, people in enumerate(groups, start=first):
             who, address = people[0] if len(people) == 1 else (name, email)
             claim, answered = Claim(row.number, who or address or name, is_vacant, number), role
             if words is None:
                 self._see(who)
-            elif adds_role or not is_vacant:
+            elif self.seating.can_add_roles or not is_vacant:  # A vacancy can add a seat, so it needs a tick too.
                 if (part := self._ask_part(row, claim, title, words)) is None:
                     continue
                 answered = replace(role, part=part)

@@ -69,7 +69,7 @@ class Role:
     one_of_two: Place | None = None
     """The role to suggest, if the title seems to name this one and another."""
     part: Part | None = None
-    """The answer about the person's vote. There is none for a vacancy, or where an exact title is the answer."""
+    """The answer about the person's vote. There is none for a vacant fixed role, or if a title is the answer."""
     office: Place | None = None
     """An office, such as the secretary's, that a member has as well."""
 

@@ -160,6 +160,8 @@ class Roster:
     """The headings of the columns that were ignored."""
     unheaded: tuple[int, ...] = ()
     """The positions, from 0, of unused columns that have no heading."""
+    unheaded_cells: list[tuple[int, str]] = field(default_factory=list)
+    """The row number and text of each cell in those columns, which may be more people on one line."""
     end_columns: tuple[str, ...] = ()
     """The headings of columns of end dates. They decide who has left, and are not saved."""
     former: list[tuple[int, str]] = field(default_factory=list)

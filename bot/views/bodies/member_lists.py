@@ -10,6 +10,7 @@ from dataclasses import replace
 from datetime import date
 from itertools import groupby
 from math import ceil
+from textwrap import wrap
 from typing import Any
 
 from bot.imports.people import DEPUTY, column_kind
@@ -60,7 +61,8 @@ ROWS_OF_A_SECTION = 5
 _NO_ADDRESS = frozenset({"row-person-unknown", "row-email-taken", "row-email-undeliverable"})
 _MAX_TITLES = 30
 MAX_LEFT_OUT = 10
-"""How many skipped rows of each type are quoted. The rest are given by number."""
+"""How many rows are quoted for each known reason to skip them. A row that wasn't understood may name a member, so a
+whole page of those is quoted. The rest are given by number."""
 _MAX_SKIPPED = 200
 """Enough of a skipped sentence to show the names in it."""
 _MAX_SMALL_PRINT = 2000
@@ -134,11 +136,12 @@ def listed(draft: str, roster: Roster, terms: Terms, words: Words) -> Block:
         else:
             blocks.append(_render_question(doubt, words.finding(doubt.finding, terms), roster, titles, words))
     # These come before the table, because the end of a long form is cut off.
-    if left_out := [person.name or person.title for person in roster.listed if person.part is Part.LEFT_OUT]:
-        blocks.append(rich(paragraph(words.say("list-left-out", who="; ".join(own(name, 60) for name in left_out)))))
+    blocks += [block for text in _describe_left_out(roster, words) for block in _render_in_full(text)]
     if invitees := list_invitees(person for entry in roster.entries for person in entry.people):
         blocks.append(rich(paragraph(describe_invitees(invitees, words))))
-    blocks += [_render_note(note) for note in describe_unused(roster, words)]
+    blocks += [block for note in describe_unused(roster, words) for block in _render_note(note)]
+    if roster.new_roles.keys() & roster.claims.keys():
+        blocks.append(context(words.say("list-new-roles-hint")))
     buttons = [button("setup.to.people", words.say("button-setup-list"), draft)]
     buttons += [button("setup.to.voters", words.say("button-setup-voters"), draft)] if roster.listed else []
     blocks.append(actions("back", *buttons))
@@ -169,8 +172,33 @@ def describe_no_members(words: Words) -> str:
     return f"{words.finding(NAMES_NOBODY, None)} {words.bare(NAMES_NOBODY, None, 'next')}"
 
 
-def _render_note(text: str) -> Block:
-    return context(text) if len(text) < _MAX_SMALL_PRINT else rich(paragraph(text))
+def _describe_left_out(roster: Roster, words: Words) -> Iterator[str]:
+    """Name the people who were not chosen, and quote any cells that may name people who were never offered."""
+    if left_out := [_name_left_out(person, words) for person in roster.listed if person.part is Part.LEFT_OUT]:
+        yield words.say("list-left-out", who="; ".join(left_out))
+    offered = {(person.row, person.name) for person in roster.listed}
+    skipped = {row for row, _ in roster.left_out}
+    cells: dict[int, list[str]] = {}
+    for row, cell in roster.unheaded_cells:
+        if row not in skipped and (row, cell.partition(" (")[0]) not in offered and any(map(str.isalpha, cell)):
+            cells.setdefault(row, []).append(cell)
+    if rows := [(row, " · ".join(texts)) for row, texts in cells.items()]:
+        yield words.say("list-unread", rows=_quote_rows(rows, PAGE_LENGTH, words))
+
+
+def _name_left_out(person: Listed, words: Words) -> str:
+    """Add the title to a name that no one in the workspace has, because the real name may have been read as that."""
+    texts = (person.name or words.say("setup-list-vacant"), "" if person.people else person.title)
+    return " – ".join(own(text, 60) for text in texts if text)
+
+
+def _render_note(text: str) -> list[Block]:
+    return [context(text)] if len(text) < _MAX_SMALL_PRINT else _render_in_full(text)
+
+
+def _render_in_full(text: str) -> list[Block]:
+    """Render text as several paragraphs if need be, because the end of a long one is cut off."""
+    return [rich(paragraph(part)) for part in wrap(text, _MAX_SMALL_PRINT, break_on_hyphens=False)]
 
 
 def _list_places(terms: Terms, words: Words) -> Iterator[tuple[PlaceKind, str, str]]:
@@ -287,13 +315,9 @@ def describe_unused(roster: Roster, words: Words) -> Iterator[str]:
     skipped = {"list-former": roster.former, "list-deputies": roster.deputies, "setup-list-left-out": roster.left_out}
     skipped |= {"list-repeated": roster.repeated, "list-undated": roster.undated}
     for key, rows in skipped.items():
-        quoted = [
-            words.say("list-row", text=own(text, _MAX_SKIPPED), row=str(row)) for row, text in rows[:MAX_LEFT_OUT]
-        ]
-        if rest := [row for row, _ in rows[MAX_LEFT_OUT:]]:
-            quoted.append(words.say("list-more-rows", rows=_format_ranges(rest, words)))
-        if quoted:
-            yield words.say(key, rows="; ".join(quoted))
+        if rows:
+            most = PAGE_LENGTH if rows is roster.left_out else MAX_LEFT_OUT
+            yield words.say(key, rows=_quote_rows(rows, most, words))
     if roster.hidden_rows:
         yield words.say("list-hidden-rows", rows=_format_ranges(roster.hidden_rows, words))
     letters = [words.say("list-column", letter=column_letter(at)) for at in roster.unheaded]
@@ -307,6 +331,13 @@ def describe_unused(roster: Roster, words: Words) -> Iterator[str]:
         yield words.say("list-other-sheets", names=words.listing(own(name, 40) for name in roster.other_sheets))
     if roster.deputies or DEPUTY in map(column_kind, roster.unused):
         yield words.say("setup-list-deputies")
+
+
+def _quote_rows(rows: Sequence[tuple[int, str]], most: int, words: Words) -> str:
+    quoted = [words.say("list-row", text=own(text, _MAX_SKIPPED), row=str(row)) for row, text in rows[:most]]
+    if rest := [row for row, _ in rows[most:]]:
+        quoted.append(words.say("list-more-rows", rows=_format_ranges(rest, words)))
+    return "; ".join(quoted)
 
 
 def _quote_some(titles: Sequence[str], words: Words) -> str:
