@@ -53,8 +53,7 @@ class Schedule:
             meeting.id: ScheduledMeeting(
                 meeting=meeting,
                 sitting=(sitting := sittings.get(meeting.id)),
-                is_limited=sitting is not None
-                and (sitting.lacks_notice or is_limited_to_notice(terms, meeting, sitting)),
+                is_limited=is_limited(terms, meeting, sitting),
                 ended_at=_find_end(tx, meeting, sitting, is_revived=meeting.id == revived),
             )
             for meeting in meetings
@@ -117,6 +116,11 @@ class ComingMeeting:
     @property
     def takes_business(self) -> bool:
         return self.booked is None or not self.booked.is_limited
+
+
+def is_limited(terms: Terms, meeting: Meeting, sitting: Sitting | None) -> bool:
+    """Return whether a meeting takes only the business that its notice named, or had too little notice to take any."""
+    return sitting is not None and (sitting.lacks_notice or is_limited_to_notice(terms, meeting, sitting))
 
 
 def find_regular_kind(terms: Terms) -> str:

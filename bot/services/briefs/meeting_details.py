@@ -15,6 +15,7 @@ from bot.rules.facts.findings import Outcome, Waiting
 from bot.services.agenda.declarations import NOBODY_DECLARES, list_nil_seats, silent_seats, unanswered, undeclared
 from bot.services.agenda.items import find_item_deadline
 from bot.services.agenda.papers import Papers, papers_of
+from bot.services.agenda.schedule import is_limited
 from bot.services.briefs.items import ItemBrief
 from bot.services.corrections.meeting_record import find_chair
 from bot.services.matters.headings import add_related
@@ -319,6 +320,8 @@ class Minuted:
     """Actions of earlier meetings that this one closed, or that were still open at its close."""
     next: Meeting | None = None
     next_venue: str = ""
+    is_next_limited: bool = False
+    """The next meeting can't take unfinished business, which goes to a later one."""
     replaces_draft: bool = False
     """A draft had been sent before the meeting was reopened."""
     attendance: Attendance | None = None
@@ -388,6 +391,7 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
     moved -= _find_seats_at_every_item(tx, house, stays) if house.sitting.taken_order else set()
     chair, item_chairs = find_chairs(tx, house, stays)
     following = next(iter(tx.meetings(house.body.id, after=house.meeting.held_at)), None)
+    next_sitting = tx.sitting(following.id) if following else None
     return replace(
         attended,
         chair=chair,
@@ -408,7 +412,8 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         numbers=numbered(known, house.terms.time_zone),
         earlier=list_reported(tx, known, house.meeting, closed),
         next=following,
-        next_venue=sitting.place if following and (sitting := tx.sitting(following.id)) else "",
+        next_venue=next_sitting.place if next_sitting else "",
+        is_next_limited=following is not None and is_limited(house.terms, following, next_sitting),
         replaces_draft=house.sitting.reopened_at is not None and _was_sent_before_reopening(tx, house.meeting),
     )
 

@@ -52,7 +52,13 @@ paper-status-reopened-none = Drafft diwygiedig: heb ei anfon eto. Mae’n disodl
 paper-status-reopened-draft = Drafft { $number } ({ $day }), ar ôl ailagor cofnod y cyfarfod
 paper-status-approved = Cymeradwywyd { MEDDAL($day) }
 paper-status-note = O gofnod y cyfarfod
-paper-until-approved = Gall aelodau ofyn am gywiriadau nes i’r cyfarfod nesaf gymeradwyo’r cofnodion hyn.
+paper-until-approved = Gall { $model ->
+    [charity] ymddiriedolwyr
+    [company] cyfarwyddwyr
+    [council] cynghorwyr
+    [school] llywodraethwyr
+   *[other] aelodau
+} ofyn am gywiriadau nes i’r cyfarfod nesaf gymeradwyo’r cofnodion hyn.
 paper-note-only = Dim ond y penderfyniadau sydd yn y nodyn hwn.
 paper-quorum = Cworwm:
 paper-no-items = Nid oedd dim ar yr agenda.

@@ -239,6 +239,14 @@ minute-no-decision-on = DIM PENDERFYNIAD ynghylch cadarnhau
 minute-order-changed = Cofnodir yr eitemau yn y drefn y cawsant eu trafod, gyda’u rhifau ar yr agenda.
 minute-noted = NODWYD.
 minute-deferred = GOHIRIWYD.
+minute-deferred-to-next = GOHIRIWYD tan y cyfarfod nesaf.
+minute-everyone = { $model ->
+    [charity] pob ymddiriedolwr
+    [company] pob cyfarwyddwr
+    [council] pob cynghorydd
+    [school] pob llywodraethwr
+   *[other] pob aelod
+}
 minute-lost-quorum = Nid oedd cworwm ar gyfer yr eitem hon, oherwydd y buddiannau a ddatganwyd.
     .counted = Nid oedd cworwm ar gyfer yr eitem hon, oherwydd y buddiannau a ddatganwyd (gallai { $counted } gymryd rhan, angen { $needed }).
 minute-referred = CYFEIRIWYD.
@@ -270,6 +278,8 @@ minute-other-undecided = Nid yr ateb hwnnw a benderfynodd y mater.
 minute-answered-elsewhere = Trafodwyd hyn mewn cyfarfod arall.
 minute-chairs-action = Penderfyniad brys y cadeirydd ({ $who }), { $day }.
 minute-started-by-deputy = Dechreuodd { $who } y bleidlais rhwng cyfarfodydd, fel { $alternate } ar ran { $member }.
+minute-urgency = Y rheswm a roddwyd dros y brys oedd “{ $reason }”.
+minute-urgency-shown = Bydd y cofnodion yn rhoi’r rheswm: “{ $reason }”.
 minute-could-not-wait = Pam na allai aros: { $reason }.
 minute-signed = Llofnod ({ CAP($chair) }):
 

@@ -139,6 +139,7 @@ same-matter-conflict = Mae { $who } â gwrthdaro buddiannau mewn mater tebyg: { 
 open-budget-none = Dim un o’r rhain
 budget-choice = { $budget } ({ $left } ar ôl)
 budget-left = { $budget }: { $left } ar ôl.
+budget-overspent = { $budget }: { $over } dros y gyllideb.
 budget-below = minws { $amount }
 open-project = Sut bydd y prosiect yn cael ei werthuso, a phwy sy’n rheoli ei arian?
 card-budget = Cyllideb: { $budget }. Yn weddill cyn hyn: { $left }.

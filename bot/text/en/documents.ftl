@@ -55,7 +55,13 @@ paper-status-reopened-none = Revised draft: not yet sent. It replaces the draft 
 paper-status-reopened-draft = Draft { $number } of { $day }, after the meeting’s record was reopened
 paper-status-approved = Approved on { $day }
 paper-status-note = From the record of the meeting
-paper-until-approved = Members may request corrections until the next meeting approves these minutes.
+paper-until-approved = { $model ->
+    [charity] Trustees
+    [company] Directors
+    [council] Councillors
+    [school] Governors
+   *[other] Members
+} may request corrections until the next meeting approves these minutes.
 paper-note-only = This note records the decisions only.
 paper-quorum = Quorum:
 paper-no-items = There were no items on the agenda.

@@ -250,6 +250,14 @@ minute-no-decision-on = NO DECISION on ratifying
 minute-order-changed = Items are minuted in the order in which they were taken, with their numbers on the agenda.
 minute-noted = NOTED.
 minute-deferred = DEFERRED.
+minute-deferred-to-next = DEFERRED to the next meeting.
+minute-everyone = { $model ->
+    [charity] all trustees
+    [company] all directors
+    [council] all councillors
+    [school] all governors
+   *[other] all members
+}
 minute-lost-quorum = The meeting was not quorate for this item, because of the interests declared.
     .counted = The meeting was not quorate for this item, because of the interests declared ({ $counted } could take part, { $needed } required).
 minute-referred = REFERRED.
@@ -281,6 +289,8 @@ minute-other-undecided = That answer did not settle it.
 minute-answered-elsewhere = This was dealt with at another meeting.
 minute-chairs-action = { CAP($who) } decided this by chair’s action on { $day }.
 minute-started-by-deputy = The vote between meetings was started by { $who }, as { $alternate } for { $member }.
+minute-urgency = The reason given for the urgency was “{ $reason }”.
+minute-urgency-shown = The minutes will give the reason: “{ $reason }”.
 minute-could-not-wait = Why it could not wait: { $reason }.
 minute-signed = Signed ({ CAP($chair) }):
 

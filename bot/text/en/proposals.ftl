@@ -140,6 +140,7 @@ same-matter-conflict = { $who } has a conflict in a similar matter: { $earlier }
 open-budget-none = None of these
 budget-choice = { $budget } ({ $left } left)
 budget-left = { $budget }: { $left } left.
+budget-overspent = { $budget }: over budget by { $over }.
 budget-below = minus { $amount }
 open-project = How will the project be evaluated, and who manages its money?
 card-budget = Budget: { $budget }, which had { $left } left.

@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import Any
 
 from bot.rules.facts.findings import Result
+from bot.rules.facts.record import Channel
 from bot.services.briefs.items import ItemBrief
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.console.screen import Console
@@ -36,6 +37,7 @@ from bot.views.console.motions import TURNOUT, VOTE_BUTTONS, WAITING_FOR
 from bot.views.console.parts import MAX_NAME, Entered, Middle, Mode, Position, get_item, get_motion, render_details
 from bot.views.console.steps import offer_ruling_change, render_interests
 from bot.views.decisions.funding import describe_balance
+from bot.views.decisions.wording import quote_reason
 from bot.views.meetings import pages as meeting_pages
 from bot.views.meetings import unenforced_rules
 from bot.views.meetings.agenda import details
@@ -321,6 +323,7 @@ def _render_about_item(console: Console, words: Words) -> list[Block]:
         return render_details(lines)
     if stage is not Stage.RULING:
         lines.append(describe_chair(item, brief, words))
+    lines.append(_preview_urgency(item, words))
     lines += [] if item.item.standing else doubts(brief, words)
     blocks = [section(*lines)] if any(lines) else []
     if stage not in _SHOWS_ITEM:
@@ -330,6 +333,14 @@ def _render_about_item(console: Console, words: Words) -> list[Block]:
     blocks += render_details([" · ".join(list_arrangements(item, brief, words))])
     blocks += [rich(bullets(about))] if about else []
     return [*blocks, *views_on(item, brief, words), *partners_away(brief, item.item.id, words)]
+
+
+def _preview_urgency(item: ItemBrief, words: Words) -> str:
+    """Show the reason that the minutes give for a chair's action, so that the notes need not repeat it."""
+    decision = item.about if item.terms is None else None
+    if decision is None or decision.channel is not Channel.URGENT or not decision.reason:
+        return ""
+    return words.say("minute-urgency-shown", reason=quote_reason(decision.reason))
 
 
 def _bind_to_step(block: Block, key: str, nonce: str) -> Block:

@@ -66,8 +66,18 @@ def describe_balance(balance: Balance | None, words: Words) -> str:
 
 
 def left_of(budgets: Iterable[BudgetBrief], words: Words) -> list[str]:
-    """Say what is left of each budget, and whether that counts confidential spending."""
-    return [qualify(words.say("budget-left", **facts_of(brief, words)), brief.coverage, words) for brief in budgets]
+    """Say what is left of each budget, or how far it is overspent."""
+    return [_describe_overspent(brief, words) if brief.left < 0 else describe_left(brief, words) for brief in budgets]
+
+
+def describe_left(brief: BudgetBrief, words: Words) -> str:
+    """Give a budget's balance, which can be negative, and say whether it counts confidential spending."""
+    return qualify(words.say("budget-left", **facts_of(brief, words)), brief.coverage, words)
+
+
+def _describe_overspent(brief: BudgetBrief, words: Words) -> str:
+    over = words.in_currency(brief.currency).money(-brief.left)
+    return qualify(words.say("budget-overspent", budget=own(brief.budget.name, NAME), over=over), brief.coverage, words)
 
 
 def list_balances(budgets: Sequence[BudgetBrief], words: Words) -> list[str]:

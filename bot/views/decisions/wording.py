@@ -436,3 +436,8 @@ def speaker(brief: DecisionBrief, who: str, seat: str, words: Words) -> str:
 def member(brief: DecisionBrief, seat: str, words: Words) -> str:
     """Return the name of a seat's holder, or the seat's title if the name is unknown."""
     return holder_of(brief.terms, seat, words.naming(brief.held))
+
+
+def quote_reason(reason: str) -> str:
+    """Return the reason for a chair's action, ready to go inside a sentence."""
+    return own(reason, REASON).removesuffix(".")

@@ -37,7 +37,7 @@ def is_named(who: str, brief: MeetingBrief) -> bool:
 def name_person(who: str, brief: MeetingBrief, words: Words) -> str:
     """Return a person's name, or else a description such as "an unnamed deputy for Siân Maddocks"."""
     if who == EVERYONE:
-        return words.say("action-all-members")
+        return words.say("minute-everyone", model=brief.terms.id)
     if is_named(who, brief):
         return person(who)
     stays = [stay for stay in brief.attendance.stays if stay.person == who]

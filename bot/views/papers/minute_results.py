@@ -48,7 +48,7 @@ from bot.views.decisions.tallies import (
     explain_tie,
     explains_result,
 )
-from bot.views.decisions.wording import who_was
+from bot.views.decisions.wording import quote_reason, who_was
 from bot.views.meetings.forms import describe_support
 from bot.views.meetings.items import cite_item, cite_items, classify_ratification
 from bot.views.papers.layout import NAME, labelled, runs, typed
@@ -479,7 +479,8 @@ def _explain_urgency(decision: Decision, brief: MeetingBrief, words: Words) -> l
         who=name_person(decision.opened_by, brief, words),
         day=day,
     )
-    return [taken, describe_urgency(decision.reason, words), *_describe_withdrawal(decision, brief, words)]
+    reason = words.say("minute-urgency", reason=quote_reason(decision.reason)) if decision.reason else ""
+    return [taken, reason, *_describe_withdrawal(decision, brief, words)]
 
 
 def _describe_withdrawal(decision: Decision, brief: MeetingBrief, words: Words) -> list[str]:
@@ -491,11 +492,6 @@ def _describe_withdrawal(decision: Decision, brief: MeetingBrief, words: Words) 
     reason = own(decision.withdrawn_reason or "", MAX_QUOTE).removesuffix(".")
     replaced = words.say("minute-action-replaced", ref=decision.corrected_as) if decision.corrected_as else ""
     return [words.say("minute-action-withdrawn", who=who, day=day, reason=reason), replaced]
-
-
-def describe_urgency(reason: str, words: Words) -> str:
-    """Say why a chair's action could not wait."""
-    return words.say("minute-could-not-wait", reason=own(reason, MAX_QUOTE).removesuffix(".")) if reason else ""
 
 
 def _describe_earlier_decision(item: ItemBrief, decision: Decision, brief: MeetingBrief, words: Words) -> list[Part]:
@@ -659,7 +655,15 @@ def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list
         line = words.say("minute-deferred-until", day=words.plain_day(date.fromisoformat(until)))
         return [Para(runs=runs(line, words, bold=True), look="decision")]
     key = _choose_ending(item, brief)
+    if key == "minute-deferred" and _goes_to_next_meeting(item, brief):
+        key = "minute-deferred-to-next"
     return [Para(runs=runs(words.say(key), words, bold=True), look="decision")] if key else []
+
+
+def _goes_to_next_meeting(item: ItemBrief, brief: MeetingBrief) -> bool:
+    """Return whether a deferred item is of a kind that is carried forward, and the next meeting can take it."""
+    is_carried = item.item.kind in (ItemKind.MATTER, ItemKind.MINUTES, ItemKind.RATIFICATION)
+    return is_carried and not brief.minuted.is_next_limited
 
 
 def _has_separate_parts(item: ItemBrief, brief: MeetingBrief) -> bool:

@@ -199,7 +199,8 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
         if brief.sitting.reason:
             notice.append(Para(runs=typed(brief.sitting.reason, words), look="note"))
         return _make_paper(brief, "minutes", words.say("paper-status-stood-down"), notice, words)
-    lead = "" if brief.sitting.minutes is MinutesState.APPROVED else words.say("paper-until-approved")
+    is_approved = brief.sitting.minutes is MinutesState.APPROVED
+    lead = "" if is_approved else words.say("paper-until-approved", model=brief.terms.id)
     lead = describe_outside_approval(brief, words) or lead
     late_papers = papers_lines(brief, words) if brief.around.papers.late else []
     parts: list[Part] = [*build_lead(brief.body, words, lead), *list_time_and_venue(brief, words)]

@@ -17,7 +17,7 @@ from bot.services.checks.visibility import WITHHELD
 from bot.services.results.disputes import Dispute
 from bot.text import Words, body_words, holder_of, own, person
 from bot.text.naming import numbered_title_of
-from bot.views.decisions.funding import add_status, left_of
+from bot.views.decisions.funding import add_status, describe_left
 from bot.views.decisions.interests import interests
 from bot.views.decisions.result import told_once
 from bot.views.decisions.spending_flags import all_said
@@ -172,7 +172,7 @@ def status(brief: MeetingBrief, words: Words) -> str:
 def _build_opening(brief: MeetingBrief, words: Words) -> list[Part]:
     lead: Runs = also_here(words)
     if brief.sitting.minutes != "approved":
-        lead = (*runs(words.say("paper-until-approved"), words), SPACE, *lead)
+        lead = (*runs(words.say("paper-until-approved", model="other"), words), SPACE, *lead)
     parts: list[Part] = [Para(runs=lead, look="lead"), *held(brief, words)]
     chair = next(
         (presence for presence in brief.presences if presence.seat and presence.seat == brief.sitting.presiding), None
@@ -486,7 +486,7 @@ def money(brief: MeetingBrief, words: Words) -> list[Part]:
         parts.append(Table(about=about, columns=heads, widths=(20, 38, 14, 28), rows=rows, figures=(2,)))
     else:
         parts.append(Para(runs=runs(words.say("paper-money-none"), words)))
-    parts += [Para(runs=runs(line, words)) for line in left_of(brief.budgets, words)]
+    parts += [Para(runs=runs(describe_left(budget, words), words)) for budget in brief.budgets]
     if brief.sitting.financial_log:
         parts.append(Para(runs=runs(words.say("paper-money-added"), words)))
         parts.append(Para(runs=typed(brief.sitting.financial_log, words), look="note"))

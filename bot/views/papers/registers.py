@@ -18,9 +18,9 @@ from bot.services.registers.registers import ActingLine, DecisionLine, InterestL
 from bot.text import Words, body_words, own
 from bot.text.naming import numbered_title_of
 from bot.views.components.labels import marked
+from bot.views.decisions.wording import quote_reason
 from bot.views.papers import codes
 from bot.views.papers.minute_parts import list_represented
-from bot.views.papers.minute_results import describe_urgency
 from bot.views.papers.workbooks import (
     NAME,
     REASON,
@@ -151,7 +151,8 @@ def _make_decision_row(line: DecisionLine, data: Registers, words: Words) -> tup
 
 
 def _describe_method(line: DecisionLine, words: Words) -> str:
-    urgency = describe_urgency(line.decision.reason, words) if line.decision.channel is Channel.URGENT else ""
+    reason = line.decision.reason if line.decision.channel is Channel.URGENT else ""
+    urgency = words.say("minute-could-not-wait", reason=quote_reason(reason)) if reason else ""
     return f"{how(line, words)}. {urgency}" if urgency else add_casting_vote(how(line, words), line, words)
 
 

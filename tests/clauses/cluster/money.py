@@ -54,7 +54,7 @@ async def what_is_carried_is_taken_from_the_budget(room):
     assert "Cluster money: minus £5,000 left after this" in await room.explains(
         "GP", "Carried, not yet final: Foot clinic"
     )
-    assert "Cluster money: minus £5,000 left" in await room.types("GP", "/quorate decisions")
+    assert "Cluster money: over budget by £5,000." in await room.types("GP", "/quorate decisions")
 
 
 @clause("3.3.5")

@@ -92,7 +92,11 @@ async def test_a_section_title_has_no_outcome_or_interest_and_travels_only_with_
     done = dict.fromkeys(("Finance report", "Pharmacy bid"), "done")
     text = await take(world, meeting, {"Eye care scheme": "done", "Flu clinics": "deferred", **done})
     assert read_after(text, "## ITEMS FOR DECISION") == ["## 3. Eye care scheme"]
-    assert read_after(text, "## 4. Flu clinics", 3) == ["DEFERRED.", "## ITEMS FOR INFORMATION", "## 5. Finance report"]
+    assert read_after(text, "## 4. Flu clinics", 3) == [
+        "DEFERRED to the next meeting.",
+        "## ITEMS FOR INFORMATION",
+        "## 5. Finance report",
+    ]
     line, interest, *rest = read_after(text, "## 6. Pharmacy bid", 4)
     assert line == "Date of next meeting"
     assert interest.endswith("had an interest and could take no part (see item 2).")
@@ -109,7 +113,7 @@ async def test_an_item_that_is_not_reached_says_so_once_and_takes_its_parts(worl
     await start(world, meeting, 9)
     text = await take(world, meeting, {"Grants": "done", "Scouts": "deferred"})
     assert read_after(text, "### Scouts", 5) == [
-        *("DEFERRED.", "Café"),
+        *("DEFERRED to the next meeting.", "Café"),
         *("## 4. Roof", "To note.", "Not reached at this meeting."),
     ]
     assert await summarise(world, meeting) == ["Deferred: Scouts."]

@@ -125,7 +125,7 @@ async def test_a_ratification_can_be_corrected_to_deferred_and_back(world, tmp_p
         await close(world, meeting)
     await apply(world, meeting, was_there(SEATS[8]))
     record = await read_record(world, meeting)
-    assert "DEFERRED." in record
+    assert "DEFERRED to the next meeting." in record
     assert NOT_QUORATE not in record
     assert await get_result(world, decision) == WAITING
     assert (await draft(world, meeting, deferred)).errors["how"].code == "correction-unchanged"
@@ -140,7 +140,8 @@ async def test_a_ratification_can_be_corrected_to_deferred_and_back(world, tmp_p
 
 @pytest.mark.parametrize("is_refused", [False, True])
 @pytest.mark.parametrize(
-    ("how", "ending"), [(HowDecided.NOT_PUT, "Not reached at this meeting."), (HowDecided.DEFERRED, "DEFERRED.")]
+    ("how", "ending"),
+    [(HowDecided.NOT_PUT, "Not reached at this meeting."), (HowDecided.DEFERRED, "DEFERRED to the next meeting.")],
 )
 async def test_an_entry_that_was_never_confirmed_can_be_corrected_to_no_answer(world, how, ending, is_refused):
     await past.set_up(world)
@@ -192,7 +193,7 @@ async def test_a_real_deferral_survives_a_correction_to_the_attendance(world):
     accepted(await world.do(settle_item, SettleItem, LEAD, item=item, outcome=ItemState.DEFERRED))
     await close(world, meeting)
     await apply(world, meeting, never_there("gp"))
-    assert "DEFERRED." in await read_minutes(world, meeting)
+    assert "DEFERRED to the next meeting." in await read_minutes(world, meeting)
 
 
 @pytest.mark.parametrize(("ratified", "how"), [(True, HowDecided.AGREED), (False, HowDecided.REFUSED)])

@@ -365,6 +365,7 @@ async def test_a_chairs_action_for_ratification_is_not_called_carried(world):
         text = "\n".join(read(blocks))
         assert "Chair’s action on 24 Nov" in text
         assert "Carried" not in text
+    assert f"The minutes will give the reason: “{LOCUM['reason'].removesuffix('.')}”." in read(step["blocks"])
 
 
 async def test_the_database_takes_one_withdrawal_and_only_of_a_chairs_action(either):

@@ -127,7 +127,7 @@ async def test_a_matter_that_was_put_without_a_quorum_was_taken_and_goes_on_the_
     await end(world, meeting)
     _, result, *rest = under(await minuted(world, meeting), "Winter pressures")
     assert result.startswith("NO DECISION (not quorate)")
-    assert not {"DEFERRED.", "Not reached at this meeting."}.intersection(rest)
+    assert not {"DEFERRED.", "DEFERRED to the next meeting.", "Not reached at this meeting."}.intersection(rest)
     assert len(await matters(world, await following(world))) == 2
 
 

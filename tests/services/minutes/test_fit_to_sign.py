@@ -120,7 +120,9 @@ async def test_confirming_an_interest_that_was_left_out_is_not_a_ruling(world):
     assert "ruled" not in minutes
 
 
-@pytest.mark.parametrize(("is_deferred", "line"), [(False, "Not reached at this meeting."), (True, "DEFERRED.")])
+@pytest.mark.parametrize(
+    ("is_deferred", "line"), [(False, "Not reached at this meeting."), (True, "DEFERRED to the next meeting.")]
+)
 async def test_minutes_that_a_meeting_did_not_consider_are_not_said_to_be_refused(world, is_deferred, line):
     await send_draft(world)
     following = await stored.begin_next_meeting(world)

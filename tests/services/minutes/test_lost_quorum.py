@@ -45,14 +45,14 @@ async def defer(world, members, ruling=Ruling.WITHDRAW, state=ItemState.DEFERRED
 async def test_the_reason_comes_before_the_deferral(world, afterwards):
     brief = await defer(world, 5, afterwards=afterwards)
     text = str(minutes(brief, words()))
-    assert text.rindex(REASON) < text.rindex("DEFERRED.")
+    assert text.rindex(REASON) < text.rindex("DEFERRED to the next meeting.")
     assert "(gallai 5 gymryd rhan, angen 6)" in str(minutes(brief, words("cy")))
 
 
 @pytest.mark.parametrize(("members", "is_deferred"), [(5, True), (6, False)])
 async def test_closing_the_meeting_defers_the_current_item_only_if_it_lost_its_quorum(world, members, is_deferred):
     text = str(minutes(await defer(world, members, state=None), words()))
-    assert (REASON in text, "DEFERRED." in text) == (is_deferred, is_deferred)
+    assert (REASON in text, "DEFERRED to the next meeting." in text) == (is_deferred, is_deferred)
 
 
 @pytest.mark.parametrize(

@@ -155,7 +155,10 @@ async def test_each_outcome_is_called_what_it_was(world):
     await meeting.finish("Roads", ItemState.REFERRED)
     await meeting.finish("Parks", ItemState.DEFERRED)
     text = await meeting.close()
-    assert [line for line in text if line.endswith("ED.")] == ["REFERRED.", "DEFERRED."]
+    assert [line for line in text if line.endswith("ED.") or line.startswith("DEFERRED")] == [
+        "REFERRED.",
+        "DEFERRED to the next meeting.",
+    ]
     text = await meeting.close(note)
     assert find_line(text, "Referred:").endswith("Referred: Roads (item 4).")
     assert find_line(text, "Deferred:").endswith("Deferred: Parks (item 5).")

@@ -79,7 +79,7 @@ EVENTS = (
     _was_agreed("Changes to a statement are agreed", "Position statement"),
     Event(
         "A letter's sign-off is deferred",
-        says("Letter to practices", "DEFERRED."),
+        says("Letter to practices", "DEFERRED to the next meeting."),
         lambda record: "Letter to practices" in record.agendas[0],
     ),
     Event("Other business comes last", in_order("Letter to practices", "Any other business")),

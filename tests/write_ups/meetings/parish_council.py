@@ -136,7 +136,7 @@ EVENTS = (
     ),
     Event(
         "Three items go to the next meeting",
-        *(says_only(title, "DEFERRED.") for title in PUT_OFF),
+        *(says_only(title, "DEFERRED to the next meeting.") for title in PUT_OFF),
         lambda record: all(title in record.agendas[0] for title in PUT_OFF),
     ),
     Event(
