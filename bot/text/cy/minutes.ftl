@@ -57,7 +57,10 @@ minute-vacancies = { $count ->
     }
     .including = Roedd { $count } o swyddi gwag, gan gynnwys { $roles }.
 minute-person = { $name } ({ $details })
-minute-people = { $names } (pob un o’r { $count }: { $details })
+minute-people = { $names } ({ $count ->
+        [2] y ddau
+       *[other] pob un o’r { $count }
+    }: { $details })
 minute-as-chair = { CAP($chair) }
 minute-in-chair = yn y gadair
 minute-as-secretary = Ysgrifennydd
