@@ -13,8 +13,6 @@ from functools import wraps
 from pathlib import Path
 from typing import Any, ParamSpec
 
-from bot.text import words
-
 P = ParamSpec("P")
 
 
@@ -70,4 +68,6 @@ def _create_staging_folder(folder: Path) -> Path:
         folder.mkdir(parents=True, exist_ok=True)
         return folder / Path(tempfile.mkdtemp(prefix=".quorate-", dir=folder)).name
     except OSError as error:
+        from bot.text import words  # noqa: PLC0415  # It would double the time that every command takes to start.
+
         raise CommandError(words().say("folder-unusable", folder=str(folder), reason=error.strerror)) from None

@@ -216,3 +216,11 @@ def test_no_pattern_repeats_a_group_possessively():
     """Debian 12's Python 3.11.2 can include a failed repeat in the match. An atomic group works there."""
     possessive = re.compile(r"(?<!\\)\)[*+?]\+")
     assert [_name(path) for path in SOURCES if possessive.search(path.read_text(encoding="utf-8"))] == []
+
+
+def test_the_command_line_starts_without_the_text_the_database_or_slack():
+    code = (
+        "import sys, bot.cli.command; print([m for m in ('bot.text', 'sqlalchemy', 'slack_bolt') if m in sys.modules])"
+    )
+    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
+    assert done.stdout == "[]\n"
