@@ -443,6 +443,10 @@ _INTERESTS = """
     datgan datganiad datganiadau buddiant buddiannau fuddiant fuddiannau diddordeb ddiddordeb personol
 """
 _NEXT = r"next (\w+ )*meeting|cyfarfod nesaf"
+_OF_INTERESTS = re.compile(
+    r"declar|disclos|interest|dispensation|withdr[ae]w|recus|abstain|left the|datg[ae]n|[bf]uddian|diddordeb|gadawodd",
+    re.IGNORECASE,
+)
 _NEXT_MEETING = f"""
     next meeting date time place venue location details of the and to note confirm agree confirmation will be held on at
     council parish town community full ordinary board committee governing body
@@ -477,6 +481,11 @@ def find_standing(title: str) -> Standing | None:
     text, uncommon = " ".join(words), set(words).difference(_COMMON.split())
     named = (name for name, needed, allowed in _NAMES if uncommon <= set(allowed.split()) and re.search(needed, text))
     return next(named, None)
+
+
+def speaks_of_interests(notes: str) -> bool:
+    """Return whether notes may give their own account of what was declared."""
+    return _OF_INTERESTS.search(notes) is not None
 
 
 def names_next_meeting(title: str) -> bool:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from itertools import dropwhile
 from typing import TypeAlias
@@ -10,6 +9,7 @@ from typing import TypeAlias
 from bot.documents.model import Para
 from bot.documents.model.paper import Part
 from bot.rules.facts.record import Ruling
+from bot.rules.parsing.agendas import speaks_of_interests
 from bot.rules.terms.interests import NOT_DESCRIBED
 from bot.services.briefs.items import ItemBrief
 from bot.services.briefs.meeting import MeetingBrief
@@ -24,12 +24,6 @@ from bot.views.papers.minute_parts import is_own_chair, list_moments, name_membe
 from storage.facts import Conflict, InError, ItemConflict, ItemKind, ItemState, SittingState
 
 Entry: TypeAlias = Conflict | ItemConflict
-
-_OF_INTERESTS = re.compile(
-    r"declar|disclos|interest|dispensation|withdr[ae]w|recus|abstain|left the|datg[ae]n|[bf]uddian|diddordeb|gadawodd",
-    re.IGNORECASE,
-)
-"""Notes with any of these words may give their own account of what was declared."""
 
 
 def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingBrief, words: Words) -> list[Part]:
@@ -61,7 +55,7 @@ def _may_have_other_interests(brief: MeetingBrief) -> bool:
     items = [item for _, item in brief.part_one]
     declarations = {item.item.id for item in items if item.item.kind is ItemKind.DECLARATIONS}
     notes = "".join(item.item.note for item in items if declarations & {item.item.id, item.item.heading})
-    if notes and (not brief.minuted.is_none_declared or _OF_INTERESTS.search(notes)):
+    if notes and (not brief.minuted.is_none_declared or speaks_of_interests(notes)):
         return True
     if any(item.interests for item in brief.left_off if item.confidential is None):
         return True
