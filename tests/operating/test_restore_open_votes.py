@@ -23,7 +23,7 @@ from tests.support.services.world import SECRETARY, World
 pytestmark = pytest.mark.e2e
 
 
-async def test_an_erased_paper_is_still_a_change_and_a_lost_interest_is_reported(tmp_path):
+async def test_an_erased_paper_is_still_a_change_and_a_lost_interest_is_put_back_and_reported(tmp_path):
     database = Database(new_database("sqlite", tmp_path), tmp_path)
     async with open_world(database) as world:
         world.body = (await world.adopt()).body
@@ -37,7 +37,8 @@ async def test_an_erased_paper_is_still_a_change_and_a_lost_interest_is_reported
 
     await database.restore()
 
-    assert [(row["declared_by"], row["recorded_by"]) for row in database.rows("conflicts")] == [(DENTIST, SECRETARY)]
+    interests = [(row["declared_by"], row["recorded_by"]) for row in database.rows("conflicts")]
+    assert interests == [(DENTIST, SECRETARY), (GP, SECRETARY)]
     notices = read_notices(database, "restore-votes")
     assert "interest" in notices[GP].lower()
     assert NATURE not in str(notices)

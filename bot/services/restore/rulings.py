@@ -27,7 +27,7 @@ UNRULED, IN_ERROR = "unruled", "in-error"
 _STATES = (Ruling.WITHDRAW, Ruling.SEND_ALTERNATE, Ruling.SPEAK, UNRULED, Ruling.TAKE_PART, IN_ERROR)
 """From the strictest to the mildest."""
 _DECISION_COLUMNS = ("id", "body", "matter", "confidential", "ref", "title", "is_removed", "closed_at")
-_BAR_COLUMNS = ("seat", "kind", "nature", "declared_at", "raised_by")
+_BAR_COLUMNS = ("seat", "kind", "nature", "declared_at", "raised_by", "recorded_by")
 _ITEM_COLUMNS = ("id", "body", "matter", "confidential", "title", "meeting", "heading", "decision", "settled_at")
 
 
@@ -46,6 +46,7 @@ class Bar:
     nature: str = NOT_DESCRIBED
     declared_at: datetime | None = None
     raised_by: str | None = None
+    recorded_by: str | None = None
 
 
 def keep_bar(tx: Transaction, bar: Bar) -> list[Decision | AgendaItem]:
@@ -109,7 +110,8 @@ def _add_entry(tx: Transaction, subject: Subject[Any], bar: Bar) -> Conflict | I
     if seat not in subject.terms.seat_ids:
         return None
     entry: Conflict | ItemConflict = subject.make_entry(seat, bar.person, bar.kind, bar.nature)
-    entry = replace(entry, declared_at=bar.declared_at or entry.declared_at, raised_by=bar.raised_by)
+    declared_at = bar.declared_at or entry.declared_at
+    entry = replace(entry, declared_at=declared_at, raised_by=bar.raised_by, recorded_by=bar.recorded_by)
     if isinstance(entry, Conflict) and _is_closed(subject):  # An entry of the vote's own would change its count.
         entry = replace(entry, is_later=True)
         if bar.ruling is not None:
