@@ -55,12 +55,18 @@ class Tongue:
     """The time zones of the people who will read this, as far as they are known."""
     cites_every_clause: bool = False
     """Whether a finding always ends with its section's clause, as in papers whose released wording must not change."""
+    time_separator: str = ":"
+    """What comes between the hours and minutes in an English time of day."""
     currency: str = STERLING
     """The currency of the committee that is being described. A view that shows amounts sets it with `in_currency`."""
 
     def in_currency(self, currency: str) -> Self:
         """Return the same words for a committee with this currency."""
         return self if currency == self.currency else replace(self, currency=currency)
+
+    def for_minutes(self) -> Self:
+        """Return the same words for minutes, in which clerks write 7.30pm."""
+        return replace(self, time_separator=".")
 
     def as_released(self) -> Self:
         """Return the same words for a paper that is rendered afresh each time, and must read as it always did."""
@@ -224,7 +230,7 @@ class Tongue:
             return f"{local:%H:%M}"
         if local == MIDDAY:
             return self.say("midday")
-        minutes = f":{local:%M}" if local.minute else ""
+        minutes = f"{self.time_separator}{local:%M}" if local.minute else ""
         return f"{local.hour % 12 or 12}{minutes}{'am' if local < MIDDAY else 'pm'}"
 
     def _tomorrow(self, zone: str) -> dt.date:

@@ -33,7 +33,7 @@ from tests.write_ups.entering import Entry, enter_meeting
 YEARS = (date(2026, 4, 1), date(2027, 4, 1))
 READ_ON = date(2027, 5, 20)
 """Both records are read on the same day, which is after the latest write-up."""
-_CLOCK = r"(?:\d+(?::\d\d)?[ap]m|midday|midnight)"
+_CLOCK = r"(?:\d+(?:[:.]\d\d)?[ap]m|midday|midnight)"
 _CONFIRMED = re.compile("Record confirmed|Confirmed by")
 """A confirmation is dated when it is given."""
 _DAY = re.compile(r"\d+ (?:Feb|Mar|Apr|May)")

@@ -45,7 +45,7 @@ def test_spending_agreed_on_31_march_belongs_to_that_year(gap):
 
 @pytest.mark.parametrize(
     ("delay", "left"),
-    [(None, "left at 7:40pm, after"), (timedelta(hours=3), "left after"), (timedelta(days=2), "left after")],
+    [(None, "left at 7.40pm, after"), (timedelta(hours=3), "left after"), (timedelta(days=2), "left after")],
 )
 def test_minutes_give_a_time_only_if_it_was_observed(delay, left):
     entry = enter_meeting(replace(YEAR_END, ratification=None), delay and Gap(delay=delay))

@@ -40,7 +40,7 @@ async def test_another_members_interest_needs_no_description(tmp_path):
         await screen.tap_row("Roads", "Record interest")
         await screen.submit(member=CAT, kind="Personal", ruling="Left the room")
         await close(screen, untouched="Dealt with")
-        expected = f"{CAT} declared a personal interest in item 3. {CAT} left the room for the item."
+        expected = f"{CAT} declared a personal interest in item 3, and left the room for the item."
         assert expected in (await read_record(council)).find("Declarations")
         await send_own_minutes(screen)
         assert expected in (await read_record(council)).part_one

@@ -181,6 +181,7 @@ async def _read_call(context: HandlerContext, interaction: Interaction) -> CallM
         place=interaction.entered("place"),
         matters=interaction.entered("matters"),
         lasts=interaction.entered("lasts"),
+        name=interaction.entered("name"),
         consent=_get_consent(interaction),
         notice_date=interaction.entered("notice_date"),
         notice_time=interaction.entered("notice_time"),

@@ -700,6 +700,7 @@ async def submit_interest(context: HandlerContext, interaction: Interaction) -> 
         kind=interaction.entered("kind"),
         nature=interaction.entered("nature"),
         ruling=Ruling(interaction.entered("ruling")) if interaction.entered("ruling") else None,
+        is_open=bool(interaction.entered("openly")),
     )
     result = await context.run(record_interest, command)
     if not isinstance(result, InterestRecorded):

@@ -26,6 +26,7 @@ from storage.queries.inbox import service_result
 from storage.transaction import Transaction
 
 NOBODY_DECLARES = "slack:meeting:nobody-declares"
+DECLARED_OPENLY = "slack:item-conflict:declared-openly"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -12,7 +12,14 @@ from typing import Any
 from bot.rules.conduct.actors import asks_for_authority
 from bot.rules.decision.quorum import Quorum
 from bot.rules.facts.findings import Outcome, Waiting
-from bot.services.agenda.declarations import NOBODY_DECLARES, list_nil_seats, silent_seats, unanswered, undeclared
+from bot.services.agenda.declarations import (
+    DECLARED_OPENLY,
+    NOBODY_DECLARES,
+    list_nil_seats,
+    silent_seats,
+    unanswered,
+    undeclared,
+)
 from bot.services.agenda.items import find_item_deadline
 from bot.services.agenda.papers import Papers, papers_of
 from bot.services.agenda.schedule import is_limited
@@ -363,6 +370,8 @@ class Minuted:
     """The meeting would not be quorate without the deputies whom their members have yet to confirm."""
     is_none_declared: bool = False
     """Whoever ran the meeting answered that there were no interests, or no others."""
+    open_interests: frozenset[str] = frozenset()
+    """The IDs of the interests that were recorded as declared in open session."""
     late_arrivals: Mapping[tuple[str, datetime], str] = field(default_factory=dict)
     """By person and time, each arrival that was entered as one, with the ID of the item that was open."""
 
@@ -396,6 +405,7 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
         attended,
         chair=chair,
         is_none_declared=bool(_list_logged(tx, house, NOBODY_DECLARES)),
+        open_interests=frozenset(data["conflict"] for data in _list_logged(tx, house, DECLARED_OPENLY)),
         late_arrivals=late_arrivals,
         what_happened=_map_what_happened(tx, house.meeting),
         interests_to_confirm=_find_interests_to_confirm(tx, house.meeting),

@@ -11,6 +11,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import NOT_DESCRIBED, UNSTATED
 from bot.rules.terms.parts import Terms
+from bot.services.agenda.declarations import DECLARED_OPENLY
 from bot.services.alternates.at_meetings import follow_rulings
 from bot.services.checks.fields import FieldErrors, clean_text
 from bot.services.checks.permissions import check_permission
@@ -69,6 +70,8 @@ class RecordInterest:
     kind: str
     nature: str
     ruling: Ruling | None = None
+    is_open: bool = False
+    """It was declared in open session, so Part I may say so even though the item is confidential."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -100,6 +103,14 @@ def record_interest(tx: Transaction, command: RecordInterest) -> InterestRecorde
 
     If the member already has an interest in the item, this adds its ruling, or corrects one that was recorded.
     """
+    result = _record_interest(tx, command)
+    entry = tx.get(ItemConflict, result.conflict) if isinstance(result, InterestRecorded) and command.is_open else None
+    if entry is not None:
+        tx.log(entry.body, DECLARED_OPENLY, {"meeting": entry.meeting, "conflict": get_interest_id(entry)})
+    return result
+
+
+def _record_interest(tx: Transaction, command: RecordInterest) -> InterestRecorded | Refusal | FieldErrors:
     subject = load_item(tx, command.item)
     if subject is None or is_item_hidden(tx, command.item, tx.act.person):
         return refuse_unknown("no-such-meeting-here")

@@ -38,6 +38,7 @@ from bot.services.meetings.agenda_check import (
     build_check,
     check_answers,
 )
+from bot.services.meetings.agenda_editing import NAME_LIMIT
 from bot.services.meetings.notice import (
     JudgedNotice,
     PastMeeting,
@@ -84,7 +85,7 @@ MATTERS_LIMIT = 1500
 LENGTHS = (30, 45, 60, 75, 90, 105, 120, 150, 180, 210, 240, 300, 360, 420, 480)
 """The allowed lengths of a meeting, in minutes."""
 
-_FIELDS = ("kind", "date", "time", "which", "place", "matters", "lasts")
+_FIELDS = ("kind", "date", "time", "which", "place", "matters", "lasts", "name")
 
 ANY_MATTERS = "?"
 """A placeholder for permission checks. The meeting's real matters are entered later, in the form."""
@@ -142,6 +143,8 @@ class CallMeeting:
     matters: str = ""
     lasts: str = ""
     """The length in minutes, from `LENGTHS`. If it is empty, calendars assume an hour."""
+    name: str = ""
+    """What the papers call the meeting, such as "Special meeting", if that is not the name of its type."""
     consent: tuple[str, ...] = ()
     """The members who have agreed to short notice. It is ignored if the notice is long enough."""
     proposal: str = ""
@@ -349,7 +352,7 @@ def check_calling_form(tx: Transaction, body: Body, command: CallMeeting) -> tup
     errors, members = wrong_date(terms, command.kind, chosen, now), map_members(tx, body.id, terms, now)
     errors, consent = check_reported_consent(terms, command.kind, errors, members, command.consent)
     matters, place = clean_agenda(command.matters), clean_text(links_typed(command.place))
-    errors |= _check_details(matters, place, command.lasts)
+    errors |= _check_details(matters, place, command.lasts, command.name)
     return errors or _check_line_answers(tx, command), consent
 
 
@@ -386,13 +389,14 @@ def preview_called_agenda(tx: Transaction, command: CallMeeting) -> AgendaCheck 
     return _prepare_check(tx, meeting, command, **details)
 
 
-def _check_details(matters: str, place: str, lasts: str) -> dict[str, Finding]:
+def _check_details(matters: str, place: str, lasts: str, name: str) -> dict[str, Finding]:
     errors = {
         "matters": check_lines(read_agenda(matters)),
         "place": check_words(place, name="note", limit=PLACE_LIMIT, required=False),
         "lasts": _check_length(lasts),
+        "name": check_words(clean_text(name), name="text", limit=NAME_LIMIT, required=False),
     }
-    return {name: error for name, error in errors.items() if error is not None}
+    return {field: error for field, error in errors.items() if error is not None}
 
 
 def _enter_past_meeting(
@@ -403,7 +407,7 @@ def _enter_past_meeting(
     finding = may_call(tx, body, terms, past.kind, "?")
     if not finding.met and not (past.kind in terms.meetings.kinds and _is_secretary(tx, body)):
         return refuse_in(tx, "meeting", finding, body=body.id)
-    notice, errors = judge_notice(tx, past, command.consent), _check_details(matters, place, "")
+    notice, errors = judge_notice(tx, past, command.consent), _check_details(matters, place, "", command.name)
     if (rule := terms.meetings.kinds[past.kind]).names_matters and not matters_of(matters):
         errors["matters"] = Finding(code="matters-needed", clause=rule.clause, met=False, facts={"kind": past.kind})
     if errors or isinstance(notice, FieldErrors):
@@ -445,8 +449,12 @@ def _record_outside_notice(tx: Transaction, meeting: Meeting, notice: JudgedNoti
 
 def _start_agenda(tx: Transaction, meeting: Meeting, command: CallMeeting, **details: object) -> MeetingFacts:
     """Store how a meeting was called, and put the matters in its notice on its agenda."""
-    place = clean_text(links_typed(command.place))
-    check = _prepare_check(tx, meeting, command, place=place, **details)
+    place, name = clean_text(links_typed(command.place)), clean_text(command.name)
+    check = _prepare_check(tx, meeting, command, place=place, name=name or None, **details)
+    if name:
+        tx.log(
+            meeting.body, "slack:agenda:heading-edited", {"meeting": meeting.id, "title": tx.text(name), "words": None}
+        )
     apply_answers(tx, check, command.line_answers)
     return check.meeting
 

@@ -15,6 +15,7 @@ from typing import Any, TypeAlias
 from bot.documents.model import Run
 from bot.documents.model.kept import packed, unpacked
 from bot.documents.model.paper import Paper, Runs, list_runs, map_runs, substitute, substitute_across
+from bot.rules.parsing.note_places import remove_places
 from bot.rules.parsing.text import blank_layout
 from bot.services.checks.visibility import Readers
 from bot.services.results.meeting_records import DraftUpdate, MinutesFile, find_stored_data, parse_file, parse_updates
@@ -214,7 +215,7 @@ def _compile(patterns: list[str]) -> re.Pattern[str]:
 
 def _list_patterns(erasure: Erasure) -> list[str]:
     """Match the words however a layout has spaced them, split them into paragraphs or cut them short."""
-    lines = [line for line in erasure.words.splitlines() if len(line.strip()) >= MIN_FRAGMENT]
+    lines = [line for line in remove_places(erasure.words).splitlines() if len(line.strip()) >= MIN_FRAGMENT]
     phrase = Phrase(erasure.words, *lines, *erasure.full_names)
     return [phrase.pattern.pattern] if phrase else []
 

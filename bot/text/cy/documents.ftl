@@ -21,6 +21,7 @@ paper-papers-about = Papurau ar gyfer y cyfarfod hwn, yn nhrefn yr agenda
 paper-papers-none = Nid oes papurau ar gyfer y cyfarfod hwn.
 paper-declare = Dylai aelodau ddatgan unrhyw fuddiant yn yr eitemau hyn cyn y cyfarfod.
 paper-proof-words = Lluniwyd o gofnod { $body }, cofnodiad { $entry }. Cod dilysu: { $words }.
+paper-proof-code = Cod dilysu: { $words }.
 paper-foot = { $body }, { $title }, { $day }
 paper-page = Tudalen { $page } o { $pages }
 paper-meeting = { $kind }, { $day }

@@ -415,7 +415,7 @@ settle-referred = Cyfeiriwyd
 settle-goes-on = Mae cynnig heb ei benderfynu eto, felly mae’r eitem hon yn symud i’r cyfarfod nesaf{ $cited }.
 settle-in-dispute = Heb gytundeb am yr eildro, felly’r weithdrefn anghydfod sy’n delio â hi nawr{ $cited }.
 settle-note = Nodiadau ar gyfer y cofnodion
-    .hint = Crynhowch y drafodaeth. Daw’r nodiadau cyn canlyniadau’r eitem.
+    .hint = Crynhowch y drafodaeth. Daw canlyniadau a chamau ar ôl y nodiadau. I roi un yn gynt, teipiwch [canlyniad] neu [gweithredu] yno.
 settled-done = Wedi’i gadw ar gyfer y cofnodion.
 
 ## Actions
@@ -494,7 +494,7 @@ notes-other-item = Dangos nodiadau eitem arall
     .hint = Nid oes lle i bob un ar unwaith. Mae eich newidiadau’n aros yn y ffurflen.
 minutes-cut = Nid oes lle i’r gweddill yma. Lawrlwythwch y cofnodion i’w ddarllen.
 notes-amended-done = Mae’r nodiadau wedi’u cadw. Bydd yr aelodau’n eu gweld pan anfonwch y drafft.
-notes-order = Daw’r nodiadau cyn canlyniadau’r eitem.
+notes-order = Daw canlyniadau a chamau ar ôl y nodiadau. I roi un yn gynt, teipiwch [canlyniad] neu [gweithredu] yno.
 notes-venue = Lleoliad
 notes-summary = Beth ydych wedi’i newid?
     .hint = Caiff yr aelodau ddrafft newydd, a rhestrir hyn gyda’r cywiriadau.

@@ -23,8 +23,8 @@ minute-part-two = Rhan II (cyfrinachol)
 minute-part-two-actions = Camau gweithredu Rhan II
 minute-part-two-money = Cofnod ariannol Rhan II
 minute-confidential-item = Eitem gyfrinachol
-minute-taken-in-part-two = Trafodwyd yr eitem hon yn Rhan II. Rheswm: { $reason }.
-minute-listed-for-part-two = Rhestrwyd yr eitem hon ar gyfer Rhan II. Rheswm: { $reason }.
+minute-taken-in-part-two = Trafodwyd yr eitem hon yn Rhan II. Y rheswm a roddwyd oedd “{ $reason }”.
+minute-listed-for-part-two = Rhestrwyd yr eitem hon ar gyfer Rhan II. Y rheswm a roddwyd oedd “{ $reason }”.
 minute-item-withheld = Nid yw’r eitem hon yn eich copi chi.
 minute-no-actions = Ni chofnodwyd camau gweithredu yn Rhan I, ac nid oes un o Ran I ar agor.
     .all = Ni chofnodwyd camau gweithredu.
@@ -161,6 +161,11 @@ minute-happened = { $ruling ->
     [speak] Arhosodd { $who } ond ni phleidleisiodd
    *[withdraw] Gadawodd { $who } yr ystafell ar gyfer yr eitem
 }.
+    .joined = { $declared }, { $ruling ->
+        [take-part] a chymerodd ran yn yr eitem
+        [speak] ac arhosodd ond ni phleidleisiodd
+       *[withdraw] a gadawodd yr ystafell ar gyfer yr eitem
+    }.
     .recalled = Roedd { $who } wedi datgan buddiant, { $ruling ->
         [take-part] a chymerodd ran
         [speak] ac arhosodd ond ni phleidleisiodd
@@ -172,10 +177,14 @@ minute-happened = { $ruling ->
        *[withdraw] gadawodd { $who } yr ystafell
     }.
 minute-returned = Yna dychwelodd { $who } i’r ystafell.
+minute-not-returned = Ni ddychwelodd { $who } i’r cyfarfod.
 minute-late-ruling = Ar ôl y bleidlais, dyfarnodd { $by } { $counted ->
     [yes] fod { $who } yn cyfrif
    *[no] nad oedd { $who } yn cyfrif
 }.
+minute-open-interest = Datganodd { $who } fuddiant ({ $item }).
+    .unnumbered = Datganodd { $who } fuddiant mewn eitem gyfrinachol.
+    .recalled = Roedd gan { $who } fuddiant
 minute-no-ruling = Ni chofnodwyd dyfarniad.
 minute-in-error = Cytunodd { $by } fod { $who } wedi datgan hyn ar gam, a thynnwyd y datganiad yn ôl.
     .own = Tynnodd { $who } y datganiad yn ôl, gan iddo gael ei wneud ar gam.
@@ -189,15 +198,15 @@ minute-interest-after-vote = Datganodd { $who } fuddiant ar ôl y penderfyniad, 
     .voted = Cymerodd { $who } ran yn y penderfyniad, a datgan buddiant wedyn. Ni adawyd yr aelod allan o’r cyfrif.
 minute-interest-to-confirm = Datganodd { $who } fuddiant. Mae cywiriad ynghylch hyn yn aros i gael ei gadarnhau.
 minute-interests-scope = { $scope ->
-    [part-one] Mae’r rhestr hon ar gyfer Rhan I gyfan, pryd bynnag y datganwyd pob buddiant.
-   *[all] Mae’r rhestr hon ar gyfer y cyfarfod cyfan, pryd bynnag y datganwyd pob buddiant.
+    [part-one] Cofnodwyd y buddiannau canlynol yn eitemau Rhan I yn ystod y cyfarfod.
+   *[all] Cofnodwyd y buddiannau canlynol yn ystod y cyfarfod.
 }
 minute-no-interests = { $scope ->
-    [part-one] Ni ddatganwyd unrhyw fuddiannau sy’n ymwneud â Rhan I. Cofnodir unrhyw rai sy’n ymwneud â Rhan II yn y rhan honno.
+    [part-one] Ni ddatganwyd unrhyw fuddiannau sy’n ymwneud â Rhan I.
    *[all] Ni ddatganwyd unrhyw fuddiannau.
 }
 minute-no-other-interests = { $scope ->
-    [part-one] Ni ddatganwyd unrhyw fuddiannau eraill sy’n ymwneud â Rhan I. Cofnodir unrhyw rai sy’n ymwneud â Rhan II yn y rhan honno.
+    [part-one] Ni ddatganwyd unrhyw fuddiannau eraill sy’n ymwneud â Rhan I.
    *[all] Ni ddatganwyd unrhyw fuddiannau eraill.
 }
 minute-no-declarations-recorded = { $scope ->
@@ -224,7 +233,7 @@ minute-views-on-all = Anfonodd { $who } y sylwadau hyn ar yr agenda gyfan:
 minute-left-off = Gadawodd { $who } yr eitem hon oddi ar yr agenda: { $title }.
 minute-next = Dyddiad y cyfarfod nesaf:
 minute-next-under-item = Cynhelir y cyfarfod nesaf { MEDDAL($details) }.
-minute-next-venue = { $moment }. Lleoliad: { $venue }
+minute-next-venue = { $moment } ({ $venue })
 minute-result-resolved = PENDERFYNWYD
 minute-result-not-carried = GWRTHODWYD
 minute-result-not-agreed = DIM CYTUNDEB
@@ -253,8 +262,6 @@ minute-everyone = { $model ->
 minute-lost-quorum = Nid oedd cworwm ar gyfer yr eitem hon, oherwydd y buddiannau a ddatganwyd.
     .counted = Nid oedd cworwm ar gyfer yr eitem hon, oherwydd y buddiannau a ddatganwyd (gallai { $counted } gymryd rhan, angen { $needed }).
 minute-referred = CYFEIRIWYD.
-minute-by-consensus = { $result }, drwy gonsensws:
-minute-no-one-against = { $result }, heb neb yn erbyn:
 minute-unanimously = { $result }, yn unfrydol:
 minute-by-vote = { $result } ({ $figures }):
 minute-by-casting-vote = { $result }, ar bleidlais fwrw’r { CAP($chair) } ({ $figures }):
@@ -264,7 +271,9 @@ minute-figures-required = { $figures }; angen { $needed }
 minute-voted-by-proxy = Pleidleisiodd { $member } drwy brocsi (deiliad: { $holder }).
     .unheld = Pleidleisiodd { $member } drwy brocsi.
 minute-to-ratify = cadarnhau penderfyniad { $day }, sef
+    .quoted = cadarnhau penderfyniad { $day }.
 minute-the-decision = penderfyniad { $day }, sef
+    .quoted = penderfyniad { $day }.
 minute-cost = Cyfanswm y gost: { $amount }.
 minute-to-approve = cymeradwyo cofnodion cyfarfod { $day } yn gofnod cywir.
 minute-unanswered = Ni wnaeth y cyfarfod ei gadarnhau na’i wrthod, felly roedd yn dal i aros am gadarnhad.
@@ -279,7 +288,8 @@ minute-other-inquorate = Nid oedd cworwm bryd hynny, felly nid oedd yr ateb hwnn
 minute-other-overridden = Ni chafodd yr ateb hwnnw effaith, gan fod gwrthodiad y cyfarfod yn sefyll.
 minute-other-undecided = Nid yr ateb hwnnw a benderfynodd y mater.
 minute-answered-elsewhere = Trafodwyd hyn mewn cyfarfod arall.
-minute-chairs-action = Penderfyniad brys y cadeirydd ({ $who }), { $day }.
+minute-chairs-action = Penderfyniad brys y cadeirydd ({ $who }), { $day }, oedd:
+minute-item-chairs-action = Penderfyniad brys y cadeirydd: { $title }
 minute-started-by-deputy = Dechreuodd { $who } y bleidlais rhwng cyfarfodydd, fel { $alternate } ar ran { $member }.
 minute-urgency = Y rheswm a roddwyd dros y brys oedd “{ $reason }”.
 minute-urgency-shown = Bydd y cofnodion yn rhoi’r rheswm: “{ $reason }”.

@@ -2,6 +2,8 @@
 
 stored-minutes-since = Cofnodwyd ers hynny (nid yw’n rhan o’r cofnodion)
 stored-minutes-erased = Cafodd geiriau neu enw eu dileu o’r cofnodion hyn { MEDDAL($day) }. Mae’r testun yn dangos ble.
+stored-minutes-item = { CAP($item) } ({ $ref })
+    .motion = { CAP($item) }, cynnig { $number } ({ $ref })
 stored-minutes-stands = Mae ateb y cyfarfod yn sefyll.
 stored-minutes-unavailable = Ddim ar gael
 stored-minutes-confidential = CYFRINACHOL · AELODAU YN UNIG

@@ -11,7 +11,8 @@ delegated-outcome-is-chairs-action = Penderfyniad brys wedi’i wneud
 delegated-outcome-is-chairs-action-not-final = Penderfyniad brys, ddim yn derfynol eto
 delegated-signature-chairs-action = Penderfyniad brys: { $who }
 delegated-ratification-chairs-action = Penderfyniad brys, { $date }
-delegated-minute-chairs-action = Penderfyniad brys ({ $who }), { $day }.
+delegated-minute-chairs-action = Penderfyniad brys ({ $who }), { $day }, oedd:
+delegated-minute-item-chairs-action = Penderfyniad brys: { $title }
 delegated-finding-urgent-authority = { $why ->
     [not-the-office] Yn y rôl honno, nid { $by } sydd â’r pŵer i wneud penderfyniad brys
     [vacant] Roedd y rôl sy’n cael gwneud penderfyniad brys yn wag

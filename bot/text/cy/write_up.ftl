@@ -20,10 +20,10 @@ minute-authority-recorded = Cofnodwyd hyn gan { $who }.
 ## Actions for the whole committee
 
 action-everyone = Neu’r pwyllgor cyfan
-    .yes = Pob aelod
-    .both = Dewiswch naill ai berson neu Pob aelod.
-    .done = Mae’r cam gweithredu wedi’i ychwanegu ar gyfer pob aelod.
-action-all-members = pob aelod
+    .yes = { CAP($everyone) }
+    .both = Dewiswch naill ai berson neu’r pwyllgor cyfan.
+    .done = Mae’r cam gweithredu wedi’i ychwanegu ar gyfer pawb.
+action-all-members = pawb
 
 ## An interest that is declared after the decision
 

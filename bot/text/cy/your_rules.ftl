@@ -132,7 +132,7 @@ rules-phrase = Ymadrodd
 ## Questions
 
 rules-members-voters = Rolau â phleidlais
-    .hint = Un ar bob llinell, fel “Trysorydd”, “6 x Ymddiriedolwr” neu “Cyfarwyddwr / Bwrdd Iechyd”.
+    .hint = Un ar bob llinell, fel “Pennaeth”, “6 x Ymddiriedolwr” neu “Cyfarwyddwr / Bwrdd Iechyd”. Rhestrwch unrhyw swydd y dylai’r cofnodion ei nodi.
 rules-members-voteless = Aelodau heb bleidlais
 rules-members-attendees = Eraill sy’n mynychu
 rules-members-chair = Pa rôl yw { Y($chair) }?

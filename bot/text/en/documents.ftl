@@ -21,6 +21,7 @@ paper-papers-about = Papers for this meeting, in agenda order
 paper-papers-none = There are no papers for this meeting.
 paper-declare = Members should declare any interest in these items before the meeting.
 paper-proof-words = Produced from the record of { $body } at entry { $entry }. Verification code: { $words }.
+paper-proof-code = Verification code: { $words }.
 paper-foot = { $body }, { $title }, { $day }
 paper-page = Page { $page } of { $pages }
 paper-meeting = { $kind }, { $day }

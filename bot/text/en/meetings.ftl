@@ -416,7 +416,7 @@ settle-referred = Referred
 settle-goes-on = A motion is still to be decided, so this item moves to the next meeting{ $cited }.
 settle-in-dispute = Not agreed at the second attempt, so the dispute procedure now applies{ $cited }.
 settle-note = Notes for the minutes
-    .hint = Summarise the discussion. Notes are printed before the item’s results.
+    .hint = Summarise the discussion. Results and actions follow the notes. To put one earlier, type [result] or [action] there.
 settled-done = Saved for the minutes.
 
 ## Actions
@@ -501,7 +501,7 @@ notes-other-item = Show another item’s notes
     .hint = They don’t all fit at once. Your changes stay in the form.
 minutes-cut = The rest doesn’t fit here. Download the minutes to read it.
 notes-amended-done = Notes saved. Members will see them when you send the draft.
-notes-order = Notes are printed before the item’s results.
+notes-order = Results and actions follow the notes. To put one earlier, type [result] or [action] there.
 notes-venue = Venue
 notes-summary = What have you changed?
     .hint = Members get a new draft, and this is listed with the corrections.

@@ -26,8 +26,8 @@ minute-part-two = Part II (confidential)
 minute-part-two-actions = Part II actions
 minute-part-two-money = Part II financial log
 minute-confidential-item = Confidential item
-minute-taken-in-part-two = This item was taken in Part II. Reason: { $reason }.
-minute-listed-for-part-two = This item was listed for Part II. Reason: { $reason }.
+minute-taken-in-part-two = This item was taken in Part II. The reason given was “{ $reason }”.
+minute-listed-for-part-two = This item was listed for Part II. The reason given was “{ $reason }”.
 minute-item-withheld = This item is left out of your copy.
 minute-no-actions = No actions were recorded in Part I, and none from Part I remain open.
     .all = No actions were recorded.
@@ -169,6 +169,11 @@ minute-happened = { CAP($who) } { $ruling ->
     [speak] stayed but did not vote
    *[withdraw] left the room for the item
 }.
+    .joined = { $declared }, and { $ruling ->
+        [take-part] took part in the item
+        [speak] stayed but did not vote
+       *[withdraw] left the room for the item
+    }.
     .recalled = { CAP($who) } had an interest and { $ruling ->
         [take-part] took part
         [speak] stayed but did not vote
@@ -180,10 +185,14 @@ minute-happened = { CAP($who) } { $ruling ->
        *[withdraw] left the room
     }.
 minute-returned = { CAP($who) } then returned to the room.
+minute-not-returned = { CAP($who) } did not return to the meeting.
 minute-late-ruling = After the vote, { $by } ruled that { $who } { $counted ->
     [yes] was to be counted
    *[no] was not to be counted
 }.
+minute-open-interest = { CAP($who) } declared an interest in { $item }.
+    .unnumbered = { CAP($who) } declared an interest in a confidential item.
+    .recalled = { CAP($who) } had an interest
 minute-no-ruling = No ruling was recorded.
 minute-in-error = { CAP($by) } agreed that { $who } had declared this in error, and the declaration was withdrawn.
     .own = { CAP($who) } withdrew the declaration, which had been made in error.
@@ -197,15 +206,15 @@ minute-interest-after-vote = { CAP($who) } declared an interest after the decisi
     .voted = { CAP($who) } took part in the decision, and declared an interest afterwards. They were not left out of the count.
 minute-interest-to-confirm = { CAP($who) } declared an interest. A correction about this is waiting to be confirmed.
 minute-interests-scope = { $scope ->
-    [part-one] This list covers the whole of Part I, whenever each interest was declared.
-   *[all] This list covers the whole meeting, whenever each interest was declared.
+    [part-one] The following interests in Part I items were recorded during the meeting.
+   *[all] The following interests were recorded during the meeting.
 }
 minute-no-interests = { $scope ->
-    [part-one] No interests were declared that relate to Part I. Any that relate to Part II are minuted there.
+    [part-one] No interests were declared in any Part I item.
    *[all] No interests were declared.
 }
 minute-no-other-interests = { $scope ->
-    [part-one] No other interests were declared that relate to Part I. Any that relate to Part II are minuted there.
+    [part-one] No other interests were declared in any Part I item.
    *[all] No other interests were declared.
 }
 minute-no-declarations-recorded = { $scope ->
@@ -232,7 +241,7 @@ minute-views-on-all = { CAP($who) } sent these views on the whole agenda:
 minute-left-off = Left off the agenda by { $who }: { $title }.
 minute-next = Date of next meeting:
 minute-next-under-item = The next meeting will be on { $details }.
-minute-next-venue = { $moment }. Venue: { $venue }
+minute-next-venue = { $moment } ({ $venue })
 minute-result-resolved = RESOLVED
 minute-result-not-carried = NOT CARRIED
 minute-result-not-agreed = NOT AGREED
@@ -261,8 +270,6 @@ minute-everyone = { $model ->
 minute-lost-quorum = The meeting was not quorate for this item, because of the interests declared.
     .counted = The meeting was not quorate for this item, because of the interests declared ({ $counted } could take part, { $needed } required).
 minute-referred = REFERRED.
-minute-by-consensus = { $result }, by consensus:
-minute-no-one-against = { $result }, with no one against:
 minute-unanimously = { $result }, unanimously:
 minute-by-vote = { $result } ({ $figures }):
 minute-by-casting-vote = { $result }, on the { CAP($chair) }’s casting vote ({ $figures }):
@@ -272,7 +279,9 @@ minute-figures-required = { $figures }; { $needed } required
 minute-voted-by-proxy = { CAP($member) } voted by proxy, held by { $holder }.
     .unheld = { CAP($member) } voted by proxy.
 minute-to-ratify = to ratify the decision of { $day }, namely
+    .quoted = to ratify the decision of { $day }.
 minute-the-decision = the decision of { $day }, namely
+    .quoted = the decision of { $day }.
 minute-cost = Total cost: { $amount }.
 minute-to-approve = to approve the minutes of the meeting on { $day } as a true record.
 minute-unanswered = The meeting neither ratified nor refused it, so it still awaited ratification.
@@ -287,7 +296,8 @@ minute-other-inquorate = The meeting was not quorate then, so that answer did no
 minute-other-overridden = That answer had no effect, because the meeting’s refusal stands.
 minute-other-undecided = That answer did not settle it.
 minute-answered-elsewhere = This was dealt with at another meeting.
-minute-chairs-action = { CAP($who) } decided this by chair’s action on { $day }.
+minute-chairs-action = On { $day }, { $who } decided by chair’s action:
+minute-item-chairs-action = Chair’s action: { $title }
 minute-started-by-deputy = The vote between meetings was started by { $who }, as { $alternate } for { $member }.
 minute-urgency = The reason given for the urgency was “{ $reason }”.
 minute-urgency-shown = The minutes will give the reason: “{ $reason }”.

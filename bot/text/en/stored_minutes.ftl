@@ -2,6 +2,8 @@
 
 stored-minutes-since = Recorded since (not part of the minutes)
 stored-minutes-erased = Words or a name were erased from these minutes on { $day }. The text shows where.
+stored-minutes-item = { CAP($item) } ({ $ref })
+    .motion = { CAP($item) }, motion { $number } ({ $ref })
 stored-minutes-stands = The meeting’s answer stands.
 stored-minutes-unavailable = Not available
 stored-minutes-confidential = CONFIDENTIAL · MEMBERS ONLY

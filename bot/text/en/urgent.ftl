@@ -11,7 +11,8 @@ delegated-outcome-is-chairs-action = Urgent decision made
 delegated-outcome-is-chairs-action-not-final = Urgent decision made, not yet final
 delegated-signature-chairs-action = Urgent decision by { $who }
 delegated-ratification-chairs-action = Urgent decision on { $date }
-delegated-minute-chairs-action = { CAP($who) } made this urgent decision on { $day }.
+delegated-minute-chairs-action = On { $day }, { $who } made this urgent decision:
+delegated-minute-item-chairs-action = Urgent decision: { $title }
 delegated-finding-urgent-authority = { $why ->
     [not-the-office] In that role, { $by } has no power to make an urgent decision
     [vacant] The role that can make an urgent decision was vacant

@@ -20,10 +20,10 @@ minute-authority-recorded = This was recorded by { $who }.
 ## Actions for the whole committee
 
 action-everyone = Or the whole committee
-    .yes = All members
-    .both = Choose either a person or All members.
-    .done = Action added for all members.
-action-all-members = all members
+    .yes = { CAP($everyone) }
+    .both = Choose either a person or the whole committee.
+    .done = Action added for everyone.
+action-all-members = everyone
 
 ## An interest that is declared after the decision
 

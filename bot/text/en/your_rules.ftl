@@ -132,7 +132,7 @@ rules-phrase = Phrase
 ## Questions
 
 rules-members-voters = Roles with a vote
-    .hint = One per line, such as “Treasurer”, “6 x Trustee” or “Director / Health Board”.
+    .hint = One per line, such as “Headteacher”, “6 x Trustee” or “Director / Health Board”. List any office that the minutes should give.
 rules-members-voteless = Members without a vote
 rules-members-attendees = Others who attend
 rules-members-chair = Which role is { CAP($chair) }?

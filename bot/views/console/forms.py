@@ -155,6 +155,7 @@ def render_declarer(brief: MeetingBrief, words: Words, conflict: str = "") -> Bl
     blocks = [
         *_ask_details(brief, items, current.item.id if current else "", known, words),
         _ask_what_happened(brief, words),
+        *([_ask_whether_open(words)] if any(item.confidential is not None for item in items) else []),
         *_offer_abstention(brief, words),
         *recorded,
     ]
@@ -277,6 +278,11 @@ def _ask_what_happened(brief: MeetingBrief, words: Words) -> Block:
         hint = words.say("directors-ask.happened", all=everyone, **body_words(brief.terms))
     field = Field(name="ruling", label=words.say("console-happened"), hint=hint, optional=is_ruled)
     return form.picked(field, list_what_happened(brief.terms, words))
+
+
+def _ask_whether_open(words: Words) -> Block:
+    field = Field(name="openly", label=words.say("console-openly"), optional=True)
+    return form.ticked(field, [("yes", words.say("console-openly.yes"), words.say("console-openly.gloss"))])
 
 
 def _offer_abstention(brief: MeetingBrief, words: Words) -> list[Block]:

@@ -17,6 +17,7 @@ from bot.services.briefs.items import ItemBrief, PutBrief
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.checks.fields import ITEM_TITLE_LIMIT
 from bot.services.console.steps import list_ways
+from bot.services.meetings.agenda_editing import NAME_LIMIT
 from bot.services.meetings.calling import CallingBrief, DatesBrief
 from bot.services.meetings.closing_votes import Unheard
 from bot.services.meetings.motions import AGREED
@@ -115,6 +116,11 @@ def calling(brief: CallingBrief, words: Words, entered: Mapping[str, str] | None
         blocks.append(form.chosen(field, kinds, entered=brief.kind, at_once=True))
     time = question("time", "call-time", words, action="call.time")
     blocks += [
+        form.typed(
+            question("name", "agenda-meeting-name", words, optional=True),
+            entered=typed.get("name", ""),
+            most=NAME_LIMIT,
+        ),
         form.day(
             Field(name="date", label=words.say("call-date"), action="call.date"),
             entered=typed.get("date", ""),

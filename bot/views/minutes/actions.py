@@ -136,6 +136,7 @@ def describe_effect(brief: MeetingBrief, words: Words, *, has_moved_on: bool = F
 
 def _ask_about_action(brief: MeetingBrief, item: str, action: ActionPoint | None, words: Words) -> list[Block]:
     text, owner, due = (action.words, action.owner, action.due) if action else ("", "", "")
+    members = words.say("minute-everyone", model=brief.terms.id)
     everyone = Field(name="everyone", label=words.say("action-everyone"), optional=True)
     return [
         *([] if brief.meeting.earlier else partners_away(brief, item, words)),
@@ -143,7 +144,11 @@ def _ask_about_action(brief: MeetingBrief, item: str, action: ActionPoint | None
         form.somebody(
             question("owner", "action-owner", words, optional=True), entered="" if owner == EVERYONE else owner
         ),
-        form.ticked(everyone, [("yes", words.say("action-everyone.yes"), "")], entered=["yes"] * (owner == EVERYONE)),
+        form.ticked(
+            everyone,
+            [("yes", words.say("action-everyone.yes", everyone=members), "")],
+            entered=["yes"] * (owner == EVERYONE),
+        ),
         form.day(Field(name="due", label=words.say("action-due"), optional=True), entered=due),
     ]
 

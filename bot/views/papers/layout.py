@@ -264,12 +264,17 @@ def _describe_origin(brief: MeetingBrief, body: str, words: Words) -> str:
 
 
 def add_verification_code(paper: Paper, checkpoint: Checkpoint | None, words: Words) -> Paper:
-    """Replace the paper's small print with the checkpoint's verification code, if there is a checkpoint."""
+    """Replace the paper's small print with the checkpoint's verification code, if there is a checkpoint.
+
+    Only a paper that already said where it came from goes on saying so.
+    """
     if checkpoint is None:
         return paper
     facts = {"body": paper.body, "entry": words.number(checkpoint.size), "words": checkpoint.words}
-    proof = Para(runs=runs(words.say("paper-proof-words", **facts), words), look="quiet")
     parts = [part for part in paper.parts if not (isinstance(part, Para) and part.look == "quiet")]
+    gives_origin = len(parts) < len(paper.parts)
+    text = words.say("paper-proof-words" if gives_origin else "paper-proof-code", **facts)
+    proof = Para(runs=runs(text, words), look="quiet")
     # It closes Part I, so that Part I is complete without the marked pages that follow it.
     end = next((at for at, part in enumerate(parts) if isinstance(part, Heading) and part.marking), len(parts))
     return replace(paper, parts=(*parts[:end], proof, *parts[end:]))

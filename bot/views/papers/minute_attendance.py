@@ -11,9 +11,10 @@ from itertools import zip_longest
 from bot.documents.model import Para
 from bot.documents.model.paper import Part
 from bot.rules.terms.offices import is_named_after_office, list_own_seats, map_attached_offices, map_second_seats
+from bot.rules.terms.parts import Terms
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.participants.attendance import Stay
-from bot.services.participants.body_roles import list_ordinary_seats
+from bot.services.participants.body_roles import list_numbered_seats, list_ordinary_seats
 from bot.services.participants.meeting_roles import JUST_AFTER
 from bot.services.shared_writes.sittings import was_during
 from bot.text import Words, body_words, person, title_of
@@ -46,7 +47,7 @@ def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
         seat for seat in brief.terms.seats if brief.holders.get(seat.id) is None and not find_occupant(seat.id, brief)
     ]
     has_numbered_vacancy = any(seat.kind for seat in vacant)
-    present = _group_present(brief)
+    present = sorted(_group_present(brief), key=lambda stays: _is_listed_last(stays, brief))
     deputies = [_describe_deputy(stays, brief, words) for stays in present if _is_only_attending(stays, brief)]
     groups = {
         "present": [_describe_member(stays, brief, words) for stays in present if not _is_only_attending(stays, brief)],
@@ -75,6 +76,11 @@ def list_attendance(brief: MeetingBrief, words: Words) -> list[Part]:
         for lodging in brief.minuted.lodgings
     )
     return [*lines, *(Para(runs=runs(sentence, words)) for sentence in sentences)]
+
+
+def _is_listed_last(stays: Sequence[Stay], brief: MeetingBrief) -> bool:
+    """Deputies follow the members, unless one is in the chair."""
+    return all(stay.is_deputy for stay in stays) and stays[0].person != find_meeting_chair(brief)
 
 
 def _describe_nominations(brief: MeetingBrief, words: Words) -> list[str]:
@@ -237,7 +243,7 @@ def _describe_role(place: str, who: str, brief: MeetingBrief, words: Words) -> l
     winners = {election.office: election.person for election in brief.elected if not election.is_earlier}
     moved = {election.office: words.say(f"office-{election.moves}") for election in brief.elected if election.moves}
     opening, title = brief.opening_officers, title_of(brief.terms, place)
-    is_ordinary = seat is not None and place in list_ordinary_seats(brief.terms) and title == seat.shown_title
+    is_ordinary = seat is not None and _is_ordinary(place, brief.terms) and title == seat.shown_title
     roles = [] if is_ordinary else [words.called(title)]
     attached = map_attached_offices(brief.terms).values()
     is_former = place in brief.terms.may_preside and opening.get(place) != brief.holders.get(place)
@@ -256,6 +262,13 @@ def _describe_role(place: str, who: str, brief: MeetingBrief, words: Words) -> l
         words.say("minute-as-elected", office=moved.get(office) or words.called(title_of(brief.terms, office)))
         for office in won
     ]
+
+
+def _is_ordinary(place: str, terms: Terms) -> bool:
+    """Where every role is a job, one that most members share still says nothing about any of them."""
+    kinds = {seat.id: seat.kind for seat in terms.seats}
+    alike = [seat for seat in list_numbered_seats(terms) if kinds[seat] == kinds[place]]
+    return place in list_ordinary_seats(terms) or (place in alike and 2 * len(alike) > len(terms.seats))
 
 
 def _name_with_role(place: str, who: str, brief: MeetingBrief, words: Words) -> str:

@@ -27,7 +27,7 @@ Entry: TypeAlias = Conflict | ItemConflict
 
 
 def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingBrief, words: Words) -> list[Part]:
-    """Return the text of the declarations item. It is the same whether or not anything was declared in Part II.
+    """Return the text of the declarations item. Of interests in Part II, it has only those declared openly.
 
     It says that there were no interests, or no others, only if the item was taken and nothing else may say otherwise.
     """
@@ -43,7 +43,36 @@ def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingB
     elif is_complete and not parts and brief.sitting.state is SittingState.CLOSED:
         sentences += [words.say("item-became-not-taken")] if _ended_before_declarations(brief) else []
         sentences.append(words.say("minute-no-declarations-recorded", scope=scope))
-    return [*parts, Para(runs=runs(" ".join(sentences), words))] if sentences else parts
+    lines = [line for number, item in brief.part_two for line in _describe_open_interests(number, item, brief, words)]
+    lines += [" ".join(sentences)] if sentences else []
+    return [*parts, *(Para(runs=runs(line, words)) for line in dict.fromkeys(lines))]
+
+
+def _list_open_interests(item: ItemBrief, brief: MeetingBrief) -> list[Entry]:
+    """Return the last entry of each interest in a confidential item that was declared in open session."""
+    latest = (entries[-1] for entries in _group_entries(item) if not _find_source(entries[0], item, brief))
+    declared = (entry for entry in latest if get_interest_id(entry) in brief.minuted.open_interests)
+    return [entry for entry in declared if entry.in_error is not InError.AGREED]
+
+
+def _describe_open_interests(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
+    """Give neither the type nor the nature. An item with no number would be cited by its title, so it is not cited."""
+    names = [name_person(entry.declared_by, brief, words) for entry in _list_open_interests(item, brief)]
+    if not brief.label(number).is_numbered:
+        return [words.say("minute-open-interest.unnumbered", who=who) for who in names]
+    return [words.say("minute-open-interest", who=who, item=cite_positions([number], brief, words)) for who in names]
+
+
+def recall_open_interests(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
+    """Return Part I's sentences under a confidential item. They say who left the room, but nothing of what followed."""
+    sentences = []
+    for entry in _list_open_interests(item, brief):
+        declared = words.say("minute-open-interest.recalled", who=name_person(entry.declared_by, brief, words))
+        if entry.ruling is Ruling.WITHDRAW and _is_as_happened(entry, item, brief):
+            sentences.append(words.say("minute-happened.joined", declared=declared, ruling=entry.ruling.value))
+        else:
+            sentences.append(words.say("full-stop", sentence=declared))
+    return sentences
 
 
 def _may_have_other_interests(brief: MeetingBrief) -> bool:
@@ -141,12 +170,24 @@ def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBri
 
 
 def describe_returns(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
-    """Say who came back after leaving the room for an item, if the record has them at the business that followed."""
+    """Say who came back after leaving the room for an item, and who did not, as far as the attendance shows."""
     entries = (entries[-1] for entries in _group_entries(item) if not _is_after_the_vote(entries, item))
     withdrawn = (entry for entry in entries if entry.ruling is Ruling.WITHDRAW and entry.in_error is not InError.AGREED)
     people = dict.fromkeys(entry.declared_by for entry in withdrawn if _is_as_happened(entry, item, brief))
     names = [name_person(who, brief, words) for who in people if _was_back_after(item, who, brief)]
-    return [words.say("minute-returned", who=words.listing(names))] if names else []
+    gone = [name_person(who, brief, words) for who in people if _had_left_for_good(item, who, brief)]
+    groups = (("minute-returned", names), ("minute-not-returned", gone))
+    return [words.say(key, who=words.listing(group)) for key, group in groups if group]
+
+
+def _had_left_for_good(item: ItemBrief, who: str, brief: MeetingBrief) -> bool:
+    """Return whether someone was marked as having left the meeting before an item was decided."""
+    numbers = {number for number, entry in brief.agenda if entry.item.id == item.item.id}
+    moments, stays = list_moments(brief), [stay for stay in brief.attendance.stays if stay.person == who]
+    ended = max((moment.at for moment in moments if moment.number in numbers), default=None)
+    if ended is None or not stays or moments != sorted(moments):
+        return False
+    return all(stay.until is not None and stay.until < ended for stay in stays)
 
 
 def _was_back_after(item: ItemBrief, who: str, brief: MeetingBrief) -> bool:
@@ -230,7 +271,11 @@ def _describe(number: int, entries: Sequence[Entry], item: ItemBrief, brief: Mee
         details = "none" if first.nature == NOT_DESCRIBED else "given"
         key = "minute-interest-earlier" if _was_declared_elsewhere(entries[-1], item, brief) else "minute-interest"
         opening = words.say(key, kind=first.kind, details=details, **facts)
-    return " ".join([opening, *(_describe_ruling(entry, item, brief, words) for entry in entries)])
+    rulings = [_describe_ruling(entry, item, brief, words) for entry in entries]
+    ruling = first.ruling.value if first.ruling else ""
+    if not first.raised_by and rulings == [words.say("minute-happened", who=facts["who"], ruling=ruling)]:
+        return words.say("minute-happened.joined", declared=opening.removesuffix("."), ruling=ruling)
+    return " ".join([opening, *rulings])
 
 
 def _was_declared_elsewhere(entry: Entry, item: ItemBrief, brief: MeetingBrief) -> bool:

@@ -14,6 +14,7 @@ from bot.documents.model import Bullets, Para, Table
 from bot.documents.model.paper import Part, Runs
 from bot.rules.decision.franchise import combine_votes
 from bot.rules.facts.record import Choice
+from bot.rules.parsing.note_places import Place, split_at_places
 from bot.rules.parsing.text import PastedList, PastedTable, clean_notes, split_notes
 from bot.rules.terms.parts import Terms
 from bot.services.briefs.items import ItemBrief
@@ -223,10 +224,20 @@ def _list_taken_over(brief: MeetingBrief) -> list[ItemBrief]:
     return run
 
 
-def lay_out_notes(notes: str, words: Words) -> list[Part]:
+def lay_out_notes(
+    notes: str, words: Words, results: Sequence[list[Part]] = (), actions: Sequence[Part] = ()
+) -> list[Part]:
+    """Return an item's notes, with each result and action where they ask for it. The rest follow the notes."""
     text = clean_notes(words.called(notes))
     lang = find_other_language(text, words)
+    waiting = {Place.RESULT: iter(results), Place.ACTION: ([action] for action in actions)}
+    parts: list[Part] = []
+    for piece in split_at_places(text):
+        parts += next(waiting[piece], []) if isinstance(piece, Place) else _lay_out(clean_notes(piece), lang, words)
+    return parts + [part for groups in waiting.values() for group in groups for part in group]
 
+
+def _lay_out(text: str, lang: str, words: Words) -> list[Part]:
     def convert(piece: str) -> Runs:
         return runs(linked(clean(piece)), words, lang=lang)
 

@@ -77,17 +77,74 @@ _SAID_BY_LABEL = FINAL | {
 _NAMING_FACTS = ("group", "group_classes", "blocked_by", "missing", "lacking")
 
 
-def list_results(item: ItemBrief, brief: MeetingBrief, words: Words, *, in_full: bool = True) -> list[Part]:
-    """Return the lines for an item's motions and its outcome.
+def list_results(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    """Return the lines for an item's motions and its outcome, for a note of decisions.
 
-    Without `in_full`, omit the lead-up, and name the voters only in a recorded vote.
+    It omits each motion's lead-up, names the voters only in a recorded vote, and gives each decision's reference.
     """
-    parts: list[Part] = []
+    parts = [part for put in item.put for part in _minute_motion(put, brief, words, in_full=False)]
+    return [*parts, *introduce_earlier_decision(item, brief, words), *_list_outcome(item, brief, words)]
+
+
+def group_results(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[list[Part]]:
+    """Return the minutes' lines for each of an item's motions, and then those for any other outcome."""
+    groups = []
     for put in item.put:
-        parts += _make_paragraph(_introduce_motion(put, brief, words), words) if in_full else []
-        has_names = in_full or put.is_recorded
-        parts += _describe_motion(put, brief, words, names_hands=has_names and bool(put.organisation_hands))
-        parts += _make_paragraph(_name_voters(put, brief, words), words) if has_names else []
+        lead_up, support = _introduce_motion(put, brief, words), _name_supporters(put, brief, words)
+        result, *details = _minute_motion(put, brief, words, in_full=True)
+        if support and len(item.put) > 1 and isinstance(result, Para):
+            # A proposer who had a line to themselves could be taken to have moved every motion below it.
+            result = replace(result, runs=(*runs(support, words), Run(words=" "), *result.runs))
+            lead_up.remove(support)
+        groups.append([*_make_paragraph(lead_up, words), result, *details])
+    groups.append(_list_outcome(item, brief, words))
+    return [[_drop_reference(part, item) for part in group] for group in groups if group]
+
+
+def _drop_reference(part: Part, item: ItemBrief) -> Part:
+    """Minutes are cited by their items, so they leave out the reference that ends a result's line."""
+    decisions = filter(None, (item.about, *(put.decision for put in item.put)))
+    if isinstance(part, Para) and part.runs and part.runs[-1] in map(_make_reference, decisions):
+        return replace(part, runs=part.runs[:-1])
+    return part
+
+
+def _make_reference(decision: Decision) -> Run:
+    return Run(words=f" ({decision.ref})")
+
+
+def _minute_motion(put: PutBrief, brief: MeetingBrief, words: Words, *, in_full: bool) -> list[Part]:
+    has_names = in_full or put.is_recorded
+    parts = _describe_motion(put, brief, words, names_hands=has_names and bool(put.organisation_hands))
+    return parts + (_make_paragraph(_name_voters(put, brief, words), words) if has_names else [])
+
+
+def introduce_earlier_decision(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    """Say how a decision that was brought to the meeting was made. A chair's action is set out with its reason."""
+    if (decision := item.about) is None or item.terms is not None:
+        return []
+    sentences = [
+        *_explain_urgency(decision, brief, words),
+        _describe_starter(item, decision, brief, words),
+        describe_no_vote(item.reached, decision.plan_line, words),
+    ]
+    if item.reached.set_aside:  # Give no names, because the seats may have changed hands since that vote.
+        sentences.append(words.say("minute-set-aside-earlier", count=len(item.reached.set_aside)))
+    if decision.channel is not Channel.URGENT:
+        return _make_paragraph(sentences, words)
+    lead = words.say(
+        choose_urgent_key("minute-chairs-action", brief.terms),
+        who=name_person(decision.opened_by, brief, words),
+        day=_format_day(decision.closed_at or decision.opened_at, brief, words),
+    )
+    text, rest = _get_wording(decision).strip(), " ".join(filter(None, sentences))
+    closing = Run(words=("”" if text.endswith((".", "?", "!")) else "”.") + (" " if rest else ""))
+    return [Para(runs=(*runs(f"{lead} “", words), *typed(text, words), closing, *runs(rest, words)))]
+
+
+def _list_outcome(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
+    """Return what became of an item, apart from its motions."""
+    parts: list[Part] = []
     if item.about is not None and item.terms is not None:
         day = _format_day(item.about.closed_at or item.about.opened_at, brief, words)
         label = words.say("paper-result", result=words.say("minute-result-unconfirmed"))
@@ -95,13 +152,6 @@ def list_results(item: ItemBrief, brief: MeetingBrief, words: Words, *, in_full:
         sentences = [_add_amount(item.about, words), *_describe_rule_answers(item, item.terms, brief, words)]
         parts += _make_paragraph(sentences, words)
     elif item.about is not None:
-        lead_up = [
-            _describe_starter(item, item.about, brief, words),
-            describe_no_vote(item.reached, item.about.plan_line, words),
-        ]
-        if item.reached.set_aside:  # Give no names, because the seats may have changed hands since that vote.
-            lead_up.append(words.say("minute-set-aside-earlier", count=len(item.reached.set_aside)))
-        parts += _make_paragraph([*_explain_urgency(item.about, brief, words), *lead_up], words)
         parts += _describe_earlier_decision(item, item.about, brief, words)
         parts += _make_paragraph(_describe_set_aside(item, item.about, brief, words), words)
     if item.answered is not None and _is_held_up(item, brief):
@@ -186,10 +236,24 @@ def _make_line(label: str, text: str, words: Words) -> Para:
 
 def _quote_decision(label: str, lead: str, decision: Decision, words: Words) -> Para:
     """Return a result line with the decision's text exactly as it was put. After a `lead`, it is in quotation marks."""
-    text = typed(decision.text if decision.text.strip() else decision.title, words)
+    text = typed(_get_wording(decision), words)
     opening, closing = (f"{lead} “", "”") if lead else ("", "")
     before = _make_line(label, opening, words).runs
-    return Para(runs=(*before, *text, Run(words=f"{closing} ({decision.ref})")), look="decision")
+    after = (Run(words=closing),) if closing else ()
+    return Para(runs=(*before, *text, *after, _make_reference(decision)), look="decision")
+
+
+def _get_wording(decision: Decision) -> str:
+    return decision.text if decision.text.strip() else decision.title
+
+
+def _cite_earlier(label: str, key: str, decision: Decision, brief: MeetingBrief, words: Words) -> Para:
+    """Return the result line for an earlier decision. A chair's action has been quoted already."""
+    day = _format_day(decision.closed_at or decision.opened_at, brief, words)
+    if decision.channel is not Channel.URGENT:
+        return _quote_decision(label, words.say(key, day=day), decision, words)
+    line = _make_line(label, words.say(f"{key}.quoted", day=day), words)
+    return replace(line, runs=(*line.runs, _make_reference(decision)))
 
 
 def _describe_uncovered(put: PutBrief, brief: MeetingBrief, words: Words) -> str:
@@ -205,13 +269,17 @@ def _introduce_motion(put: PutBrief, brief: MeetingBrief, words: Words) -> list[
     sentences = [words.say("minutes-looked-at", said=own(put.looked_at, MAX_QUOTE))] if put.looked_at else []
     sentences = [words.say("full-stop", sentence=sentence.removesuffix(".")) for sentence in sentences]
     sentences += [_describe_uncovered(put, brief, words), who_was(put.decision.consulted, words)]
-    names = [
-        who and (own(brief.names.get(who, ""), NAME) or name_person(who, brief, words)) for who in put.supported_by
-    ]
-    sentences.append(describe_support(names, words))
+    sentences.append(_name_supporters(put, brief, words))
     if spending := all_said(put.money, brief.terms, put.decision.decision_class, words):
         sentences.append(f"{words.say('money-back-label')} {spending}")
     return sentences
+
+
+def _name_supporters(put: PutBrief, brief: MeetingBrief, words: Words) -> str:
+    names = [
+        who and (own(brief.names.get(who, ""), NAME) or name_person(who, brief, words)) for who in put.supported_by
+    ]
+    return describe_support(names, words)
 
 
 def _describe_motion(put: PutBrief, brief: MeetingBrief, words: Words, *, names_hands: bool) -> list[Part]:
@@ -363,9 +431,7 @@ def _make_result_label(result: str, put: PutBrief, outcome: Outcome, brief: Meet
         return words.say("paper-result", result=label)
     if has_figures and (put.agreed or put.reached.was_agreed):
         return words.say("minute-by-vote", result=label, figures=words.say("minute-agreed-by-all"))
-    if put.agreed:
-        return words.say("minute-by-consensus" if result == "resolved" else "paper-result", result=label)
-    if put.reached.was_agreed:
+    if put.agreed or put.reached.was_agreed:
         return words.say("paper-result", result=label)
     return _add_figures(result, put, outcome, brief, words, has_figures=has_figures)
 
@@ -473,14 +539,8 @@ def _format_day(moment: datetime, brief: MeetingBrief, words: Words) -> str:
 def _explain_urgency(decision: Decision, brief: MeetingBrief, words: Words) -> list[str]:
     if decision.channel is not Channel.URGENT:
         return []
-    day = _format_day(decision.closed_at or decision.opened_at, brief, words)
-    taken = words.say(
-        choose_urgent_key("minute-chairs-action", brief.terms),
-        who=name_person(decision.opened_by, brief, words),
-        day=day,
-    )
     reason = words.say("minute-urgency", reason=quote_reason(decision.reason)) if decision.reason else ""
-    return [taken, reason, *_describe_withdrawal(decision, brief, words)]
+    return [reason, *_describe_withdrawal(decision, brief, words)]
 
 
 def _describe_withdrawal(decision: Decision, brief: MeetingBrief, words: Words) -> list[str]:
@@ -496,8 +556,7 @@ def _describe_withdrawal(decision: Decision, brief: MeetingBrief, words: Words) 
 
 def _describe_earlier_decision(item: ItemBrief, decision: Decision, brief: MeetingBrief, words: Words) -> list[Part]:
     """Return what the meeting did about a decision that was brought to it to ratify or to note."""
-    day = _format_day(decision.closed_at or decision.opened_at, brief, words)
-    subject, details = words.say("minute-the-decision", day=day), [_add_amount(decision, words)]
+    subject, details = "minute-the-decision", [_add_amount(decision, words)]
     if item.answer is not None:
         return _describe_ratification(item, item.answer, decision, brief, words)
     if _is_held_up(item, brief) or is_unanswered(item, brief):
@@ -505,13 +564,13 @@ def _describe_earlier_decision(item: ItemBrief, decision: Decision, brief: Meeti
     elif item.item.kind is ItemKind.NOTING and item.item.state is ItemState.DONE:
         label = words.say("paper-result", result=words.say("minute-result-noted"))
         details.append(words.say("money-declined") if item.spending and item.spending.declined else "")
-        return [_quote_decision(label, subject, decision, words), *_make_paragraph(details, words)]
+        return [_cite_earlier(label, subject, decision, brief, words), *_make_paragraph(details, words)]
     elif item.item.kind is ItemKind.NOTING:
         return _make_paragraph([_describe_amount(decision, words)], words)
     else:
         return _make_paragraph([words.say("minute-answered-elsewhere")] if item.ratification else [], words)
     label = words.say("minute-no-decision-on")
-    return [_quote_decision(label, subject, decision, words), *_make_paragraph(details, words)]
+    return [_cite_earlier(label, subject, decision, brief, words), *_make_paragraph(details, words)]
 
 
 def _explain_no_answer(item: ItemBrief, words: Words) -> str:
@@ -553,7 +612,7 @@ def _count_answer(vote: MeetingVote, decision: Decision, terms: Terms) -> tuple[
 def _describe_ratification(
     item: ItemBrief, answer: Ratification, decision: Decision, brief: MeetingBrief, words: Words
 ) -> list[Part]:
-    day, terms, vote = _format_day(decision.closed_at or decision.opened_at, brief, words), brief.terms, answer.vote
+    terms, vote = brief.terms, answer.vote
     dispute = find_dispute(item.dispute, item.disputed_at, brief)
     status = classify_ratification(replace(item, dispute=dispute), answer)
     kind = "disputed" if status == "disputed" else "resolved" if answer.ratified else "not-ratified"
@@ -579,9 +638,6 @@ def _describe_ratification(
             label = words.say(
                 "minute-by-vote", result=result, figures=_format_votes(in_favour, against, abstained, words)
             )
-        elif kind == "resolved" and not (dispute and dispute.denials):
-            # An earlier record is the same for consensus and for a vote with everyone in favour.
-            label = words.say("minute-no-one-against", result=result)
         details.append(attendance)
         details.append(words.say("ratified-casting-unused") if vote.casting and not vote.casting.choice else "")
         used = {seat: holders[seat] for seat in proxied if proxied[seat]}
@@ -594,9 +650,9 @@ def _describe_ratification(
         details.append(words.say("ratified-note", note=own(answer.note, MAX_QUOTE)))
     challenge = _describe_challenge(item.dispute, answer, brief, words)
     is_later = dispute is not item.dispute
-    subject = words.say("minute-to-ratify" if answer.ratified else "minute-the-decision", day=day)
+    subject = "minute-to-ratify" if answer.ratified else "minute-the-decision"
     return [
-        _quote_decision(label, subject, decision, words),
+        _cite_earlier(label, subject, decision, brief, words),
         *_make_paragraph([*details, "" if is_later else challenge], words),
         *_make_paragraph([words.say("minutes-since", said=challenge)] if is_later and challenge else [], words),
     ]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Container, Iterable, Iterator
 from dataclasses import replace
 from datetime import date
@@ -28,6 +29,10 @@ from bot.views.papers.minute_results import find_dispute, is_carried_without_cos
 from storage.facts import ActionPoint, Decision, ItemKind, ItemState
 
 MAX_ACTION = 900
+_NAMED_OWNERS = re.compile(r"(.+?) (?:to|will) ")
+_AND = re.compile(r",? (?:and|&) |, ")
+_COURTESY = re.compile(r"^(?:the|cllr\.?|councillor|dr\.?) ", re.IGNORECASE)
+_OFFICERS = ("chair", "chairman", "vice-chair", "vice-chairman", "clerk", "secretary", "treasurer", "headteacher")
 _WIDTHS = {"number": 10, "action": 40, "owner": 20, "due-by": 17, "status": 13}
 _UNDATED_WIDTHS = {"number": 10, "action": 52, "owner": 25, "status": 13}
 
@@ -123,7 +128,7 @@ def _make_action_row(action: ActionPoint, brief: MeetingBrief, words: Words) -> 
         task = (*task, *runs(f" {words.say('action-kept')}", words))
     if action.earlier:
         task = (*task, *runs(f" ({words.say('status-before')})", words))
-    owner = name_person(action.owner, brief, words) if action.owner else words.say("minute-owner-in-action")
+    owner = name_person(action.owner, brief, words) if action.owner else _find_owners(action, brief, words)
     return {
         "number": runs(brief.minuted.action_numbers.get(action.id, ""), words),
         "action": task,
@@ -131,6 +136,16 @@ def _make_action_row(action: ActionPoint, brief: MeetingBrief, words: Words) -> 
         "due-by": runs(words.short_day(date.fromisoformat(action.due)) if action.due else "", words),
         "status": runs(_describe_status(action, brief, words), words),
     }
+
+
+def _find_owners(action: ActionPoint, brief: MeetingBrief, words: Words) -> str:
+    """Repeat the opening of "Ann Lee and the Clerk to ...", if it is only a list of the committee's people."""
+    opening = _NAMED_OWNERS.match(action.words)
+    titles = [*(seat.shown_title for seat in brief.terms.seats), *(place.title for place in brief.terms.attendees)]
+    known = {name.casefold() for name in (*brief.names.values(), *titles, *_OFFICERS)}
+    if opening and all(_COURTESY.sub("", name).casefold() in known for name in _AND.split(opening[1])):
+        return own(opening[1], MAX_ACTION)
+    return words.say("minute-owner-in-action")
 
 
 def _describe_status(action: ActionPoint, brief: MeetingBrief, words: Words) -> str:

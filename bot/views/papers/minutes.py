@@ -13,6 +13,7 @@ from itertools import dropwhile, takewhile
 from bot.documents.model import Bullets, Heading, Para
 from bot.documents.model.kept import said_in
 from bot.documents.model.paper import Paper, Part, find_section
+from bot.rules.facts.record import Channel
 from bot.rules.parsing.agendas import names_next_meeting
 from bot.rules.parsing.text import PLACE_LIMIT
 from bot.services.agenda.items import is_other_business
@@ -22,16 +23,24 @@ from bot.services.briefs.items import ItemBrief
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.checks.visibility import Readers
 from bot.text import Words, body_words, linked, own
+from bot.text.catalogue import choose_urgent_key
 from bot.views.decisions.confirming import quote_rule
 from bot.views.decisions.funding import list_balances
-from bot.views.meetings.items import add_number, cite_items, is_named_by_heading, item_title, numbered_title
+from bot.views.meetings.items import (
+    TITLE,
+    add_letter,
+    add_number,
+    cite_items,
+    is_named_by_heading,
+    item_title,
+    numbered_title,
+)
 from bot.views.meetings.papers import describe_changes, papers_lines
 from bot.views.meetings.quorum import doubts
 from bot.views.papers.layout import (
     build_lead,
     by_name,
     corrections,
-    describe_moment,
     labelled,
     list_corrected_drafts,
     list_opening_words,
@@ -49,6 +58,7 @@ from bot.views.papers.minute_interests import (
     has_own_interests,
     list_declarations,
     recall_interests,
+    recall_open_interests,
 )
 from bot.views.papers.minute_parts import (
     describe_item_chair,
@@ -60,7 +70,7 @@ from bot.views.papers.minute_parts import (
     place_part_two,
     sort_as_taken,
 )
-from bot.views.papers.minute_results import list_results
+from bot.views.papers.minute_results import group_results, introduce_earlier_decision, list_results
 from bot.views.papers.minute_summaries import (
     build_action_table,
     build_spending_table,
@@ -192,7 +202,7 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
 
     Results are as they were recorded. `current_minutes` adds the list of those that await a second person.
     """
-    brief, words = as_recorded(brief), words.in_currency(brief.terms.currency)
+    brief, words = as_recorded(brief), words.in_currency(brief.terms.currency).for_minutes()
     words = by_name(brief, words)
     if brief.sitting.state is SittingState.STOOD_DOWN:
         notice: list[Part] = [make_sentence("paper-stood-down" if brief.sitting.reason else "minute-cancelled", words)]
@@ -220,6 +230,8 @@ def minutes(brief: MeetingBrief, words: Words) -> Paper:
 def _make_paper(brief: MeetingBrief, kind: str, status: str, parts: list[Part], words: Words) -> Paper:
     """The heading gives a meeting's type only if it is not the usual one."""
     paper = paper_of(brief, kind, status, parts, words)
+    if kind == "minutes":  # Their only small print is the verification code, which a file adds.
+        paper = replace(paper, parts=tuple(parts))
     if brief.sitting.name or brief.meeting.kind != ORDINARY:
         return paper
     return replace(
@@ -233,7 +245,7 @@ def note(brief: MeetingBrief, words: Words) -> Paper:
 
 
 def _build_note(brief: MeetingBrief, words: Words) -> Paper:
-    words = by_name(brief, words)
+    words = by_name(brief, words.for_minutes())
     parts = build_lead(brief.body, words, words.say("paper-note-only"))
     parts += [*list_time_and_venue(brief, words), *_build_section("short", in_short(brief, words), words)]
     parts += _build_section("discussed", _list_decisions(brief.part_one, brief, words), words)
@@ -247,7 +259,7 @@ def _build_note(brief: MeetingBrief, words: Words) -> Paper:
 
 def list_record(brief: MeetingBrief, words: Words) -> list[Part]:
     """Return Part I's interests, decisions, actions and attendance, to go with minutes that are written elsewhere."""
-    brief, words = as_recorded(brief), by_name(brief, words)
+    brief, words = as_recorded(brief), by_name(brief, words.for_minutes())
     business: list[Part] = []
     for number, item in sort_as_taken(brief.agenda, brief):
         if item.confidential is not None:
@@ -256,7 +268,7 @@ def list_record(brief: MeetingBrief, words: Words) -> list[Part]:
             business += _open_item(number, item, brief, words, is_extract=True)
             # The notes on an approval say how the minutes were amended, so they are part of its result.
             business += lay_out_notes(item.item.note, words) if item.minutes_of is not None else []
-            business += list_results(item, brief, words, in_full=False)
+            business += list_results(item, brief, words)
     return [
         *list_time_and_venue(brief, words),
         *_build_section("discussed", business, words),
@@ -393,7 +405,8 @@ def _stand_in_for(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Pa
         title = words.say("item-lettered.alone", letter=letter)
     else:
         title = add_number(words.say("minute-confidential-item"), item, brief)
-    return [_make_heading(title, words), *_make_paragraphs([_refer_to_part_two(item, words)], words)]
+    lines = [_refer_to_part_two(item, words), *recall_open_interests(item, brief, words)]
+    return [_make_heading(title, words), *_make_paragraphs(lines, words)]
 
 
 def _refer_to_part_two(item: ItemBrief, words: Words) -> str:
@@ -415,7 +428,7 @@ def _open_item(
     number: int, item: ItemBrief, brief: MeetingBrief, words: Words, *, is_extract: bool = False
 ) -> list[Part]:
     """Return an item's heading, its interests and who took part in it."""
-    parts: list[Part] = [_make_heading(numbered_title(item, brief, words), words)]
+    parts: list[Part] = [_make_heading(_name_item(item, brief, words), words)]
     # Interests in Part I are set out under the declarations, if the agenda has that item. Part II has its own.
     declarations = (number for number, entry in brief.part_one if entry.item.kind is ItemKind.DECLARATIONS)
     declared_at = next(declarations, None) if item.confidential is None else None
@@ -430,6 +443,17 @@ def _open_item(
         ]
         parts += _make_paragraphs([" ".join(sentences)] if sentences else [], words)
     return parts
+
+
+def _name_item(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
+    """The agenda says what the meeting is to do with an earlier decision. The minutes say only what it is."""
+    decision = item.about
+    if decision is None or item.item.kind not in (ItemKind.RATIFICATION, ItemKind.NOTING):
+        return numbered_title(item, brief, words)
+    title = own(decision.title, TITLE)
+    if decision.channel is Channel.URGENT:
+        title = words.say(choose_urgent_key("minute-item-chairs-action", brief.terms), title=title)
+    return add_number(add_letter(title, item, brief, words), item, brief)
 
 
 def _is_only_text(item: ItemBrief, brief: MeetingBrief) -> bool:
@@ -460,10 +484,10 @@ def _minute_item(number: int, item: ItemBrief, lines: list[ItemBrief], brief: Me
         return [*_make_paragraphs([numbered_title(item, brief, words)], words), *text]
     parts = _open_item(number, item, brief, words)
     parts += _make_paragraphs(describe_changes(item, brief, words, in_full=True), words)
-    parts += lay_out_notes(item.item.note, words)
-    parts += [*_list_views(item.item.id, brief, words), *list_results(item, brief, words)]
-    parts += _make_paragraphs(_answer_next_meeting(item, brief, words), words)
-    parts += list_action_lines(item.item.id, brief, words)
+    parts += introduce_earlier_decision(item, brief, words)
+    results = [*group_results(item, brief, words), _make_paragraphs(_answer_next_meeting(item, brief, words), words)]
+    results[0] = [*_list_views(item.item.id, brief, words), *results[0]]
+    parts += lay_out_notes(item.item.note, words, results, list_action_lines(item.item.id, brief, words))
     parts += _make_paragraphs(describe_returns(item, brief, words), words)
     if item.item.standing == StandingItem.OTHER_BUSINESS:
         parts += _make_paragraphs(_refer_to_other_business(brief, words), words)
@@ -516,7 +540,7 @@ def _list_decisions(items: list[tuple[int, ItemBrief]], brief: MeetingBrief, wor
             parts += _describe_withheld(item, brief, words)
         elif item.put or item.about is not None:
             parts.append(_make_heading(numbered_title(item, brief, words), words))
-            parts += list_results(item, brief, words, in_full=False)
+            parts += list_results(item, brief, words)
     return parts
 
 
@@ -536,6 +560,8 @@ def _list_actions(brief: MeetingBrief, words: Words) -> list[Part]:
 
 def _list_spending(brief: MeetingBrief, words: Words) -> list[Part]:
     """Return Part I's financial log. Text added at the close may mention Part II, and goes there if there is one."""
+    if not _has_financial_log(brief):
+        return []
     table = build_spending_table((item for _, item in brief.part_one), brief, words)
     if not table and brief.sitting.financial_log is None:
         return []
@@ -545,6 +571,12 @@ def _list_spending(brief: MeetingBrief, words: Words) -> list[Part]:
     balances += date_balances(brief, words, is_restated=brief.are_budgets_restated) if balances else []
     balances += note_later_amounts((item for _, item in brief.part_one), brief, words) if balances else []
     return [*table, *_make_paragraphs(balances, words), *added]
+
+
+def _has_financial_log(brief: MeetingBrief) -> bool:
+    """Without a budget, a log would only repeat the items, so there is none unless the terms ask for it."""
+    closing = brief.terms.meetings.closing
+    return bool(closing.financial_log or brief.budgets or brief.sitting.financial_log)
 
 
 def _quote_added_text(brief: MeetingBrief, words: Words) -> list[Part]:
@@ -569,7 +601,7 @@ def _cite_next_meeting(brief: MeetingBrief, words: Words) -> str:
     """Return the time and venue of the next meeting, or "" if none has been called."""
     if (following := brief.minuted.next) is None:
         return ""
-    moment, venue = describe_moment(following.held_at, following.zone, words), brief.minuted.next_venue
+    moment, venue = words.date_and_clock(following.held_at, following.zone), brief.minuted.next_venue
     return words.say("minute-next-venue", moment=moment, venue=linked(own(venue, PLACE_LIMIT))) if venue else moment
 
 
@@ -614,7 +646,7 @@ def _build_part_two(brief: MeetingBrief, words: Words) -> list[Part]:
     is_restated = brief.are_budgets_restated or brief.is_corrected
     balances += date_balances(brief, words, is_restated=is_restated) if balances else []
     balances += note_later_amounts(items, brief, words) if balances else []
-    spending = build_spending_table(items, brief, words)
+    spending = build_spending_table(items, brief, words) if _has_financial_log(brief) else []
     spending += [*_make_paragraphs(balances, words), *_quote_added_text(brief, words)]
     parts += _build_subsection("minute-part-two-money", spending, words)
     parts += _build_subsection("paper-corrections", _list_corrections(brief, words), words)
@@ -626,7 +658,7 @@ def build_note(brief: MeetingBrief, sha256: str, words: Words) -> Paper:
 
     The members' edition gives the file's hash, so signing the note identifies the file.
     """
-    words = words.in_currency(brief.terms.currency)
+    words = words.in_currency(brief.terms.currency).for_minutes()
     whole = minutes(brief, words)
     opening = takewhile(lambda part: isinstance(part, Para) and part.look == "lead", whole.parts)
     closing: list[Part] = []

@@ -13,6 +13,7 @@ from datetime import datetime
 from itertools import groupby, pairwise
 
 from bot.documents.model import Bullets, Heading, Para
+from bot.documents.model.kept import said_in
 from bot.documents.model.paper import Paper, Part, Runs, find_section, map_runs, substitute
 from bot.rules.facts.findings import Finding
 from bot.services.briefs.editions import EditionBrief, as_recorded, list_awaited
@@ -23,6 +24,7 @@ from bot.services.minutes.stored import NATURE_PLACEHOLDER, Copy, Source
 from bot.text import Words, clean, words
 from bot.text import words as get_words
 from bot.views.decisions.status import denied, describe_successor, way_out
+from bot.views.meetings.items import cite_item
 from bot.views.papers import minutes, original_minutes
 from bot.views.papers.layout import add_verification_code, by_name, corrections, paper_of, runs
 from bot.views.papers.minute_attendance import describe_disputed_attendance
@@ -147,7 +149,8 @@ def _add_postscript(paper: Paper, lines: list[Runs], words: Words) -> Paper:
 def _list_later_events(brief: MeetingBrief, stored: ReadersCopy, copy: Copy, words: Words) -> list[Runs]:
     now = list_results(as_recorded(brief, stored.awaited).items)
     changed = {decision for decision, result in now.items() if stored.results.get(decision, result) != result}
-    lines = [line for item in brief.items for line in _describe_changes(item, changed, brief, words)]
+    text = said_in(copy.unpack()) if changed else ""
+    lines = [line for item in brief.items for line in _describe_changes(item, changed, text, brief, words)]
     lines += list_refusals(brief, stored.awaited, words)
     lines += filter(None, [describe_outside_approval(brief, words)])
     sent_at = brief.sitting.minutes_sent_at
@@ -164,13 +167,23 @@ def _list_later_events(brief: MeetingBrief, stored: ReadersCopy, copy: Copy, wor
     return [runs(line, words) for line in lines]
 
 
-def _describe_changes(item: ItemBrief, changed: set[str], brief: MeetingBrief, words: Words) -> Iterator[str]:
-    for put in item.put:
+def _describe_changes(
+    item: ItemBrief, changed: set[str], text: str, brief: MeetingBrief, words: Words
+) -> Iterator[str]:
+    """Name each decision by its reference, and by its place too if the stored `text` has no such reference."""
+
+    def cite(ref: str, number: int) -> str:
+        if re.search(rf"{re.escape(ref)}\b", text) or item.item.id not in brief.labels:
+            return ref
+        key = "stored-minutes-item.motion" if number and len(item.put) > 1 else "stored-minutes-item"
+        return words.say(key, item=cite_item(item.item.id, brief, words), number=number, ref=ref)
+
+    for number, put in enumerate(item.put, 1):
         if put.decision.id in changed and put.outcome is not None:
             state = describe_standing(put, words)
-            yield words.say("colon", label=put.decision.ref, said=state)
+            yield words.say("colon", label=cite(put.decision.ref, number), said=state)
     if item.about is not None and item.about.id in changed and item.answer is not None:
-        yield words.say("colon", label=item.about.ref, said=_describe_ratification(item, brief, words))
+        yield words.say("colon", label=cite(item.about.ref, 0), said=_describe_ratification(item, brief, words))
 
 
 def _describe_ratification(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:

@@ -21,9 +21,8 @@ async def minutes_and_actions_are_one_record(room):
     minutes = await room.types("SECRETARY", "/quorate minutes")
     for noted in (
         "Present: \n@U0DIRECTOROFPUBLICHEALTH (Director of Public Health; Chair; representing Public Health Wales)",
-        "(pcpg-2026-1)",
         "RESOLVED",
-        "(pcpg-2026-2)",
+        "Jones Ltd",
         "Find the ten beds – @U0LEAD – 20\u00a0Jan\u00a02027",
     ):
         assert noted in minutes

@@ -163,7 +163,7 @@ async def test_part_one_cites_an_item_that_was_left_until_last_in_the_place_of_i
     text = await take(world, meeting, dict.fromkeys(("Roof", "Hall", "Car park", "Staff"), "done"))
     assert read_after(text, "## 3. Roof", 5) == [
         *("Quotes attached.", "NOTED."),
-        *("## 4. Confidential item", "This item was taken in Part II. Reason: Personal.", "## 5. Hall"),
+        *("## 4. Confidential item", "This item was taken in Part II. The reason given was “Personal”.", "## 5. Hall"),
     ]
     assert not any("order in which" in line for line in text)
 
@@ -180,7 +180,7 @@ async def test_part_one_of_the_minutes_never_has_a_confidential_title(world):
     text = await take(world, meeting, dict.fromkeys(("AOB", "Staff", "Grievance"), "done"))
     part_one = text[: next(at for at, line in enumerate(text) if line.startswith("# Part II"))]
     assert "Confidential item A was raised as other business." in part_one
-    taken = "This item was taken in Part II. Reason: Personal."
+    taken = "This item was taken in Part II. The reason given was “Personal”."
     headings = [part_one[at - 1] for at, line in enumerate(part_one) if line == taken]
     assert headings == ["## 3. Confidential item", "## Confidential item A"]
     assert not any(title in line for line in part_one for title in ("Staff", "Sick pay", "Grievance"))

@@ -96,7 +96,9 @@ async def test_part_one_of_the_minutes_does_not_repeat_a_headings_line(world):
     for reader in (SECRETARY, PEOPLE["gp"]):
         text = list(read_lines(minutes(await look(world, meeting, reader), EN)))
         references = {
-            text[at - 1].split()[1]: "was taken" in line for at, line in enumerate(text) if "Part II. Reason" in line
+            text[at - 1].split()[1]: "was taken" in line
+            for at, line in enumerate(text)
+            if "Part II. The reason" in line
         }
         assert references == {"3.": True, "3.2": False, "4.1": True}
 

@@ -132,7 +132,7 @@ async def test_the_minutes_say_if_her_deputy_started_a_vote(world, by):
     await start(world, meeting)
     await finish_meeting(world, meeting)
     minutes = await read_minutes(world, meeting)
-    assert "For ratification" in minutes
+    assert "NO DECISION on ratifying" in minutes
     assert (f"was started by Person {by}, as deputy for Person {LEAD}." in minutes) is (by == COLLEAGUE)
 
 

@@ -214,7 +214,7 @@ async def test_an_interest_needs_no_type_and_staying_is_not_speaking(either):
     motion = await enter_motion(either, meeting)
     await finish_meeting(either, meeting)
     text = said_in(minutes(await look(either, meeting), words()))
-    assert ("declared an interest in item 3." in text, "stayed but did not vote" in text) == (True, True)
+    assert "declared an interest in item 3, and stayed but did not vote." in text
     assert "type not stated" in str(render_modal(await either.brief(motion), words()))
     register = await either.ask(document, DocumentQuery, SECRETARY, document=Document.INTERESTS, body=either.body)
     assert "unstated" not in str(drawn(register, words()))

@@ -98,7 +98,7 @@ async def test_the_form_asks_about_the_only_item_after_the_close(world):
 
 async def test_a_departure_that_was_recorded_at_the_time_can_be_corrected_to_an_absence(world):
     meeting, _, decision = await hold(world, is_replaced=True)
-    assert f"{MEMBER}; left at 2:20pm, after item 2)" in await close(world, meeting)
+    assert f"{MEMBER}; left at 2.20pm, after item 2)" in await close(world, meeting)
     await apply(world, meeting, replace(PRESENT, state=PresenceState.EXPECTED))
     present = find_list(await read_minutes(world, meeting), "Present:")
     assert MEMBER not in present

@@ -279,8 +279,8 @@ async def test_a_member_who_leaves_during_her_deputys_item_is_not_counted_again(
     minutes = await close(world, meeting)
     assert await get_count(world, hers) == ("carried", 2, 0)
     when = "during" if is_vote_open else "after"
-    assert f"(Council Chief Executive; representing City Council; left at 2:21pm, {when} item 4)" in minutes
-    departure = "" if deputy_stays else "; left at 2:26pm, after item 4"
+    assert f"(Council Chief Executive; representing City Council; left at 2.21pm, {when} item 4)" in minutes
+    departure = "" if deputy_stays else "; left at 2.26pm, after item 4"
     assert f"(deputy for that person, from item 4; representing City Council{departure})" in minutes
     assert await audit(world, tmp_path) == ""
 

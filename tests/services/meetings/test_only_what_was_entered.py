@@ -94,21 +94,28 @@ async def test_a_member_who_withdrew_is_not_in_favour_and_the_motion_can_come_ba
     assert not await audit(world, tmp_path)
 
 
+async def is_consensus(world, meeting):
+    (put,) = (put for item in (await look(world, meeting)).items for put in item.put)
+    return bool(put.agreed)
+
+
 async def test_a_proxy_in_favour_leaves_it_a_consensus(world):
     meeting, item = await start_with_proxy(world, 7, "for")
     await agree(world, item)
-    assert "RESOLVED, by consensus:" in await read_minutes(world, meeting)
+    assert "RESOLVED:" in await read_minutes(world, meeting)
+    assert await is_consensus(world, meeting)
 
 
-@pytest.mark.parametrize(("seat", "label"), [("nursing", "RESOLVED:"), ("dental", "RESOLVED, by consensus:")])
-async def test_a_member_who_was_left_off_the_list_joins_the_agreement(world, tmp_path, seat, label):
+@pytest.mark.parametrize(("seat", "is_agreed"), [("nursing", False), ("dental", True)])
+async def test_a_member_who_was_left_off_the_list_joins_the_agreement(world, tmp_path, seat, is_agreed):
     meeting, item = await start_with_proxy(world, 8)
     motion = await agree(world, item)
     await finish_meeting(world, meeting)
     assert await correct(world, meeting, was_there(seat))
     accepted(await confirm(world, meeting))
     assert await get_result(world, motion) == SIGNATURE
-    assert label in await read_minutes(world, meeting)
+    assert "RESOLVED:" in await read_minutes(world, meeting)
+    assert await is_consensus(world, meeting) is is_agreed
     assert not await audit(world, tmp_path)
 
 
@@ -166,15 +173,15 @@ async def test_the_minutes_do_not_deny_what_the_notes_on_declarations_may_say(wo
     assert ("No interests were declared" in await read_minutes(world, meeting)) == (not note)
 
 
-@pytest.mark.parametrize(("confidential", "scope"), [(None, "the whole meeting"), ("Staffing", "the whole of Part I")])
+@pytest.mark.parametrize(("confidential", "scope"), [(None, "were"), ("Staffing", "in Part I items were")])
 async def test_an_interest_after_an_agreement_is_given_no_earlier_time_and_no_vote(world, confidential, scope):
     meeting, item, other = await plan(world)
     await start(world, meeting, 9)
     await write(world, lambda tx: tx.update_item(other, confidential=confidential))
     await agree(world, item)
-    assert "This list covers" not in await read_minutes(world, meeting)
+    assert "The following interests" not in await read_minutes(world, meeting)
     accepted(await record(world, item, person=GP))
     text = await read_minutes(world, meeting)
-    assert text.index(f"This list covers {scope},") < text.index("declared a financial interest")
+    assert text.index(f"The following interests {scope} recorded during") < text.index("declared a financial interest")
     assert "declared an interest afterwards" in text
     assert "vote was counted" not in text

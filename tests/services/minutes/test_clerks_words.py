@@ -73,3 +73,8 @@ async def test_an_overspent_budget_is_over_budget_by_that_sum(world):
     assert ": over budget by £3,000." in english
     assert ": £3,000 dros y gyllideb." in welsh
     assert "minus" not in english
+
+
+async def test_a_meeting_can_be_named_when_it_is_called(world):
+    brief = await look(world, await gathered(world, name="Special meeting"))
+    assert minutes(brief, words("en")).subtitle.startswith("Special meeting, ")

@@ -48,10 +48,10 @@ async def read_line(world, meeting, start="Date:", language="en"):
 @pytest.mark.parametrize(
     ("begins", "closes", "preset", "printed"),
     [
-        (12, 57, ["14:12", "14:57"], "2:12pm to 2:57pm"),
+        (12, 57, ["14:12", "14:57"], "2.12pm to 2.57pm"),
         (-30, 60, ["14:00", "15:00"], "2pm to 3pm"),
         (0, 0, ["14:00", None], "2pm"),
-        (5, TWO_DAYS, ["14:05", None], "2:05pm"),
+        (5, TWO_DAYS, ["14:05", None], "2.05pm"),
         (TWO_DAYS, TWO_DAYS + 20, [None, None], "called for 2pm"),
     ],
 )
@@ -66,11 +66,11 @@ async def test_only_what_was_observed_live_is_preset_or_printed(world, begins, c
 @pytest.mark.parametrize(
     ("started", "ended", "printed"),
     [
-        ("14:10", "22:04", "2:10pm to 10:04pm"),
-        ("19:00", "00:30", "7pm to 12:30am"),
+        ("14:10", "22:04", "2.10pm to 10.04pm"),
+        ("19:00", "00:30", "7pm to 12.30am"),
         ("08:00", "21:00", "8am to 9pm"),
         ("", "17:00", "called for 2pm, ended at 5pm"),
-        ("14:10", "", "2:10pm"),
+        ("14:10", "", "2.10pm"),
         ("", "", "called for 2pm"),
     ],
 )
@@ -97,7 +97,7 @@ async def test_times_that_cannot_be_right_leave_the_meeting_open(world):
     assert (await look(world, meeting)).sitting.closed_at is None
 
 
-@pytest.mark.parametrize(("ended", "departure"), [("16:00", "; left at 3:40pm"), ("15:00", "; left early)")])
+@pytest.mark.parametrize(("ended", "departure"), [("16:00", "; left at 3.40pm"), ("15:00", "; left early)")])
 async def test_no_one_is_minuted_as_leaving_after_the_meeting_ended(world, ended, departure):
     meeting = await run_meeting(world, 90, 100)
     await here(world, meeting, "gp", PresenceState.LEFT)
@@ -117,7 +117,7 @@ async def test_one_time_can_be_changed_and_is_checked_against_the_other(world):
     assert (await amend(ended="15:00")).changed == 0
     assert (await amend(started="15:30")).errors.keys() == {"ended"}
     assert (await amend(ended="15:20")).changed == 1
-    assert await read_line(world, meeting) == DAY + "2:05pm to 3:20pm"
+    assert await read_line(world, meeting) == DAY + "2.05pm to 3.20pm"
     assert (await read_line(world, meeting, "Dyddiad:", "cy")).endswith("14:05 i 15:20")
 
 

@@ -19,9 +19,9 @@ async def read_next(world, held, **reader):
 @pytest.mark.parametrize(
     ("venue", "public"),
     [
-        ("Room 2, 14 Mill Lane", ". Venue: Room 2, 14 Mill Lane"),
-        ("The hall, https://meet.example.org/j/81", ". Venue: The hall"),
-        ("Zoom (meeting ID 812 3456 7890)", ". Venue: Zoom"),
+        ("Room 2, 14 Mill Lane", " (Room 2, 14 Mill Lane)"),
+        ("The hall, https://meet.example.org/j/81", " (The hall)"),
+        ("Zoom (meeting ID 812 3456 7890)", " (Zoom)"),
         ("meet.example.org/abc", ""),
     ],
 )
@@ -35,5 +35,5 @@ async def test_the_venue_follows_the_time(world, venue, public):
         await read_next(world, held, person=SECRETARY),
         await read_next(world, held, readers=Readers.OUTSIDE),
     )
-    moment, _, place = members.partition(". Venue: ")
-    assert (place, outsiders) == (venue, moment + public)
+    moment, _, place = members.partition(" (")
+    assert (place, outsiders) == (f"{venue})", moment + public)

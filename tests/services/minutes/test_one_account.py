@@ -58,7 +58,7 @@ def find(text, start):
 def list_people(text, group):
     """Return the entries of an attendance list, which is either one line or a line for each person."""
     listed = re.search(rf"^{group}:\s+(Person .*(?:\nPerson .*)*)", "\n".join(text), re.MULTILINE)
-    timeless = re.sub(r"\d+(:\d\d)?[ap]m|midday", "TIME", listed[1] if listed else "")
+    timeless = re.sub(r"\d+(\.\d\d)?[ap]m|midday", "TIME", listed[1] if listed else "")
     return list(filter(None, re.split(r"(?:\n|, )(?=Person )", timeless)))
 
 
@@ -116,6 +116,7 @@ async def check_attendance(documents, *texts):
         }.get(habit, name(seat) if group == "Absent" else f"{name(seat)} ({role})")
         expected[group or "Present"].append(entry)
         column[seat] = "Deputy present" if habit == "deputy" else group or "Present"
+    expected["Present"].sort(key=lambda entry: "(deputy for" in entry)  # Deputies follow the members.
     expected["In attendance"] = [f"Person {SECRETARY} (Secretary)"]
     expected["Minutes taken by"] = []  # No one is asked who took them.
     expected["Proxies"] = [f"{name('lead')} for {name(seat)}" for seat in habits if habits[seat] == "proxy"]
@@ -158,20 +159,26 @@ def describe_figures(motion):
     return f"({in_favour} for, {against} against{abstentions}"
 
 
+def find_result(text, motion, ref):
+    """Return a motion's result without its reference, and the line on any proxy. A chair's action is quoted above."""
+    text = [line.removesuffix(f" ({ref})") for line in text]
+    if motion.result == "noted":
+        (quoted,) = (at for at, line in enumerate(text) if f"by chair’s action: “{motion.text}”" in line)
+        return next(line for line in text[quoted:] if line.startswith("NOTED: the decision of")), ""
+    wording = f": {motion.text}" if motion.result in ("carried", "lost") else f", namely “{motion.text}”"
+    ((line, details),) = {
+        (line, text[at + 1] if motion.by_proxy else "") for at, line in enumerate(text) if line.endswith(wording)
+    }
+    return line, details
+
+
 async def check_results(documents, *texts):
     played = documents.played
     register = {row["Reference"]: row for row in await documents.rows(Document.DECISIONS)}
     channel = read(over(await look(documents.world, played.meeting), {}, EN).blocks)
     for motion in played.motions:
         ref = await documents.ref(motion)
-        wording = f": {motion.text}" if motion.result in ("carried", "lost") else f", namely “{motion.text}”"
-        ((line, details),) = {
-            (line, text[index + 1] if motion.by_proxy else "")
-            for text in texts
-            for index, line in enumerate(text)
-            if line.endswith(f"{wording} ({ref})")
-        }
-        assert all(line in text for text in texts)
+        ((line, details),) = {find_result(text, motion, ref) for text in texts}
         assert line.startswith(MINUTED[motion.result])
         assert ("on the Lead’s casting vote" in line) is motion.casting
         assert register[ref]["Result"] == REGISTERED.get(motion.result, "Carried")

@@ -128,7 +128,7 @@ def test_a_ratification_claims_no_vote_and_says_if_a_signature_is_awaited(is_sig
     assert f"£12,500 | {status}\n" in text
     assert read_screens(life, meeting) == (status.lower(), status)
     assert ("It still awaited a signature." in text) is not is_signed
-    assert "RESOLVED, with no one against: to ratify" in text
+    assert "RESOLVED: to ratify" in text
 
 
 @pytest.mark.parametrize(("one_leaves", "when"), [(False, ""), (True, " when it closed")])

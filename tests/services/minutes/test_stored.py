@@ -117,7 +117,7 @@ async def test_the_approved_draft_is_laid_out_like_minutes_that_are_approved(wor
     await approve(world, held)
     brief = await look(world, held.meeting)
     stored, fresh = current_minutes(brief, words(language)), layout.minutes(brief, words(language))
-    assert said_in(replace(stored, parts=stored.parts[:-1])) == said_in(replace(fresh, parts=fresh.parts[:-1]))
+    assert said_in(replace(stored, parts=stored.parts[:-1])) == said_in(fresh)
 
 
 async def test_an_accepted_correction_is_in_the_approved_text_and_an_open_one_is_beneath_the_draft(world):
@@ -285,7 +285,7 @@ async def test_a_later_dispute_is_noted_beneath_the_stored_text(world):
     assert (await says(world, decision, "gp", words="I was against it.")).disputed
     disputed = await read(world, held, SECRETARY)
     text_before, _, postscript = said_in(disputed.parts).partition("Recorded since")
-    assert said_in(draft.parts[:-1]) in text_before
+    assert said_in(draft.parts) in text_before
     assert "dispute" in postscript.lower()
 
 

@@ -33,5 +33,5 @@ async def test_agreed_records_one_motion_unless_its_step_has_more_to_ask(workspa
     assert asked.count("Carried") == 1  # The earlier motion is listed.
     assert screen.field("how")["element"]["initial_option"]["value"] == "agreed"
     await screen.press("meeting.action")
-    assert "either a person or All" in await screen.try_submit(words="Count beds", owner=GP, everyone=["yes"])
-    assert "added for all members" in await screen.submit(owner=None)
+    assert "either a person or the whole" in await screen.try_submit(words="Count beds", owner=GP, everyone=["yes"])
+    assert "added for everyone" in await screen.submit(owner=None)

@@ -79,7 +79,7 @@ async def test_an_outcome_without_a_vote_takes_two_taps_and_records_no_votes(wor
 @pytest.mark.parametrize(
     ("reply", "ratification", "motion"),
     [
-        ("Yes", "RESOLVED, with no one against: to ratify", "RESOLVED, by consensus: That each"),
+        ("Yes", "RESOLVED: to ratify", "RESOLVED: That each"),
         ("No", "NOT RATIFIED (6 for, 0 against)", "NOT CARRIED (6 for, 0 against; 7 required)"),
     ],
 )

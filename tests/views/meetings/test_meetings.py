@@ -83,7 +83,7 @@ def test_the_invitation_form_offers_the_items_still_to_be_taken_and_starts_with_
 def test_the_minutes_hold_items_decisions_money_actions_and_corrections():
     said = read(minutes.minutes(closed(), SAY)["blocks"])
     assert "First draft, subject to approval" in said
-    resolved = said.index("RESOLVED, by consensus: Winter pressures (cluster-2026-3)")
+    resolved = said.index("RESOLVED: Winter pressures")
     assert said[resolved + 1] == "Total cost: £500."
     assert "- Winter pressures – @U0DENTAL – 5\u00a0Dec\u00a02026 – Open" in said
     assert "- @U0DENTAL: Winter pressures. Not yet answered." in said

@@ -71,9 +71,7 @@ def ratified(own="Wound clinic"):
 def test_what_was_ratified_stands_in_the_minutes_with_its_words_and_sum_and_in_the_financial_log():
     said = read(minutes.minutes_blocks(ratified(), SAY))
     (answer,) = (line for line in said if line.startswith("RESOLVED"))
-    assert answer.endswith(
-        ": to ratify the decision of 3\u00a0December\u00a02026, namely “Wound clinic” (cluster-2026-3)"
-    )
+    assert answer.endswith(": to ratify the decision of 3\u00a0December\u00a02026, namely “Wound clinic”")
     assert said[said.index(answer) + 1].startswith(
         "Total cost: £12,500. 9 of 11 members were present, not counting 1 who could not vote because of an interest."
     )
@@ -151,7 +149,7 @@ def test_the_minutes_say_where_it_was_held_when_it_ended_and_the_sum_of_what_was
     said = read(minutes.minutes_blocks(held, SAY))
     assert {"Venue: Town hall", "Total cost: £2,400."} <= set(said)
     over = dataclasses.replace(held.sitting, closed_at=at.HELD + timedelta(minutes=95))
-    ended = "Date: Thursday 3 December 2026, 2pm to 3:35pm"
+    ended = "Date: Thursday 3 December 2026, 2pm to 3.35pm"
     assert ended in read(minutes.minutes_blocks(dataclasses.replace(held, sitting=over), SAY))
     later = dataclasses.replace(held.sitting, closed_at=at.HELD + timedelta(days=2))
     entered = read(minutes.minutes_blocks(dataclasses.replace(held, sitting=later), SAY))

@@ -37,7 +37,7 @@ def close_with(*items, **minuted):
 @pytest.mark.parametrize(
     ("language", "sentence"),
     [
-        (EN, "No interests were declared that relate to Part I. Any that relate to Part II are minuted there."),
+        (EN, "No interests were declared in any Part I item."),
         (CY, "Ni ddatganwyd unrhyw fuddiannau sy’n ymwneud â Rhan I."),
     ],
 )
@@ -134,6 +134,6 @@ def test_guests_who_left_together_are_given_once_in_the_order_typed(language, gr
     assert group in said_in(list_attendance(brief, language)[0])
 
 
-@pytest.mark.parametrize(("language", "hint"), [(EN, "printed before the item’s results"), (CY, "cyn canlyniadau")])
+@pytest.mark.parametrize(("language", "hint"), [(EN, "type [result]"), (CY, "teipiwch [canlyniad]")])
 def test_the_form_for_notes_says_where_they_are_printed(language, hint):
     assert hint in "\n".join(read(notes(at.closed(), language)["blocks"]))

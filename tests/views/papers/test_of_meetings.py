@@ -80,8 +80,8 @@ def test_attendance_says_who_came_late_left_early_or_missed_an_item(draw):
         (
             "Present: \nHolder of lead (Cluster Lead)\nHolder of gp (General Practice Collaborative Lead; from item 3)\n"
             "Holder of pharmacy (Community Pharmacy Collaborative Lead; except item 2)\n"
-            "Ffion Morris (deputy for Holder of pharmacy; from item 2; until 2:21pm, after item 2)\n"
-            "Holder of dental (Dental Collaborative Lead; left at 2:22pm, after item 2)"
+            "Holder of dental (Dental Collaborative Lead; left at 2.22pm, after item 2)\n"
+            "Ffion Morris (deputy for Holder of pharmacy; from item 2; until 2.21pm, after item 2)"
         ),
         "Apologies: Holder of optometry (Optometry Collaborative Lead)",
     ]
@@ -123,7 +123,7 @@ def test_an_action_stands_as_it_did_on_the_day_of_the_paper_however_late_that_is
 def test_the_status_says_how_final_they_are_and_they_can_be_signed(state, status, ends):
     paper = minutes.minutes(at.closed(state=MinutesState(state)), EN)
     assert paper.status == status
-    assert [said(part.runs) for part in paper.parts[-4:-1]] == [ends, "Signed (Lead):", "Date:"]
+    assert [said(part.runs) for part in paper.parts[-3:]] == [ends, "Signed (Lead):", "Date:"]
     assert ("until the next meeting approves" in said(paper.parts[0].runs)) == (state != "approved")
 
 

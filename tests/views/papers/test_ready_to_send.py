@@ -108,7 +108,7 @@ def test_the_lines_to_sign_on_never_have_a_page_to_themselves(last):
         sitting=replace(brief.sitting, financial_log=""),
     )
     paper = minutes.minutes(brief, EN)
-    ending = paper.parts[-6:]
+    ending = paper.parts[-5:]
     page_counts = set()
     for length in range(14, 30, 2):
         filler = (Para(runs=ending[2].runs),) * length

@@ -73,14 +73,14 @@ async def enter(secretary: Secretary) -> None:
 
 
 def _was_agreed(what: str, title: str) -> Event:
-    resolved = says(f". {title}", f"RESOLVED, by consensus: {AGREED[title]}")
+    resolved = says(f". {title}", f"RESOLVED: {AGREED[title]}")
     return Event(what, resolved, has_row("decisions", title, DAY, "Carried"))
 
 
 EVENTS = (
     Event(
         "Officers are elected in closed session, and announced first",
-        says("Election of officers", f"RESOLVED, by consensus: {ELECTION}"),
+        says("Election of officers", f"RESOLVED: {ELECTION}"),
         says("Welcome", ANNOUNCEMENT),
         in_order("Declarations", "Confidential item", "Minutes"),
         lambda record: ELECTION not in record.part_one,
@@ -97,19 +97,19 @@ EVENTS = (
     _was_agreed("Four policies are adopted", "Policies"),
     _was_agreed("The year's dates are adopted", "Dates for the year"),
     Event("Reports are noted", says_only("Reports", "NOTED.")),
-    Event("Two recommendations on suppliers are agreed", says("Suppliers", f"RESOLVED, by consensus: {SUPPLIERS}")),
+    Event("Two recommendations on suppliers are agreed", says("Suppliers", f"RESOLVED: {SUPPLIERS}")),
     Event("The Vice Chair proposes them", says("Suppliers", f"Proposed by {BEN}.")),
     Event("A discussion takes 2,700 characters", says_only("Strategy", DISCUSSION)),
-    Event("A plan goes to a committee", says("Estates plan", "by consensus: That the estates plan go to the Finance")),
+    Event("A plan goes to a committee", says("Estates plan", "RESOLVED: That the estates plan go to the Finance")),
     Event(
         "Under other business, a tender with up to £90,000 of funding is accepted",
-        says("Roof tender", f"RESOLVED, by consensus: {TENDER}"),
+        says("Roof tender", f"RESOLVED: {TENDER}"),
         says("Any other business", "was raised as other business"),
         has_row("log", DAY, 90_000_00),
     ),
     Event("A committee's decisions are reported", says("Any other business", REPORTED)),
-    Event("The next meeting is given", says_only("Date of next meeting", "Wednesday 7 April 2027, 5:30pm")),
-    Event("The times are given", says(HEAD, "Wednesday 3 March 2027, 5:35pm to 7:50pm")),
+    Event("The next meeting is given", says_only("Date of next meeting", "Wednesday 7 April 2027 at 5.30pm")),
+    Event("The times are given", says(HEAD, "Wednesday 3 March 2027, 5.35pm to 7.50pm")),
 )
 STORY = Story(
     name="Sample Trust Board",

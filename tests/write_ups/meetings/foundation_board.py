@@ -44,7 +44,7 @@ EVENTS = (
         lambda record: "Apologies:" not in record.find("Attendance"),
     ),
     Event("There is one guest", lists("In attendance", JON)),
-    Event("It runs from 9.12pm to 9.57pm", says(HEAD, "Wednesday 3 March 2027, 9:12pm to 9:57pm")),
+    Event("It runs from 9.12pm to 9.57pm", says(HEAD, "Wednesday 3 March 2027, 9.12pm to 9.57pm")),
     Event(
         "The minutes are approved",
         says("Minutes", "RESOLVED: to approve the minutes", "17 February 2027, as circulated,"),

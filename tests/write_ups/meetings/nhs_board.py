@@ -58,7 +58,7 @@ async def enter(secretary: Secretary) -> None:
 def _was_agreed(what: str, title: str) -> Event:
     return Event(
         what,
-        says(title, f"RESOLVED, by consensus: {AGREED[title]}"),
+        says(title, f"RESOLVED: {AGREED[title]}"),
         has_row("decisions", title, DAY, "Carried"),
     )
 

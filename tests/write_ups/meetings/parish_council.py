@@ -181,7 +181,7 @@ EVENTS = (
         says_only("18. Staffing", PRIVATE),
         lambda record: "Staffing" not in record.part_one and PRIVATE not in record.part_one,
     ),
-    Event("It closes at 10.04pm", says(HEAD, "Wednesday 3 March 2027, called for 7pm, ended at 10:04pm")),
+    Event("It closes at 10.04pm", says(HEAD, "Wednesday 3 March 2027, called for 7pm, ended at 10.04pm")),
 )
 STORY = Story(
     name="Sampleton Parish Council",

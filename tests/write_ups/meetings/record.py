@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 HEAD = "Head"
 """The name of the lines above the first heading of the minutes."""
 Row = dict[str, Any]
-_CLOCK = r"\d+(?::\d\d)?[ap]m"
+_CLOCK = r"\d+(?:[:.]\d\d)?[ap]m"
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -63,12 +63,12 @@ EVENTS = (
     ),
     Event(
         "The Chair is re-elected unopposed",
-        says("of the Chair", f"RESOLVED, by consensus: That {ANN} be re-elected Chair."),
+        says("of the Chair", f"RESOLVED: That {ANN} be re-elected Chair."),
         has_row("decisions", "Election of the Chair", DAY, "Carried"),
     ),
     Event(
         "So is the Vice Chair",
-        says("of the Vice Chair", f"RESOLVED, by consensus: That {BEN} be re-elected Vice Chair."),
+        says("of the Vice Chair", f"RESOLVED: That {BEN} be re-elected Vice Chair."),
         has_row("decisions", "Election of the Vice Chair", DAY, "Carried"),
     ),
     Event(
@@ -82,7 +82,7 @@ EVENTS = (
         says("Declarations", f"{FAY} declared a personal interest in item 6 (Her son works for the service)"),
         says("Carers", f"{FAY} had an interest, on which no ruling was recorded"),
     ),
-    Event("The terms of reference are agreed, subject to a new quorum", says("Terms", f"by consensus: {TERMS}")),
+    Event("The terms of reference are agreed, subject to a new quorum", says("Terms", f"RESOLVED: {TERMS}")),
     Event(
         "The report is an appendix",
         says("Terms", "RESOLVED"),
