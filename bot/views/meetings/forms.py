@@ -114,13 +114,11 @@ def calling(brief: CallingBrief, words: Words, entered: Mapping[str, str] | None
         kinds = [(kind, kind_of_meeting(brief.terms, kind, words)) for kind in brief.kinds]
         field = Field(name="kind", label=words.say("call-kind"), action="call.kind")
         blocks.append(form.chosen(field, kinds, entered=brief.kind, at_once=True))
+    if len(brief.bodies) == 1 or typed.get("name"):  # A form that also asks for the committee is long enough.
+        field = question("name", "agenda-meeting-name", words, optional=True)
+        blocks.append(form.typed(field, entered=typed.get("name", ""), most=NAME_LIMIT))
     time = question("time", "call-time", words, action="call.time")
     blocks += [
-        form.typed(
-            question("name", "agenda-meeting-name", words, optional=True),
-            entered=typed.get("name", ""),
-            most=NAME_LIMIT,
-        ),
         form.day(
             Field(name="date", label=words.say("call-date"), action="call.date"),
             entered=typed.get("date", ""),
