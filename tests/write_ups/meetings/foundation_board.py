@@ -67,7 +67,7 @@ EVENTS = (
         lambda record: not lists("Present", JON)(record) and not lists("Absent", JON)(record),
         has_row("attendance", JON, "Member 8"),
     ),
-    Event("The next date is given", says_only("Date of next meeting", "Wednesday 7 April 2027, 9pm")),
+    Event("The next date is given", says_only("Date of next meeting", "Wednesday 7 April 2027 at 9pm")),
 )
 STORY = Story(
     name="Sample Foundation Board",

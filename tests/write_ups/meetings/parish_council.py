@@ -169,7 +169,7 @@ EVENTS = (
     ),
     Event(
         "The next date is confirmed",
-        says_only("Date of next meeting", "Wednesday 7 April 2027, 7pm"),
+        says_only("Date of next meeting", "Wednesday 7 April 2027 at 7pm"),
     ),
     Event(
         "The public are excluded by resolution",
