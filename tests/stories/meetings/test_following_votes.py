@@ -1,14 +1,26 @@
-"""Run meeting follows a vote in Slack as it is cast, and keeps what its reader is typing."""
+"""Run meeting follows a vote as it is cast, in Slack or on the web, and keeps what its reader is typing."""
 
 from __future__ import annotations
+
+from datetime import datetime
 
 import pytest
 
 from bot.handlers.core import open_screens
+from tests.support.outside.phone import Phone
 from tests.support.stories.meetings.console import MOTION, chair, read_item, secretary
-from tests.support.stories.meetings.running import GP, workspace
+from tests.support.stories.meetings.running import GP
+from tests.support.stories.workspace import open_prepared_workspace
 
-__all__ = ["chair", "secretary", "workspace"]
+__all__ = ["chair", "secretary"]
+
+
+@pytest.fixture
+async def workspace(tmp_path):
+    """The dentist takes part by email."""
+    async with open_prepared_workspace(tmp_path, with_email=True) as prepared:
+        prepared.now = datetime.fromisoformat((await prepared.move(seconds=1))["now"])
+        yield prepared
 
 
 @pytest.fixture(autouse=True)
@@ -39,6 +51,14 @@ async def test_both_screens_follow_the_ballots_and_keep_what_is_typed(workspace,
     await chair.press("vote.for")
     note = (await read_item(workspace, "Winter pressures")).note
     assert ("Dr Pugh asked about cost." in note, "The pharmacy can help." in note) == (True, True)
+
+
+async def test_the_screen_follows_a_ballot_that_is_cast_on_the_web(workspace, chair):
+    assert "0 of 10 have voted" in await chair.put(MOTION)
+    phone = Phone(workspace)
+    await phone.sign_in()
+    await phone.press("For")
+    await workspace.until(lambda: "1 of 10 h" in chair.text, "the dentist's vote")
 
 
 async def test_a_vote_that_someone_else_closes_leads_to_no_step_unseen(workspace, chair, secretary):
