@@ -655,7 +655,15 @@ TABLE: tuple[Told, ...] = (
         what="A request was answered",
         who="the person who asked",
         kinds=(
-            Kind("alternate-answered", DECISION, ACTED, Mail.IN_FULL, section="alternates", topic="deputy"),
+            Kind(
+                "alternate-answered",
+                DECISION,
+                ACTED,
+                Mail.IN_FULL,
+                Request.PUTS_PROPOSAL,
+                section="alternates",
+                topic="deputy",
+            ),
             Kind("proxy-answered", DECISION, ACTED, Mail.IN_FULL, section="proxies", topic="deputy"),
             Kind("mandate-answered", DATA, ACTED, Mail.IN_FULL, Mail.TOLD_AGAIN, section="alternates", topic="deputy"),
             Kind("return-answered", DATA, ACTED, Mail.IN_FULL, Mail.TOLD_AGAIN, section="alternates", topic="deputy"),

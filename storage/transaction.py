@@ -89,7 +89,7 @@ class Transaction(
 
     The methods that lock, amend, release, replace or discard an earlier message are exceptions: they act at once,
     because the service reads the result. If that deadlocks, the store retries. Keep them off the path of a ballot.
-    So is a result that changes an agenda, which locks meetings after its decision.
+    So is a change to a closed result that alters an agenda, which locks meetings after its decision.
     """
 
     def __init__(self, *given: Any, consequences: Consequences | None = None, **named: Any) -> None:
@@ -156,6 +156,14 @@ class Transaction(
     def messages_to(self, person: str, body: str, decision: str | None) -> list[OutboxMessage]:
         """Return the person's messages in a body about one decision, or about none, newest first."""
         return claiming.list_messages_to(self._link, self.team, person, body, decision)
+
+    def list_kinds_to(self, person: str, body: str, decision: str) -> set[str]:
+        """Return the kinds of a person's messages about a decision, including this transaction's own."""
+        posted = (
+            message for message, _ in self._messages if (message["to"], message["decision"]) == (person, decision)
+        )
+        stored = self.messages_to(person, body, decision)
+        return {*(message["kind"] for message in posted), *(message.kind for message in stored)}
 
     def has_newer_request(self, message: OutboxMessage) -> bool:
         """Return whether a later request for the same act has reached a claimed message's reader, or is on its way."""

@@ -17,6 +17,7 @@ from bot.services.agenda.automatic_items import update_agendas
 from bot.services.alternates.cover import settle_cover
 from bot.services.decisions.casting_vote import CASTING_EVENTS, ask_for_casting_vote, ask_to_confirm
 from bot.services.decisions.recorded_attendance import DENIED
+from bot.services.decisions.reminders import send_missed_proposal
 from bot.services.decisions.reopening import redraw_earlier
 from bot.services.decisions.signature import ask_signatories
 from bot.services.decisions.spending_notices import ask_committed
@@ -146,7 +147,8 @@ def settle_body(tx: Transaction, body: str, decisions: set[str]) -> None:
     """
     if _is_upgrade(tx) or tx.act.is_restoring or tx.frozen_since(body) is not None:
         return  # Nothing may follow from an incomplete record. The act that ends the hold catches up.
-    changed = [decision for decision in reversed(tx.unsettled(body)) if decision.id in decisions] if decisions else []
+    unsettled = tx.unsettled(body)
+    changed = [decision for decision in reversed(unsettled) if decision.id in decisions]
     if len(changed) == 1 and _is_only_an_undecided_close(tx, decision := changed[0]):
         # Such a result is the slowest to count. Its close has asked for any ruling or casting vote, and no agenda
         # changes until it is decided.
@@ -158,6 +160,8 @@ def settle_body(tx: Transaction, body: str, decisions: set[str]) -> None:
             ask_committed(tx, decision)
         update_agendas(tx, body)
     settle_cover(tx, body)
+    for decision in unsettled:
+        send_missed_proposal(tx, decision)
 
 
 def _is_only_an_undecided_close(tx: Transaction, decision: Decision) -> bool:

@@ -29,6 +29,7 @@ from bot.services.results.periods import (
     is_short,
     is_urgent,
     list_silent,
+    puts_proposal,
 )
 from bot.services.results.rules_input import build_record, load_facts
 from bot.services.results.voters import list_other_deputies, owing, reminder_key, unused_proxies
@@ -124,6 +125,21 @@ def ask_to_vote(tx: Transaction, decision: Decision) -> None:
         queue_vote_reminder(tx, decision, request, OPENED, send_at)
     for person in sorted(by_email.keys() - {request.person for request in requests}):
         notify(tx, "vote-asked", decision, person, decision.id, data={"seat": by_email[person], "is_new": True})
+
+
+def send_missed_proposal(tx: Transaction, decision: Decision) -> None:
+    """Send an open proposal that silence could carry to anyone by email who has a place now, but was never sent it.
+
+    They may be a new member, or one whose deputy had the place when it opened.
+    """
+    if decision.state is not DecisionState.OPEN or decision.closes_at is None or decision.closes_at <= tx.now():
+        return
+    by_email = _map_silent_by_email(tx, decision)
+    holders = tx.holders(decision.body) if by_email else {}
+    for person, seat in sorted(by_email.items()):
+        kinds = tx.list_kinds_to(person, decision.body, decision.id)
+        if not any(puts_proposal(kind, is_to_member=holders.get(seat) == person) for kind in kinds):
+            notify(tx, "vote-asked", decision, person, decision.id, data={"seat": seat, "is_new": True})
 
 
 def _map_silent_by_email(tx: Transaction, decision: Decision) -> dict[str, str]:

@@ -213,6 +213,11 @@ def list_silent(terms: Terms, facts: DecisionFacts) -> list[tuple[str, str]]:
     return [(seat, person) for seat, person in silent if person != facts.decision.opened_by]
 
 
+def puts_proposal(kind: str, *, is_to_member: bool) -> bool:
+    """Return whether a message gives its reader the proposal. A member's copy of a deputy's request is only news."""
+    return has_trait(kind, Request.PUTS_PROPOSAL) and not (is_to_member and kind == "alternate-answered")
+
+
 def find_shortfall(tx: Transaction, facts: DecisionFacts) -> Shortfall | None:
     """Return why a silent member had less than the terms' shortest period by the deadline, or None if none did.
 
@@ -221,14 +226,13 @@ def find_shortfall(tx: Transaction, facts: DecisionFacts) -> Shortfall | None:
     decision, terms = facts.decision, tx.terms_on(facts.decision)
     silent = list_silent(terms, facts)
     by_email = select_outside(tx, (person for _, person in silent))
-    deliveries = [
-        delivery for delivery in tx.deliveries(decision.id) if has_trait(delivery.kind, Request.PUTS_PROPOSAL)
-    ]
+    deliveries = tx.deliveries(decision.id)
     shortfall = None
     for seat, person in silent:
         has_card = decision.confidential is None and person not in by_email
-        readers = (person, facts.holders.get(seat))
-        own = [row for row in deliveries if row.to in readers or (has_card and row.kind == CARD)]
+        member = facts.holders.get(seat)
+        own = [row for row in deliveries if row.to in (person, member) or (has_card and row.kind == CARD)]
+        own = [row for row in own if puts_proposal(row.kind, is_to_member=row.to == member)]
         if not any(_leaves_time(terms, decision, row, with_downtime=False) for row in own):
             return Shortfall.UNDELIVERED
         if not any(_leaves_time(terms, decision, row, with_downtime=True) for row in own):

@@ -10,17 +10,30 @@ import pytest
 
 from bot.jobs import periodic
 from bot.rules.facts.findings import Waiting
+from bot.services.bodies.appointments import Appoint, appoint
 from bot.services.bodies.profiles import RememberPerson, remember_person
 from bot.services.decisions.signature import Sign, Signed, sign
 from bot.services.decisions.spending_flags import SayMoney, TakeMoneyBack, say_money, take_money_back
 from bot.services.votes.consensus import AnswerConsensus, answer_consensus
 from storage.facts import DecisionState, Person, PersonKind, Said
 from tests.services.running.helpers.around_votes import DAY, PLAIN, VETO, carried
+from tests.support.services.alternates import naming
 from tests.support.services.deciding import TALKS, adopt
 from tests.support.services.inbox import Inbox
 from tests.support.services.meetings.roll import assert_verifies
 from tests.support.services.running.own_terms import at, stored, where
-from tests.support.services.world import CHANNEL, DEADLINE, PEOPLE, SEATS, SIGNATORY, START, TEAM, terms_data
+from tests.support.services.world import (
+    CHANNEL,
+    COLLEAGUE,
+    DEADLINE,
+    PEOPLE,
+    SEATS,
+    SECRETARY,
+    SIGNATORY,
+    START,
+    TEAM,
+    terms_data,
+)
 
 SECOND, MINUTE, HOUR = timedelta(seconds=1), timedelta(minutes=1), timedelta(hours=1)
 PLANNED = {"decision_class": "planned", "plan_line": "IMTP 4.2", "amount": "£6,000"}
@@ -121,6 +134,55 @@ async def test_a_member_by_email_depends_on_their_own_message(world, failed, is_
     decision = await world.opened(**PLANNED)
     assert [message["to"] for message in await world.parcels("vote-asked")] == [GP]
     await deliver(world, START, but=failed)
+    assert await is_still_open(world, decision) is is_called
+
+
+async def go_away(world):
+    cover = await naming.name(world, by="gp", scope="period", last="2026-12-31")
+    await naming.answer(world, cover)
+    return cover
+
+
+@pytest.mark.parametrize(("failed", "is_called"), [((), False), ((COLLEAGUE,), True)])
+async def test_a_deputy_by_email_who_takes_over_is_sent_the_spending_once(world, failed, is_called):
+    await use_email(world, COLLEAGUE)
+    decision = await world.opened(**PLANNED)
+    await deliver(world, START)
+    await go_away(world)
+    assert [row["kind"] for row in await world.parcels() if row["to"] == COLLEAGUE].count("alternate-answered") == 1
+    assert await world.parcels("vote-asked") == []
+    await deliver(world, START + HOUR, but=failed)
+    assert await is_still_open(world, decision) is is_called
+
+
+async def test_a_deputy_by_email_is_told_that_they_can_call_a_vote(world):
+    await use_email(world, COLLEAGUE)
+    await world.opened(**PLANNED)
+    await go_away(world)
+    (text,) = await Inbox(world, "alternate-answered").texts(COLLEAGUE)
+    assert "Any member can call a vote until Tue 1 Dec, 5pm" in text
+
+
+@pytest.mark.parametrize(("failed", "is_called"), [((), False), ((GP,), True)])
+async def test_a_member_by_email_who_comes_back_is_sent_the_spending(world, failed, is_called):
+    await use_email(world, GP)
+    cover = await go_away(world)
+    decision = await world.opened(**PLANNED)
+    await deliver(world, START)
+    await naming.end(world, cover, by="gp")
+    assert [message["to"] for message in await world.parcels("vote-asked")] == [GP]
+    await deliver(world, START + HOUR, but=failed)
+    assert await is_still_open(world, decision) is is_called
+
+
+@pytest.mark.parametrize(("failed", "is_called"), [((), False), ((COLLEAGUE,), True)])
+async def test_a_new_member_by_email_is_sent_the_spending(world, failed, is_called):
+    await use_email(world, COLLEAGUE)
+    decision = await world.opened(**PLANNED)
+    await deliver(world, START)
+    await world.do(appoint, Appoint, SECRETARY, body=world.body, place="seat:gp", person=COLLEAGUE, agreed="Minute 3")
+    assert [message["to"] for message in await world.parcels("vote-asked")] == [COLLEAGUE]
+    await deliver(world, START + HOUR, but=failed)
     assert await is_still_open(world, decision) is is_called
 
 
