@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from bot.rules.facts.record import Channel, Ruling
+from bot.rules.facts.record import Channel, Choice, Ruling
 from bot.services.decisions.opening import WithdrawDecision, withdraw_decision
 from bot.services.decisions.signature import Sign, sign
 from storage.facts.record_corrections import HowDecided, ResultChange
 from tests.operating.helpers.restore_changes import open_world, read_notices
+from tests.services.corrections.helpers.objection_form import hold_count
 from tests.support.databases import new_database
 from tests.support.operating.restoring import Database
 from tests.support.services.conflicts.conflicts import declare, rule
@@ -34,6 +35,32 @@ async def take_signed_action(world, title):
     decision = await world.opened(title=title, text=f"That we pay for the {title.lower()}.", **action)
     accepted(await world.do(sign, Sign, SIGNATORY, decision=decision, signed=True))
     return decision
+
+
+async def test_the_summary_names_a_result_that_was_corrected_to_carried_and_counts_its_hands(database, capsys):
+    async with open_world(database) as world:
+        meeting, motion = await hold_count(world, 8, 4)
+        await database.back_up()
+        assert await correct(world, meeting, ResultChange(decision=motion, how=HowDecided.COUNTED, numbers=(9, 3, 0)))
+        accepted(await confirm(world, meeting))
+
+    await database.restore()
+
+    (row,) = database.rows("decisions")
+    assert f"Votes lost: 12\n  Decisions, results or changes to them lost: {row['ref']}\n" in capsys.readouterr().out
+
+
+async def test_the_summary_counts_a_changed_vote_once(database, capsys):
+    async with open_world(database) as world:
+        await world.adopt()
+        decision = await world.opened()
+        await database.back_up()
+        for person, choice in ((GP, Choice.FOR), (GP, Choice.AGAINST), (NURSE, Choice.FOR)):
+            accepted(await world.vote(decision, person, choice))
+
+    await database.restore()
+
+    assert "Votes lost: 2\n" in capsys.readouterr().out
 
 
 async def test_a_lost_withdrawal_and_a_lost_correction_are_named_to_everyone_who_could_spend(database, capsys):

@@ -210,6 +210,7 @@ def _plan_known_loss(
     for body, history in held.items():
         lost: dict[str, Any] = {"decisions": tuple(results[body])}
         lost["membership"] = list_lost_changes(act.team, history.events, replaced)
+        lost["stops"] = frozenset(stop.decision for stop in stops.stops if stop.stands)
         lost["rulings"] = tuple(rulings.get(body, ()))
         changes = map_lost_changes(act.team, body, history.events, replaced)
         erased = {command.person for command in erasures[body].commands} if body in erasures else set()

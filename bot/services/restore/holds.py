@@ -51,6 +51,8 @@ class Loss:
     changes: Mapping[str, list[str]] = field(default_factory=dict)
     """The types of lost change that each person made or was the subject of."""
     rulings: tuple[LostRuling, ...] = ()
+    stops: frozenset[str] = frozenset()
+    """The decisions whose withdrawal or refusal the restore repeats, so that it is not lost."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -116,7 +118,7 @@ def hold_and_notify(tx: Transaction, loss: Loss) -> Held:
         team=tx.team,
         name=body.name,
         is_complete=history.is_complete,
-        decisions=tuple(entry for entry in decisions if entry["state"] != "stopped"),
+        decisions=tuple(entry for entry in decisions if entry["state"] != "stopped" or entry["id"] not in loss.stops),
         votes=count_votes(history.events),
         to_redo=to_redo,
         membership=membership,

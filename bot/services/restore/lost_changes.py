@@ -86,6 +86,7 @@ OWN_LINES = (VOTES, *TO_REDO)
 """The lines of the list of what one person lost."""
 _NOT_OWN = frozenset({"decision:closed", "checkpoint:witnessed", "paper:issued"})
 """These follow from something else, such as a last vote or a download, so their actor has nothing to do again."""
+_SEAT_VOTES = frozenset({"ballot:cast", "ballot:recorded", "proxy:voted"})
 _REPEATED = frozenset({"decision:made-confidential", "signature:declined"})
 _EXCUSED = frozenset(name for names in EXCUSED.values() for name in names)
 _LINE_OF = {name: line for line, names in TO_REDO.items() for name in names}
@@ -188,7 +189,22 @@ def list_changed_decisions(events: Iterable[Event]) -> set[str]:
 
 
 def count_votes(events: Iterable[Event]) -> int:
-    return sum(find_own_line(event) == VOTES for event in events)
+    """Count each place's vote on a decision once, however often it changed, and each casting vote.
+
+    A count of hands without names stands for the places' votes on its motion.
+    """
+    seats: dict[str, set[str]] = defaultdict(set)
+    hands: dict[str, int] = {}
+    casting: set[str] = set()
+    for event in events:
+        name, data = event["type"].partition(":")[2], event["data"]
+        if name in _SEAT_VOTES:
+            seats[data["decision"]].add(data.get("of_seat") or data["seat"])
+        elif name == "count:recorded":
+            hands[data["decision"]] = data["for"] + data["against"] + data["abstain"]
+        elif name == "casting:given":
+            casting.add(data["decision"])
+    return len(casting) + sum(hands.get(decision) or len(seats[decision]) for decision in {*seats, *hands})
 
 
 def list_redo_lines(events: Iterable[Event]) -> list[str]:

@@ -363,6 +363,10 @@ class Stop:
     not_ratified: Row | None = None
     """A meeting's last answer, if that was no."""
 
+    @property
+    def stands(self) -> bool:
+        return self.withdrawn_by is not None or bool(self.declined or self.not_ratified)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KeepStops:
