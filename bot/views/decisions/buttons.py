@@ -90,10 +90,13 @@ def offer_papers(brief: DecisionBrief, words: Words) -> list[Block]:
     return [actions(f"papers.{brief.decision.id}", about(brief, "decision.papers", label, words))]
 
 
-def offer_restart(brief: DecisionBrief, words: Words) -> list[Block]:
-    """Render a row with the button that starts a withdrawn vote again, unless that has been done."""
-    restart = about(brief, "decision.again", words.say("button-restart"), words)
-    return [actions("restart", restart)] if brief.can_restart else []
+def offer_restart(brief: DecisionBrief, words: Words, *, is_allowed: bool) -> list[Block]:
+    """Render a row with the button that starts a withdrawn vote again, unless that has been done.
+
+    Other readers and the channel get Details, which has that button for those who may use it.
+    """
+    action_id, key = ("decision.again", "button-restart") if is_allowed else ("decision.explain", "button-details")
+    return [actions("restart", about(brief, action_id, words.say(key), words))] if brief.can_restart else []
 
 
 def needed(brief: DecisionBrief, words: Words) -> Block:

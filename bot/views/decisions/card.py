@@ -22,7 +22,7 @@ from bot.views.components.labels import add_capacity
 from bot.views.components.message_parts import Data, renders, renders_expired, text_of
 from bot.views.decisions import buttons
 from bot.views.decisions.buttons import offer_papers
-from bot.views.decisions.consensus import IN_THE_WAY, knows_block, steps_taken, to_answer
+from bot.views.decisions.consensus import IN_THE_WAY, can_start_again, knows_block, steps_taken, to_answer
 from bot.views.decisions.funding import paid_from
 from bot.views.decisions.interests import many_recused
 from bot.views.decisions.layout import MAX_NAME, Quote, by_names, compose_about, join_facts, some
@@ -396,7 +396,11 @@ def _render_ended(brief: DecisionBrief, words: Words, status: str, result: str) 
     blocks = [
         *_render_heading(brief, words, join_facts(strong(status), result)),
         *render_proposal(brief, words, "cut-here-closed"),
-        *([buttons.explain(brief, words)] if result else buttons.offer_restart(brief, words)),
+        *(
+            [buttons.explain(brief, words)]
+            if result
+            else buttons.offer_restart(brief, words, is_allowed=can_start_again(brief))
+        ),
     ]
     text = summarise(brief, words, result or status, status if result else "", kept(brief, words))
     return message([text], blocks, footer=join_facts(*_list_small_print(brief, words), brief.decision.ref))

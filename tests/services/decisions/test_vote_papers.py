@@ -31,6 +31,8 @@ from bot.services.decisions.editing import (
 from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import TakeAction, WithdrawDecision, check_action, take_action, withdraw_decision
 from bot.services.decisions.proposals import Propose, propose
+from bot.text import words
+from bot.views.decisions.card import card
 from tests.services.decisions.helpers.titles import list_problems
 from tests.services.running.helpers.missed_quorums import all_of, due, where_missed
 from tests.support.services.agenda.uploads import download, list_titles, read_pages
@@ -59,6 +61,7 @@ from tests.support.services.world import (
     refused,
 )
 from tests.support.services.write_up_world import audit
+from tests.support.views.reading import buttons
 from tests.support.writers.uploaded import make_pdf
 
 PLAN = CheckedFile(title="Plan", ending="pdf", data=make_pdf("Floor plan"), pages=1)
@@ -200,6 +203,16 @@ async def test_a_vote_that_the_terms_repeat_has_the_same_papers(world):
     await due(world, await world.opened(files=(QUOTE,)))
     _, second = await all_of(world)
     assert list(await list_papers(world, second.id, GP)) == ["Quote"]
+
+
+@pytest.mark.parametrize(
+    ("reader", "offered"), [(LEAD, "decision.again"), (GP, "decision.explain"), (None, "decision.explain")]
+)
+async def test_a_withdrawn_card_offers_a_restart_only_to_someone_who_may(world, reader, offered):
+    decision = await world.opened()
+    await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=decision, reason="Wrong cost")
+    shown = card(await world.brief(decision, reader), words())
+    assert [button["action_id"] for button in buttons(shown.blocks)] == [offered]
 
 
 async def test_erasure_takes_a_paper_off_every_version_of_the_vote(world):

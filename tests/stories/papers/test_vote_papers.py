@@ -147,8 +147,14 @@ async def test_the_secretary_adds_a_paper_and_the_chair_restarts_an_urgent_vote_
 
     await slack.command(LEAD, CHANNEL, f"/quorate withdraw cluster-{YEAR}-3")
     await workspace.fill_in(LEAD, reason="Wrong cost.")
-    await workspace.until(lambda: any("decision.again" in slack.actions(c) for c in workspace.cards()), "the offer")
-    await slack.press(LEAD, CHANNEL, card["ts"], "decision.again")
+    await workspace.until(
+        lambda: any(c["ts"] == card["ts"] and "Withdrawn" in shown(c) for c in workspace.cards()), "it"
+    )
+    assert not any("decision.again" in slack.actions(c) for c in workspace.cards())
+    await slack.press(GP, CHANNEL, card["ts"], "decision.explain")
+    assert "decision.again" not in slack.actions(slack.view(GP))
+    await slack.press(LEAD, CHANNEL, card["ts"], "decision.explain")
+    await slack.press_view(LEAD, "decision.again")
     assert read_deadline(slack) == deadline
     assert [option["text"]["text"] for option in read_fields(slack, LEAD)["kept"]["initial_options"]] == ["Quote"]
     await slack.close(LEAD)
