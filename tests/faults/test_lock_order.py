@@ -102,7 +102,6 @@ async def test_a_receipt_that_replaces_its_request_and_an_absence(world, deadloc
 
 @pytest.mark.parametrize("position", [0, 2])
 async def test_results_that_join_an_agenda_while_it_is_edited(world, deadlocks, position):
-    """Each close holds its decision while its consequences wait for the meeting."""
     await register(world)
     meeting, decisions = await get_first_meeting(world), []
     for title in ("A wound clinic", "New signs for the car park"):
@@ -119,8 +118,8 @@ async def test_results_that_join_an_agenda_while_it_is_edited(world, deadlocks, 
 
 
 @pytest.mark.parametrize("is_close_first", [False, True])
-async def test_a_result_that_joins_an_agenda_and_an_absence_are_both_stored(world, is_close_first):
-    """An absence locks the meeting and then the open votes, which is the opposite order. The store retries."""
+async def test_a_result_that_joins_an_agenda_and_an_absence_are_both_stored(world, deadlocks, is_close_first):
+    """Both lock the meeting before the vote."""
     await register(world)
     meeting, decision = await get_first_meeting(world), await world.opened()
     await world.votes(decision, SEATS[:10])
@@ -128,6 +127,7 @@ async def test_a_result_that_joins_an_agenda_and_an_absence_are_both_stored(worl
     calls = [record_absence(world), world.close(decision)]
     for result in await run_lined_up(world, "meetings", *(reversed(calls) if is_close_first else calls)):
         accepted(result)
+    assert deadlocks == []
     assert [item.decision for item in await list_items(world, meeting)] == [decision]
     assert len(await world.parcels("signature-request")) == 1
     assert len(await world.look(lambda tx: tx.absences(world.body))) == 1

@@ -18,7 +18,7 @@ from bot.rules.schema.counting import MissedQuorumForm
 from bot.services.agenda.adding_items import WORDS_LIMIT
 from bot.services.checks.fields import DETAIL_FIELDS, copy_details
 from bot.services.decisions.budgets import sum_written
-from bot.services.decisions.closing import Closed, CloseDecision, NotDue, close_decision
+from bot.services.decisions.closing import Closed, CloseDecision, NotDue, close_decision, lock_to_close
 from bot.services.decisions.form import attach_papers
 from bot.services.decisions.form_data import Draft
 from bot.services.decisions.opening import enter
@@ -47,7 +47,7 @@ _DRAFT_FIELDS = {field.name for field in fields(Draft)} & {field.name for field 
 
 def close_due(tx: Transaction, command: CloseDecision) -> Closed | NotDue:
     """Close a vote whose deadline has passed. If it is inquorate, the terms may extend it or call a second vote."""
-    decision = tx.lock_decision(command.decision, exclusive=True)
+    decision = lock_to_close(tx, command.decision)
     rule = None if decision is None else _find_missed_quorum_rule(tx, decision)
     if decision is None or rule is None or rule.days is None:
         return close_decision(tx, command)

@@ -75,9 +75,18 @@ class NotDue:
     closes_at: str
 
 
+def lock_to_close(tx: Transaction, decision_id: str) -> Decision | None:
+    """Lock a decision, after the meetings whose agendas its result may join. Everything locks meetings first."""
+    if (decision := tx.decision(decision_id)) is None:
+        return None
+    for meeting, _ in tx.unfinished_meetings(decision.body):
+        tx.lock_meeting(meeting.id)
+    return tx.lock_decision(decision_id, exclusive=True)
+
+
 def close_decision(tx: Transaction, command: CloseDecision) -> Closed | NotDue:
     """Close a decision whose deadline has passed. It closes as of the deadline, however late this runs."""
-    decision = tx.lock_decision(command.decision, exclusive=True)
+    decision = lock_to_close(tx, command.decision)
     if decision is None:
         return NotDue(decision=command.decision, state="missing", closes_at="")
     now = tx.now()
@@ -99,7 +108,7 @@ def may_close_now(tx: Transaction, command: CloseEarly) -> bool:
 
 def close_early(tx: Transaction, command: CloseEarly) -> Closed | NotDue:
     """Close a decision before its deadline, if the terms allow: everyone has answered, or the result cannot change."""
-    decision = tx.lock_decision(command.decision, exclusive=True)
+    decision = lock_to_close(tx, command.decision)
     if decision is None:
         return NotDue(decision=command.decision, state="missing", closes_at="")
     now = tx.now()
