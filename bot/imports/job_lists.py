@@ -5,9 +5,20 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import filterfalse
 from typing import TYPE_CHECKING
 
-from bot.imports.people import DEPUTY, MEMBER_WORDS, STATUS, Columns, column_kind, columns_of, is_nobody, is_whole_name
+from bot.imports.people import (
+    DEPUTY,
+    MEMBER_WORDS,
+    STATUS,
+    Columns,
+    column_kind,
+    columns_of,
+    is_attendance,
+    is_nobody,
+    is_whole_name,
+)
 from bot.imports.tables import FIRST, OTHER, PERSON, PLACE, folded, is_day, word_set
 
 if TYPE_CHECKING:
@@ -221,7 +232,7 @@ def _take_remarks(cell: str) -> tuple[str, list[str]]:
 
 
 def _is_remark(text: str) -> bool:
-    return bool(find_office(text) or _REMARK.fullmatch(folded(text)))
+    return bool(find_office(text) or is_attendance(text) or _REMARK.fullmatch(folded(text)))
 
 
 def _read_headed(columns: Columns, rows: Sequence[Row]) -> tuple[Columns, list[Job]]:
@@ -278,7 +289,7 @@ def _read_typed(rows: Sequence[Row], is_person: Known) -> list[Job]:
 
 def _sort_cells(row: Row, is_person: Known) -> Job:
     job = Job(row=row)
-    for written in _join_brackets(row.cells):
+    for written in filterfalse(is_attendance, _join_brackets(row.cells)):
         job.addresses += _ADDRESS.findall(written)
         cell, remarks = _take_remarks(_ADDRESS.sub("", written).replace("()", "").strip(PUNCTUATION))
         job.remarks += remarks

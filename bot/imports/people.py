@@ -52,6 +52,10 @@ _NOBODY = frozenset(
 _VACANT = frozenset({"vacant", "vacancy", "gwag", "swydd wag", "sedd wag"})
 """Words for a vacancy that may be followed by a reason: `Vacant - election in May`."""
 _BRACKETS = re.compile(r"\s*[(\[][^()\[\]]*[)\]]")
+_ATTENDANCE = re.compile(
+    r"(?:not )?(?:present|attended)(?: in person| online| remotely| virtually)?|absent|did not attend"
+    r"|apolog(?:y|ies)(?: received| sent)?|yn bresennol|presennol|(?:yn )?absennol|ymddiheuriad(?:au)?"
+)
 _SLACK = re.compile(r"<mailto:(?P<to>[^<>|]+)(?:\|[^<>]*)?>")
 _BETWEEN = re.compile(r"\s*(?:[/;+&\n]|\b(?:and|a|ac)\b)\s*")
 _PRONOUNS = r"(?:he|him|his|she|her|hers|they|them|theirs|fe|fo|ef|hi|ei|nhw|eu|ze|zir|any)"
@@ -258,6 +262,9 @@ def columns_of(
         STATUS if is_status_question(heading, samples.get(at, ())) else column_kind(heading)
         for at, heading in enumerate(headings)
     ]
+    for at, cells in samples.items():
+        if kinds[at] in {"", PLACE} and all(map(is_attendance, cells)):
+            kinds[at] = OTHER
     chooser = _Chooser(headings, kinds, samples)
     chooser.choose(is_place, is_person, has_known_surname or is_person, needs_place=needs_place)
     others = [at for at in chooser.samples if not (headings[at] and chooser.kinds[at] in {STATUS, END})]
@@ -335,6 +342,11 @@ class _Chooser:
         if column is not None and kind not in self.chosen:
             self.chosen[kind] = column
             del self.samples[column]
+
+
+def is_attendance(cell: str) -> bool:
+    """Return whether a cell only says whether someone came to a meeting, as in a list that is copied from minutes."""
+    return _ATTENDANCE.fullmatch(folded(_BRACKETS.sub("", cell))) is not None
 
 
 def is_nobody(cell: str) -> bool:

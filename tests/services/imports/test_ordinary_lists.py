@@ -326,3 +326,9 @@ def test_where_roles_cannot_be_added_a_numbered_one_is_offered_once_and_means_th
     assert [choice for choice in question.choices if "director" in choice] == ["seat:director-1"]
     roster = read_roster(text, COMPANY, PEOPLE, {"place.3": "seat:director-1"})
     assert roster.seats == {"director-1": IDS["Ann"], "director-2": IDS["Bob"], "director-3": IDS["Cai"]}
+
+
+def test_a_column_of_attendance_is_not_taken_for_the_roles():
+    text = "Ann Lee\tPresent\nBob Ward\tPresent\nCai Rees\tApologies"
+    roster = read_roster(text, read_terms(terms_data("cluster")), PEOPLE, can_add_roles=True)
+    assert [doubt.finding.code for doubt in roster.questions] == ["row-place-missing"] * 3

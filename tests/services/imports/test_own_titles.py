@@ -147,6 +147,23 @@ async def test_a_partnership_keeps_its_own_titles_however_its_lines_are_written(
         assert partners == [ICB.lower(), CITY.lower()]
 
 
+async def test_a_column_of_attendance_is_no_part_of_a_title(group):
+    marks = ("Present", "Apologies", "Present", "Absent", "Present (Teams)", "present", "Yn bresennol")
+    rows = [(*row, mark) for row, mark in zip(PARTNERSHIP, marks, strict=True)]
+    await group.begin("pmg")
+    await group.accept(lists.PARTNERSHIP_LINES)
+    expected = group.describe()
+    for text in (
+        write_csv(rows, "\t"),
+        write_csv([(row[-1], *row[:-1]) for row in rows], "\t"),
+        "\n".join("{} – {}, {} ({}) – {}".format(*row) for row in rows),
+        write_csv([("Name", "Job title", "Employer", "Notes", "Present"), *rows]),
+    ):
+        await group.begin("pmg")
+        await group.accept(text)
+        assert group.describe() == expected, text
+
+
 async def test_each_organisation_in_a_planning_group_has_one_vote(group):
     await group.begin("pcpg")
     await group.accept(PLANNING_TABLE)
