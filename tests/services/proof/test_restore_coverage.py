@@ -5,34 +5,14 @@ These tests read the types from the source. `tests/support/services/logged.py` c
 
 from __future__ import annotations
 
-import ast
-import re
-from functools import cache
 from itertools import chain
 
 import pytest
 
 from bot.services.restore.lost_changes import ANNOUNCED, EXCUSED, TO_REDO, list_changed_decisions, list_redo_lines
 from bot.text import words
-from tests.support.commands import ROOT
+from tests.support.event_types import list_event_types
 from tests.support.lost_events import ADVICE, is_accounted_for
-
-EVENT_TYPE = re.compile(r"(clock|record|setup|slack|sweep|system|terminal):[a-z-]+:[a-z*-]+")
-
-
-def read_string(node):
-    """Return a string literal, with `*` for each variable part. A variable source is taken for `slack`."""
-    parts = node.values if isinstance(node, ast.JoinedStr) else [node]
-    text = "".join(str(part.value) if isinstance(part, ast.Constant) else "*" for part in parts)
-    return re.sub(r"^\*:(?=[a-z-]+:[a-z-]+$)", "slack:", text)
-
-
-@cache
-def list_event_types():
-    files = (path for folder in ("bot/services", "bot/upgrades", "storage") for path in (ROOT / folder).rglob("*.py"))
-    nodes = (node for path in files for node in ast.walk(ast.parse(path.read_text("utf-8"))))
-    texts = (read_string(node) for node in nodes if isinstance(node, ast.Constant | ast.JoinedStr))
-    return {text for text in texts if EVENT_TYPE.fullmatch(text)}
 
 
 def event(event_type, **data):
