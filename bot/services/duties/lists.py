@@ -20,12 +20,14 @@ from bot.services.duties.request_duties import on_drafts
 from bot.services.duties.snapshot import DUTY_DONE, read_ahead, read_places
 from bot.services.duties.task_cache import load_all_tasks
 from bot.services.duties.tasks import AT_HOME, SOON, all_missed, can_know_of, horizon, is_missed, to_do
+from bot.services.minutes.actions import is_owner
 from bot.services.participants.body_roles import bodies_of, body_asked, get_officer_roles
+from bot.services.participants.confidentiality import is_item_hidden
 from bot.services.participants.parents import parent_here
 from bot.services.petitions.meeting_requests import describe_request
 from bot.services.shared_writes.matter_questions import describe_question
 from bot.services.shared_writes.messages import notify_about_body
-from storage.facts import Act, Body
+from storage.facts import Act, ActionPoint, Body
 from storage.facts.duties import DutyDone
 from storage.facts.matter_questions import MatterQuestion
 from storage.facts.proposals import Proposal
@@ -305,12 +307,21 @@ def find_task(tx: Transaction, query: TaskQuery) -> TaskBrief | None:
             line = DutyLine(owed=duty, body=owning_body, late=duty.due <= now, mine=True)
             if duty.act == VOTE_AGAIN and body is not None and not may_open_in(tx, body, person, Channel.REMOTE).met:
                 line = replace(line, owed=replace(duty, act=ADD_TO_AGENDA))
+            if duty.confidential_item:
+                line = replace(line, owed=replace(duty, text=_read_confidential_action(tx, duty, person)))
             if duty.name == "meeting-request" and (request := tx.get(Proposal, duty.subject)) is not None:
                 return TaskBrief(line=line, proposal=describe_request(tx, owning_body, request))
             if duty.name == "proposal" and (proposal := tx.get(Proposal, duty.subject)) is not None:
                 return TaskBrief(line=line, proposal=describe_proposal(owning_body, proposal, currency=duty.currency))
             return TaskBrief(line=line, question=describe_question(tx, question, person) if question else {})
     return None
+
+
+def _read_confidential_action(tx: Transaction, duty: Duty, person: str) -> str:
+    """Return an action's words, which lists and notifications leave out, or "" if the person may not read them."""
+    action = tx.get(ActionPoint, duty.subject)
+    can_read = is_owner(tx, duty.subject, person) or not is_item_hidden(tx, duty.confidential_item, person)
+    return action.words if action is not None and can_read else ""
 
 
 def find_request(tx: Transaction, query: TaskQuery) -> Mapping[str, object]:

@@ -265,6 +265,8 @@ def render_row(lines: list[str], button: Block | None) -> Block:
 
 def render_row_button(duty: Duty, words: Words) -> Block:
     """Return the one button on a task's row. It opens the task, or marks work done outside Quorate as done."""
+    if duty.confidential_item:
+        return _render_task_button(OPEN_TASK, "button-read-confidential", duty, words)
     if duty.act not in _OPENING_LABELS and len(buttons := duty_buttons(duty, words)) == 1:
         return buttons[0]
     return _render_task_button(OPEN_TASK, f"button-task-{_OPENING_LABELS.get(duty.act, 'review')}", duty, words)

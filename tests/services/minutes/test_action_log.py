@@ -15,6 +15,7 @@ from bot.services.bodies.erasure import Erase, erase
 from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.services.briefs.meeting import meeting_brief, told_to
 from bot.services.checks.visibility import Readers
+from bot.services.duties.lists import TaskQuery, find_task
 from bot.services.meetings.running import CloseMeeting, close_meeting
 from bot.services.minutes.action_log import ActionsQuery, is_draft_left_alone, read_action_log
 from bot.services.minutes.actions import (
@@ -28,6 +29,8 @@ from bot.services.minutes.actions import (
 from bot.services.participants.meeting_facts import ItemQuery, MeetingQuery
 from bot.text import words
 from bot.views.components.blocks import BLOCKS_IN_MODAL
+from bot.views.duties.lists import render_task
+from bot.views.duties.tasks import render_row_button
 from bot.views.minutes import minutes as minutes_views
 from bot.views.minutes.actions import action_given
 from bot.views.papers.downloads import drawn
@@ -240,6 +243,18 @@ async def test_a_meeting_cannot_close_its_own_actions_or_a_later_meetings(world)
     assert (await world.ask(read_arising, MeetingQuery, SECRETARY, meeting=held.meeting)).actions == ()
     await tick(world, held.meeting, *(row.id for row in await world.look(lambda tx: tx.actions(world.body))))
     assert len(await list_tasks(world)) == 3
+
+
+async def test_a_confidential_action_can_be_read_from_its_owners_tasks_only(world):
+    await hold_meeting(world)
+    (duty,) = (duty for duty in named(await owed(world), "action") if duty.confidential_item)
+    button = render_row_button(duty, words())
+    assert (button["action_id"], button["text"]["text"]) == ("task.open", "Read in confidence")
+    assert "solicitor" not in f"{duty}{button}"
+    task = await world.ask(find_task, TaskQuery, NURSE, body=world.body, key=duty.key)
+    shown = str(render_task(task.line, words()))
+    assert ("Ring the solicitor" in shown, "action.done" in shown) == (True, True)
+    assert await world.ask(find_task, TaskQuery, GP, body=world.body, key=duty.key) is None
 
 
 async def test_a_confidential_action_stays_confidential_without_an_owner(world):
