@@ -308,9 +308,9 @@ def explain_limit(terms: Terms, draft: Draft, refusal: Finding) -> Finding:
     if refusal.code != "class-not-here" or not barred or (cost := barred[-1].cost) is None:
         return refusal
     facts = {"line": "over" if cost.over else "from", "pounds": format_sum(cost.line_pence, terms.currency)}
-    return Finding(
-        code="cost-not-here", clause=barred[-1].clause, met=False, facts=facts | {"way": draft.channel.value}
-    )
+    can_vote = terms.channels[Channel.REMOTE].allowed and terms.classes[draft.decision_class].taken_in(Channel.REMOTE)
+    way = "urgent-or-meeting" if draft.channel is Channel.URGENT and not can_vote else draft.channel.value
+    return Finding(code="cost-not-here", clause=barred[-1].clause, met=False, facts=facts | {"way": way})
 
 
 def list_types(terms: Terms, channel: Channel) -> list[DecisionClass]:

@@ -146,6 +146,7 @@ budget-way-more = Cynnydd
 budget-way-less = Gostyngiad
 budget-why = Rheswm
 budget-entered = Rydych wedi cadw’r gyllideb. { $budget }: { $left } ar ôl.
+budget-entered-over = Rydych wedi cadw’r gyllideb. { $budget }: { $over } dros y gyllideb.
 
 ## The committee’s channel
 

@@ -137,15 +137,20 @@ same-matter-conflict = Mae { $who } â gwrthdaro buddiannau mewn mater tebyg: { 
 ## Budgets
 
 open-budget-none = Dim un o’r rhain
-budget-choice = { $budget } ({ $left } ar ôl)
+budget-choice = { $budget } ({ $sign ->
+    [over] { $over } dros y gyllideb
+   *[left] { $left } ar ôl
+})
 budget-left = { $budget }: { $left } ar ôl.
 budget-overspent = { $budget }: { $over } dros y gyllideb.
 budget-below = minws { $amount }
 open-project = Sut bydd y prosiect yn cael ei werthuso, a phwy sy’n rheoli ei arian?
 card-budget = Cyllideb: { $budget }. Yn weddill cyn hyn: { $left }.
 card-budget-over = Cyllideb: { $budget }. Yn weddill cyn hyn: { $left }. Mae hyn { $over } dros y gyllideb.
+card-budget-overspent = Cyllideb: { $budget }, a oedd wedi’i gorwario eisoes. Gyda hyn, mae { $over } dros y gyllideb.
 card-project = Gwerthuso a rheoli’r prosiect: { $project }
 result-budget = { $budget }: { $left } ar ôl wedi hyn.
+result-budget-over = { $budget }: { $over } dros y gyllideb wedi hyn.
 money-declined = Mae’r llofnodwr wedi gwrthod llofnodi.
 committed-replaced = Disodlodd hwn { $ref }, a oedd yn awdurdodi mwy.
 committed-known = Wedi’i ymrwymo eisoes: { $amount }.

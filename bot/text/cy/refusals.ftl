@@ -500,6 +500,7 @@ finding-replaced-not-in-force = Dewiswch benderfyniad arall, neu gadewch hwn yn 
 finding-money-unsaid = Dewiswch a yw hyn yn golygu gwariant
 finding-cost-not-here = Gwiriwch y gost{ $way ->
     [urgent] , neu dechreuwch bleidlais yn lle hynny. Ni all penderfyniad brys y cadeirydd
+    [urgent-or-meeting] , neu ewch â hyn i gyfarfod. Ni all penderfyniad brys y cadeirydd
     [remote] , neu ewch â hyn i gyfarfod. Ni all pleidlais rhwng cyfarfodydd
    *[other] { "." } Ni all cyfarfod
  } wario { $line ->

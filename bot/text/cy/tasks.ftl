@@ -234,7 +234,10 @@ button-feed-stop = Diffodd y ddolen
 
 ## Reports to the parent committee
 
-budget-sum = { $budget }: { $left } ar ôl, allan o { $amount }
+budget-sum = { $budget }: { $sign ->
+    [over] { $over } dros y gyllideb o { $amount }
+   *[left] { $left } ar ôl, allan o { $amount }
+}
 report-intro = Derbynnydd: { $to }
 report-intro-outside = Nid yw { $to } yn y man gwaith Slack hwn. Byddwch yn cael y testun i’w anfon eich hun.
 report-no-parent = Does dim rhiant-bwyllgor eto. Gall y cadeirydd neu’r ysgrifennydd ychwanegu un o dan Gweinyddu, Adroddiadau.

@@ -146,6 +146,7 @@ budget-way-more = Increase
 budget-way-less = Reduction
 budget-why = Reason
 budget-entered = Budget saved. { $budget }: { $left } left.
+budget-entered-over = Budget saved. { $budget }: over budget by { $over }.
 
 ## The committee’s channel
 

@@ -138,15 +138,20 @@ same-matter-conflict = { $who } has a conflict in a similar matter: { $earlier }
 ## Budgets
 
 open-budget-none = None of these
-budget-choice = { $budget } ({ $left } left)
+budget-choice = { $budget } ({ $sign ->
+    [over] { $over } over budget
+   *[left] { $left } left
+})
 budget-left = { $budget }: { $left } left.
 budget-overspent = { $budget }: over budget by { $over }.
 budget-below = minus { $amount }
 open-project = How will the project be evaluated, and who manages its money?
 card-budget = Budget: { $budget }, which had { $left } left.
 card-budget-over = Budget: { $budget }, which had { $left } left. This is { $over } over budget.
+card-budget-overspent = Budget: { $budget }, which was already overspent. This takes it to { $over } over budget.
 card-project = Project evaluation and management: { $project }
 result-budget = { $budget }: { $left } left after this.
+result-budget-over = { $budget }: { $over } over budget after this.
 money-declined = The signatory declined to sign.
 committed-replaced = This replaced { $ref }, which authorised more.
 committed-known = Already committed: { $amount }.

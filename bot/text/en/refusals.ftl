@@ -501,6 +501,7 @@ finding-replaced-not-in-force = Choose another decision, or leave this blank. Th
 finding-money-unsaid = Choose whether this involves spending
 finding-cost-not-here = Check the cost{ $way ->
     [urgent] , or start a vote instead. Chair’s action
+    [urgent-or-meeting] , or take this to a meeting. Chair’s action
     [remote] , or take this to a meeting. A vote between meetings
    *[other] { "." } A meeting
  } can’t spend { $line ->

@@ -237,7 +237,10 @@ button-feed-stop = Turn off link
 
 ## Reports to the parent committee
 
-budget-sum = { $budget }: { $left } left of { $amount }
+budget-sum = { $budget }: { $sign ->
+    [over] { $over } over its budget of { $amount }
+   *[left] { $left } left of { $amount }
+}
 report-intro = To: { $to }
 report-intro-outside = { $to } isn’t in this workspace. You’ll get the text to send yourself.
 report-no-parent = No parent committee is set. A committee’s Chair or secretary can add one under Admin, Reports.

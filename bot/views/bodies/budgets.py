@@ -185,9 +185,9 @@ def changing(brief: BudgetsBrief, words: Words) -> Block:
 def entered(answer: BudgetEntered, words: Words) -> str:
     """Return the confirmation that a budget entry was recorded, with the new balance."""
     words = words.in_currency(answer.currency)
-    left = words.money(abs(answer.left_pence))
-    balance = left if answer.left_pence >= 0 else words.say("budget-below", amount=left)
-    return qualify(words.say("budget-entered", budget=own(answer.name, NAME), left=balance), answer.coverage, words)
+    amount = words.money(abs(answer.left_pence))
+    key = "budget-entered-over" if answer.left_pence < 0 else "budget-entered"
+    return qualify(words.say(key, budget=own(answer.name, NAME), left=amount, over=amount), answer.coverage, words)
 
 
 @renders("balances-changed")

@@ -35,9 +35,10 @@ def paid_from(funding: FundingBrief | None, pence: int | None, words: Words) -> 
         return []
     lines = []
     if funding.left is not None:
-        facts = {"budget": own(funding.name, NAME), "left": _format_balance(funding.left, words)}
+        facts = {"budget": own(funding.name, NAME), "left": words.money(max(funding.left, 0))}
         over = (pence or 0) - funding.left
         key = "card-budget-over" if over > 0 else "card-budget"
+        key = "card-budget-overspent" if funding.left < 0 else key
         lines.append(qualify(words.say(key, over=words.money(max(over, 0)), **facts), funding.coverage, words))
     lines += [describe_move(move, words) for move in funding.moves]
     if funding.project:
@@ -52,7 +53,8 @@ def left_after(brief: DecisionBrief, words: Words) -> str:
         return ""
     if brief.status.state in (State.DECLINED, *SUPERSEDED):
         return ""
-    balance = words.say("result-budget", budget=own(funding.name, NAME), left=_format_balance(funding.after, words))
+    amount, key = words.money(abs(funding.after)), "result-budget-over" if funding.after < 0 else "result-budget"
+    balance = words.say(key, budget=own(funding.name, NAME), left=amount, over=amount)
     return qualify(words.say("balance-then", balance=balance), funding.coverage_after, words)
 
 
@@ -123,6 +125,8 @@ def facts_of(one: BudgetBrief, words: Words) -> dict[str, str]:
     return {
         "budget": own(one.budget.name, NAME),
         "left": _format_balance(one.left, words),
+        "sign": "over" if one.left < 0 else "left",
+        "over": words.money(max(-one.left, 0)),
         "amount": words.money(one.amount),
         "decided": words.money(one.decided),
     }

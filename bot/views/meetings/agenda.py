@@ -32,6 +32,7 @@ from bot.views.meetings.items import (
     add_letter,
     add_number,
     cite_item,
+    describe_current,
     describe_new_title,
     describe_outcome,
     describe_stop,
@@ -126,7 +127,7 @@ def describe_item(entry: ItemBrief, brief: MeetingBrief, words: Words) -> list[s
     facts += [words.money(entry.about.amount_pence)] if entry.about and entry.about.amount_pence else []
     facts += [words.say(f"item-asks-{entry.asks}")] if entry.asks else []
     if brief.sitting.state == "sitting" and brief.sitting.item == entry.item.id:
-        facts.append(words.say("item-state-now"))
+        facts.append(describe_current(brief, words))
     elif entry.item.state not in ("accepted", "proposed"):
         facts.append(describe_outcome(entry, brief, words))
     else:

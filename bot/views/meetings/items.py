@@ -337,8 +337,13 @@ def item_stands(
     if not with_progress or (not now and (one.item.state == "accepted" or brief.follows_heading(one))):
         stop = describe_stop(one, words)
         return words.say("item-line", title=title, state=stop[:1].lower() + stop[1:]) if stop else title
-    status = words.say("item-state-now") if now else describe_outcome(one, brief, words)
+    status = describe_current(brief, words) if now else describe_outcome(one, brief, words)
     return words.say("item-line", title=stress(title) if now else title, state=status)
+
+
+def describe_current(brief: MeetingBrief, words: Words) -> str:
+    """Give the status of the item that a meeting has reached. In a write-up, it is not being discussed now."""
+    return words.say("item-state-recording" if brief.is_recorded_afterwards else "item-state-now")
 
 
 def describe_stop(item: ItemBrief, words: Words) -> str:

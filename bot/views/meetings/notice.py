@@ -302,7 +302,8 @@ def panel(brief: MeetingBrief, _data: Data, words: Words) -> Message:
     """Render the channel's live message for a meeting: current item, open votes, quorum, attendance and agenda."""
     now = [] if brief.sitting.state == "sitting" else [words.say(f"meeting-state-{brief.sitting.state}")]
     if brief.current is not None:
-        now.append(words.say("item-current", item=listed_title(brief.current, brief, words)))
+        key = "item-recording" if brief.is_recorded_afterwards else "item-current"
+        now.append(words.say(key, item=listed_title(brief.current, brief, words)))
     over = brief.sitting.state == "closed"
     now += [vote_line(brief, put, words) for put in brief.open_votes]
     now.append(quorum_line(brief, brief.quorum, words, over=over))

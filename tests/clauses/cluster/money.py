@@ -51,7 +51,7 @@ async def what_is_carried_is_taken_from_the_budget(room):
     for who in (*NINE, "NURSING", "DEVELOPMENTMANAGER"):
         await room.taps(who, "vote.for", on="Foot clinic")
     await room.goes_to(room.at(2, 13))
-    assert "Cluster money: minus £5,000 left after this" in await room.explains(
+    assert "Cluster money: £5,000 over budget after this" in await room.explains(
         "GP", "Carried, not yet final: Foot clinic"
     )
     assert "Cluster money: over budget by £5,000." in await room.types("GP", "/quorate decisions")

@@ -165,12 +165,23 @@ async def test_a_corrected_chairs_action_has_the_rule_for_its_new_cost(
     assert await audit(world, tmp_path) == ""
 
 
-async def test_a_band_can_keep_large_spending_from_chairs_action(world):
-    terms = banded_terms()
-    terms["classes"][1]["only_in"] = ["meeting", "remote"]
+@pytest.mark.parametrize(
+    ("only_in", "allows_votes", "advice"),
+    [
+        (["meeting", "remote"], True, "start a vote instead"),
+        (["meeting"], True, "take this to a meeting"),
+        (["meeting", "remote"], False, "take this to a meeting"),
+    ],
+)
+async def test_a_band_can_keep_large_spending_from_chairs_action(world, only_in, allows_votes, advice):
+    terms = banded_terms(planned=allows_votes)
+    terms["classes"][1]["only_in"] = only_in
+    if not allows_votes:
+        terms["channels"]["remote"] = {"clause": "3.2.4", "allowed": False}
     await with_bands(world, terms)
     refusal = await world.open(**SMALL, amount="20,000", channel=Channel.URGENT, reason="The roof leaks.")
-    assert "Chair’s action can’t spend £20,000 or more" in words().field_error(refusal.errors["amount"], None)
+    error = words().field_error(refusal.errors["amount"], None)
+    assert f"or {advice}. Chair’s action can’t spend £20,000 or more" in error
 
 
 async def test_the_card_gives_the_cost_as_the_reason_only_if_it_changes_the_number(world):

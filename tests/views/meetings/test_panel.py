@@ -20,6 +20,14 @@ def test_no_colon_follows_a_question_in_a_notification():
     assert message.text.startswith("Do you agree to cancel this meeting? Rhydfelin Cluster")
 
 
+def test_the_panel_of_a_write_up_says_that_nothing_is_happening_now():
+    live = brief()
+    written_up = dataclasses.replace(live, now=live.now + timedelta(days=3))
+    said = read(AT_MEETINGS["meeting-panel"](written_up, {}, SAY).blocks)
+    assert said[1] == "Being recorded: Winter pressures"
+    assert any(line.startswith("- Winter pressures – being recorded.") for line in said)
+
+
 def test_the_panel_says_who_is_there_the_quorum_the_vote_and_the_agenda():
     said = read(AT_MEETINGS["meeting-panel"](brief(), {}, SAY).blocks)
     assert said[:4] == [
