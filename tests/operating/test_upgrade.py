@@ -55,15 +55,15 @@ LEAVE_BUILD_FOLDER = {FIRST_RELEASE, "fab34837", "f93654ed"}
 
 # The installed release writes its demo's committees and open vote. The messages are left for `quorate serve` to send.
 START_VOTE = """
-import asyncio, contextlib, pathlib, sys, unittest.mock
-try:
-    from bot.cli.demo import Demo
-    from bot.delivery.outbox import Delivery
-except ModuleNotFoundError:
-    import bot.demo
-    bot.demo.MANIFEST = pathlib.Path(sys.argv[1])  # The first release looked for it in its checkout.
-    from bot.demo import Demo
-    from bot.delivery import Delivery
+import asyncio, contextlib, importlib, pathlib, sys, unittest.mock
+def find(name, *modules):
+    for module in modules:
+        with contextlib.suppress(ModuleNotFoundError):
+            return getattr(importlib.import_module(module), name)
+import bot.demo
+bot.demo.MANIFEST = pathlib.Path(sys.argv[1])  # The first release looked for it in its checkout.
+Demo = find("Demo", "bot.cli.demo", "bot.demo.app", "bot.demo")
+Delivery = find("Delivery", "bot.delivery.outbox", "bot.delivery")
 Delivery.run = unittest.mock.AsyncMock()
 async def main():
     async with contextlib.AsyncExitStack() as stack:

@@ -83,10 +83,11 @@ class Replicas:
         tasks = [asyncio.create_task(loop.run()) for loop in loops]
         try:
             while True:
-                before = sum(loop.carried for loop in loops)
+                # A loop with every place taken claims nothing, so only rounds that start idle show that nothing is left.
+                before, was_idle = sum(loop.carried for loop in loops), not any(loop._tasks for loop in loops)
                 for loop in (*loops, *loops):
                     await _wait_for_round(loop)
-                if before == sum(loop.carried for loop in loops) and not any(loop._tasks for loop in loops):
+                if was_idle and before == sum(loop.carried for loop in loops):
                     return
         finally:
             await asyncio.gather(*(loop.stop(task, 5.0) for loop, task in zip(loops, tasks, strict=True)))
