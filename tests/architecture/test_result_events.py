@@ -32,7 +32,7 @@ NOT_FOLLOWED = {
     "entry": "hold-lifted to-confirm",
     "hands": "agreed recorded set-aside",
     "interest": "changed declared ended",
-    "item-conflict": "* brought corrected declared ruled",
+    "item-conflict": "* brought corrected declared declared-openly ruled",
     "mandates": "carried",
     "matter": "answered closed confirmed denied joined linked marked questioned separated",
     "meeting": "begun called came-late chair-absent closed consent-answered consent-reported entered invitation-recorded"

@@ -14,7 +14,7 @@ from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words
 from bot.services.checks.permissions import not_met
 from bot.services.participants.attendance import load_attendance, load_attendance_list
 from bot.services.participants.body_roles import acting_in
-from bot.services.participants.meeting_facts import MeetingFacts
+from bot.services.participants.meeting_facts import MeetingFacts, list_logged
 from bot.services.participants.meeting_roles import load_meeting, unfit_at
 from bot.services.participants.recusals import list_declared_at
 from bot.services.participants.seats import find_seat
@@ -45,6 +45,12 @@ class DeclaredNothing:
     meeting: str
     seat: str
     left: int
+
+
+def find_open_interests(tx: Transaction, house: MeetingFacts) -> frozenset[str]:
+    """Return the IDs of the interests that were last recorded as declared in open session."""
+    latest = {data["conflict"]: data["open"] for data in list_logged(tx, house, DECLARED_OPENLY)}
+    return frozenset(interest for interest, is_open in latest.items() if is_open)
 
 
 def declare_nothing(tx: Transaction, command: DeclareNothing) -> DeclaredNothing | Refusal:

@@ -7,14 +7,13 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
-from typing import Any
 
 from bot.rules.conduct.actors import asks_for_authority
 from bot.rules.decision.quorum import Quorum
 from bot.rules.facts.findings import Outcome, Waiting
 from bot.services.agenda.declarations import (
-    DECLARED_OPENLY,
     NOBODY_DECLARES,
+    find_open_interests,
     list_nil_seats,
     silent_seats,
     unanswered,
@@ -54,7 +53,7 @@ from bot.services.participants.attendance import (
 )
 from bot.services.participants.attendance_history import find_newcomers
 from bot.services.participants.confidentiality import marks_told
-from bot.services.participants.meeting_facts import MeetingFacts, dispersed, list_item_times
+from bot.services.participants.meeting_facts import MeetingFacts, dispersed, list_item_times, list_logged
 from bot.services.participants.meeting_roles import (
     AbsentPartner,
     absent_partners,
@@ -404,8 +403,8 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
     return replace(
         attended,
         chair=chair,
-        is_none_declared=bool(_list_logged(tx, house, NOBODY_DECLARES)),
-        open_interests=frozenset(data["conflict"] for data in _list_logged(tx, house, DECLARED_OPENLY)),
+        is_none_declared=bool(list_logged(tx, house, NOBODY_DECLARES)),
+        open_interests=find_open_interests(tx, house),
         late_arrivals=late_arrivals,
         what_happened=_map_what_happened(tx, house.meeting),
         interests_to_confirm=_find_interests_to_confirm(tx, house.meeting),
@@ -428,16 +427,8 @@ def minuted(tx: Transaction, house: MeetingFacts) -> Minuted:
     )
 
 
-def _list_logged(tx: Transaction, house: MeetingFacts, kind: str) -> list[Mapping[str, Any]]:
-    """Return the data of the events of one type that were logged about a meeting since it began."""
-    meeting = house.meeting
-    events = tx.entries_since(meeting.body, kind, min(meeting.held_at, house.sitting.began_at or meeting.held_at))
-    logged = (*(json.loads(event.bytes)["data"] for event in events), *tx.pending_data(meeting.body, (kind,)))
-    return [data for data in logged if data["meeting"] == meeting.id]
-
-
 def _map_late_arrivals(tx: Transaction, house: MeetingFacts) -> dict[tuple[str, datetime], str]:
-    items = {entry: data["item"] for data in _list_logged(tx, house, CAME_LATE) for entry in data["entries"]}
+    items = {entry: data["item"] for data in list_logged(tx, house, CAME_LATE) for entry in data["entries"]}
     entries = tx.comings(house.meeting.id) if items else ()
     return {(entry.person, entry.at): items[entry.id] for entry in entries if entry.id in items}
 

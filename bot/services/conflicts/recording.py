@@ -11,7 +11,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
 from bot.rules.terms.interests import NOT_DESCRIBED, UNSTATED
 from bot.rules.terms.parts import Terms
-from bot.services.agenda.declarations import DECLARED_OPENLY
+from bot.services.agenda.declarations import DECLARED_OPENLY, find_open_interests
 from bot.services.alternates.at_meetings import follow_rulings
 from bot.services.checks.fields import FieldErrors, clean_text
 from bot.services.checks.permissions import check_permission
@@ -103,14 +103,6 @@ def record_interest(tx: Transaction, command: RecordInterest) -> InterestRecorde
 
     If the member already has an interest in the item, this adds its ruling, or corrects one that was recorded.
     """
-    result = _record_interest(tx, command)
-    entry = tx.get(ItemConflict, result.conflict) if isinstance(result, InterestRecorded) and command.is_open else None
-    if entry is not None:
-        tx.log(entry.body, DECLARED_OPENLY, {"meeting": entry.meeting, "conflict": get_interest_id(entry)})
-    return result
-
-
-def _record_interest(tx: Transaction, command: RecordInterest) -> InterestRecorded | Refusal | FieldErrors:
     subject = load_item(tx, command.item)
     if subject is None or is_item_hidden(tx, command.item, tx.act.person):
         return refuse_unknown("no-such-meeting-here")
@@ -128,10 +120,14 @@ def _record_interest(tx: Transaction, command: RecordInterest) -> InterestRecord
     entry = earlier or new
     ruler = choose_recorded_ruler(subject, entry, ruling)
     if ruling is None or ruler is None or not _can_record_ruling(tx, subject, entry, ruling, ruler):
-        return _leave_for_ruling(tx, subject, new, has_earlier=earlier is not None)
+        left = _leave_for_ruling(tx, subject, new, has_earlier=earlier is not None)
+        if isinstance(left, InterestRecorded):
+            _record_whether_open(tx, subject, new, is_open=command.is_open)
+        return left
     if earlier is None:
         subject.store(entry, Presiding(person=ruler))
     can_wait = earlier is None or is_unsent(tx, earlier)
+    _record_whether_open(tx, subject, entry, is_open=command.is_open)
     lifted = _map_lifted(tx, subject, entry, ruling) if earlier else {}
     subject.apply_ruling(entry, ruling, ruler)
     record_ruling(tx, subject.record, entry, ruling, by=ruler, lifted=lifted)
@@ -145,6 +141,13 @@ def _record_interest(tx: Transaction, command: RecordInterest) -> InterestRecord
     return InterestRecorded(
         conflict=entry.id, seat=entry.seat, ruling=ruling, was_declared=earlier is not None, is_after_decision=is_late
     )
+
+
+def _record_whether_open(tx: Transaction, subject: ItemSubject, entry: ItemConflict, *, is_open: bool) -> None:
+    """The latest answer stands, so that a tick that was made by mistake can be taken out of Part I."""
+    interest = get_interest_id(entry)
+    if is_open != (interest in find_open_interests(tx, subject.meeting)):
+        tx.log(entry.body, DECLARED_OPENLY, {"meeting": entry.meeting, "conflict": interest, "open": is_open})
 
 
 def confirm_late_interest(tx: Transaction, command: ConfirmLateInterest) -> None:

@@ -6,9 +6,11 @@ held once its attendance has been recorded, by any route.
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from typing import Any
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.dates import day_of
@@ -357,6 +359,14 @@ def list_held(tx: Transaction, body: str) -> tuple[Meeting, ...]:
     """Return the meetings that a body has held, earliest first."""
     sittings = {sitting.meeting: sitting for sitting in tx.sittings(body)}
     return tuple(meeting for meeting in tx.meetings(body) if is_held(tx, meeting, sittings.get(meeting.id)))
+
+
+def list_logged(tx: Transaction, house: MeetingFacts, kind: str) -> list[Mapping[str, Any]]:
+    """Return the data of the events of one type that were logged about a meeting since it began."""
+    meeting = house.meeting
+    events = tx.entries_since(meeting.body, kind, min(meeting.held_at, house.sitting.began_at or meeting.held_at))
+    logged = (*(json.loads(event.bytes)["data"] for event in events), *tx.pending_data(meeting.body, (kind,)))
+    return [data for data in logged if data["meeting"] == meeting.id]
 
 
 def list_agenda_posts(sitting: Sitting) -> list[str]:

@@ -125,6 +125,21 @@ async def test_the_receipt_for_a_confidential_item_has_none_of_its_words(world):
     assert NATURE not in str(receipt)
 
 
+@pytest.mark.parametrize("ruling", [Ruling.WITHDRAW, None], ids=str)
+@pytest.mark.parametrize("ticks", [[False], [True], [True, False], [False, True]], ids=str)
+async def test_part_one_has_an_interest_in_part_two_only_if_it_was_last_recorded_as_open(world, ruling, ticks):
+    meeting, item = await start(world)
+    await change(world, lambda tx: tx.update_item(item, confidential="Contracts"))
+    accepted(await record(world, item, ruling, is_open=ticks[0]))
+    for is_open in ticks[1:]:
+        accepted(await record(world, item, is_open=is_open))
+    await finish_meeting(world, meeting)
+    brief = await look(world, meeting, LEAD)
+    part_one, _, part_two = said_in(minutes(brief, words())).partition("Part II (confidential)")
+    assert (f"{brief.held['dental']} declared an interest" in part_one) is ticks[-1]
+    assert (NATURE in part_one, NATURE in part_two) == (False, True)
+
+
 async def test_where_members_decide_it_is_the_members_own_choice(world):
     terms = terms_data()
     terms["conflicts"]["members_decide"] = True

@@ -15,6 +15,6 @@ async def start(world, present=SEATS):
     return meeting, (await matters(world, meeting))[0].id
 
 
-async def record(world, item, ruling=Ruling.WITHDRAW, person=DENTIST, by=SECRETARY):
+async def record(world, item, ruling=Ruling.WITHDRAW, person=DENTIST, by=SECRETARY, **answers):
     facts = {"item": item, "person": person, "kind": "financial", "nature": NATURE, "ruling": ruling}
-    return await world.do(record_interest, RecordInterest, by, **facts)
+    return await world.do(record_interest, RecordInterest, by, **facts, **answers)
