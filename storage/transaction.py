@@ -36,6 +36,7 @@ from storage.queries.stating import StatementQueries
 from storage.queries.unsent import UnsentQueries
 from storage.queries.upgrades import UpgradeQueries
 from storage.queries.uploads import UploadQueries
+from storage.queue_order import map_card_channels
 
 C = TypeVar("C")
 R = TypeVar("R")
@@ -369,10 +370,13 @@ class Transaction(
         if self._consequences is not None:
             self._consequences.announce(self, closed)
         unshared: list[tuple[Mapping[str, Any], tuple[str, str] | None]] = []
+        ahead = map_card_channels([message for message, _ in self._messages])
         for message, share in sorted(self._messages, key=lambda entry: str(entry[0]["key"])):
             place = self._replacements.get(str(message["key"]))
             not_before = message["ready_at"] if place is None else None  # an edit notifies no one, so need not wait
             ready_at = not_before or self._asked or self.now()
+            if not_before is None:
+                ready_at = min(ready_at, ahead.get(message["to"], ready_at))
             row = {**message, "ready_at": ready_at, "team": self.team, "id": self.new_id()}
             if share:
                 outbox.enqueue_in_pairs(self._link, unshared)  # Messages are sent in the order of their rows.

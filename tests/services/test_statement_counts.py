@@ -7,13 +7,15 @@ from dataclasses import replace
 
 import pytest
 
-from bot.rules.facts.record import Choice
+from bot.rules.facts.record import Channel, Choice
 from bot.services.alternates.nominations import (
     AnswerNomination,
     NominateAlternate,
     answer_nomination,
     nominate_alternate,
 )
+from bot.services.decisions.form_data import OpenDecision
+from bot.services.decisions.opening import open_decision
 from bot.services.duties.home import HomeQuery, home_of
 from bot.services.results.rules_input import load_facts
 from bot.services.votes.ballots import BallotCast
@@ -153,6 +155,17 @@ async def test_closing_a_meeting_and_delivering_its_minutes_runs_no_more_stateme
         story.statements = 0
         await story.close()
         assert 0 < story.statements <= 10_000
+
+
+async def test_requests_to_vote_follow_the_card_so_that_none_is_edited_to_add_its_link(tmp_path):
+    async with open_story(tmp_path, 24) as story:
+        slack, proposal = story.delivery.client, {"title": "A clinic", "text": "Why", "decision_class": "ordinary"}
+        proposal |= {"body": story.body, "channel": Channel.REMOTE, "date": "2027-02-20", "time": "17:00"}
+        slack.posts.clear()
+        await story.run(open_decision, OpenDecision, story.seats["lead"], **proposal)
+        await story.deliver()
+        assert sorted(to for _, to in slack.posts) == sorted(["C0CLUSTER", *story.seats.values()])
+        assert not slack.edits
 
 
 async def test_a_decisions_facts_are_loaded_once_while_reads_are_batched(world, decision):
