@@ -226,6 +226,9 @@ def list_own_seats(terms: Terms, holders: Holders, person: str) -> tuple[str, ..
 
 def map_second_seats(terms: Terms, holders: Holders, edition: int = EDITION, *, alone: bool = False) -> dict[str, str]:
     """Map each seat that does not count to the one in which its holder does."""
+    people = [*filter(None, holders.values())]
+    if len(people) == len(set(people)):  # Almost always. This is asked several times for each message about a vote.
+        return {}
     held: dict[str, list[str]] = {}
     for seat, person in holders.items():
         if person and seat in terms.seat_ids:

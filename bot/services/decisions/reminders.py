@@ -343,7 +343,8 @@ def remind_now(tx: Transaction, command: RemindNow) -> RemindedNow | Refusal:
 
 def may_remind(terms: Terms, facts: DecisionFacts, roles: frozenset[Role], person: str, now: datetime) -> bool:
     """Return whether a person with these roles may send reminders about the decision now."""
-    return _check_may_remind(terms, facts, roles, _list_recipients(terms, facts, person), now) is None
+    is_allowed = check_permission("reminding", roles, decision=facts.decision, terms=terms, now=now) is None
+    return is_allowed and bool(_list_recipients(terms, facts, person))
 
 
 def _check_may_remind(

@@ -36,8 +36,10 @@ def count_turnout(brief: DecisionBrief) -> tuple[int, int]:
 
 
 def has_everyone_voted(brief: DecisionBrief) -> bool:
+    if brief.outstanding:
+        return False
     voted, total = count_turnout(brief)
-    return 1 < voted == total and not brief.outstanding
+    return 1 < voted == total
 
 
 def so_far(brief: DecisionBrief, words: Words) -> str:
