@@ -57,7 +57,8 @@ _meeting_time = (
     .where(_meetings.c.team == _tabled.c.team, _meetings.c.id == _tabled.c.meeting)
     .scalar_subquery()
 )
-_held_at = select(_meeting_time).where(_is_tabled).scalar_subquery()  # Without statistics, a join is planned badly.
+# Without statistics, a join is planned badly.
+_held_at = select(_meeting_time).where(_is_tabled).correlate(_decisions).scalar_subquery()
 _dated_at = type_coerce(
     func.coalesce(case((_row.channel == "meeting", _held_at)), _row.closed_at, _row.opened_at), Instant()
 )
@@ -149,14 +150,26 @@ class _Shape(NamedTuple):
     outcome: LogOutcome | None
 
 
-def _may_mean(number: int, shape: _Shape) -> ColumnElement[bool]:
+def _count_possible(shapes: Sequence[_Shape]) -> ColumnElement[int]:
+    """Build the number of terms that a decision may match.
+
+    Its words are joined and lowered once. Without the OFFSET, the planner would do that again for each term.
+    """
+    words = select(_IgnoreCase(_titles + " " + _row.text + " " + _row.ref).label("words")).correlate(_decisions)
+    searched = words.offset(literal_column("0")).subquery("searched")
+    matches = (_may_mean(number, shape, [searched.c.words]) for number, shape in enumerate(shapes))
+    count = reduce(add, (case((match, 1), else_=0) for match in matches))
+    return select(count).select_from(searched).correlate(_decisions).scalar_subquery()
+
+
+def _may_mean(number: int, shape: _Shape, texts: Sequence[ColumnElement[str]]) -> ColumnElement[bool]:
     """Build a condition that holds for every decision that matches a term, unless its text is opaque."""
     conditions: list[ColumnElement[bool]] = []
     if shape.has_amount:
         amount = bindparam(f"amount_{number}", type_=BigInteger)
         conditions += [_row.amount_pence == amount, _row.money_class.is_not(None)]
     patterns = [bindparam(f"spelling{index}_{number}", type_=Text) for index in range(shape.spellings)]
-    conditions += [_IgnoreCase(text).like(pattern) for text in (_titles, _row.text, _row.ref) for pattern in patterns]
+    conditions += [text.like(pattern) for text in texts for pattern in patterns]
     dates = _may_be_dated(number, shape)
     conditions += [and_(*dates)] if shape.has_day else dates
     return or_(*conditions, *([_may_have(shape.outcome)] if shape.outcome else []))
@@ -210,7 +223,7 @@ def _may_be_in_period() -> ColumnElement[bool]:
 
 
 def _has(table: Any, *conditions: ColumnElement[bool]) -> ColumnElement[bool]:
-    return exists().where(table.c.team == _row.team, table.c.decision == _row.id, *conditions)
+    return exists().where(table.c.team == _row.team, table.c.decision == _row.id, *conditions).correlate(_decisions)
 
 
 def _may_have(outcome: LogOutcome) -> ColumnElement[bool]:
@@ -231,7 +244,7 @@ def _may_have(outcome: LogOutcome) -> ColumnElement[bool]:
         _has(conflicts, conflicts.c.ruled_at > _row.closed_at),
         _has(_tabled, _tabled.c.meeting.in_(unsent)),
     )
-    was_put_again = exists().where(later.team == _row.team, later.again_of == _row.id)
+    was_put_again = exists().where(later.team == _row.team, later.again_of == _row.id).correlate(_decisions)
     return {
         LogOutcome.OPEN: _row.state == "open",
         LogOutcome.CARRIED: or_(was_carried, ~was_final, _row.hold.is_not(None)),
@@ -252,12 +265,12 @@ def _select_candidates(
     query = query.where(*_in_bodies, *([_may_have(outcome)] if outcome else []))
     if has_period:
         query = query.where(_may_be_in_period())
-    matches = [_may_mean(number, shape) for number, shape in enumerate(shapes)]
     if is_ranked:
-        count = reduce(add, (case((match, 1), else_=0) for match in matches))
-        score = case((_IS_OPAQUE, len(matches)), else_=count).label("score")
+        score = case((_IS_OPAQUE, len(shapes)), else_=_count_possible(shapes)).label("score")
         query = query.add_columns(score, _row.opened_at).order_by(score.desc())
-    elif matches:
+    elif shapes:
+        texts = [_IgnoreCase(text) for text in (_titles, _row.text, _row.ref)]
+        matches = [_may_mean(number, shape, texts) for number, shape in enumerate(shapes)]
         query = query.where(or_(and_(*matches), _IS_OPAQUE))
     query = query.order_by(_row.opened_at.desc(), _row.id.desc())
     return query.limit(bindparam("most", type_=Integer)).offset(bindparam("skip", type_=Integer))
