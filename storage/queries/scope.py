@@ -84,6 +84,11 @@ def update_row(link: DbConnection, model: type[Fact], team: str, by: str, change
         raise LookupError(f"no {model.__name__} {by} in this workspace")
 
 
+def _ask_each(question: Callable[[str], object], ids: Iterable[str]) -> None:
+    for ident in ids:
+        question(ident)
+
+
 def _random_code(count: int) -> str:
     return secrets.token_bytes(count).translate(_CROCKFORD).decode()
 
@@ -146,9 +151,12 @@ class TransactionScope:
         self._link.together(kind, ids)
 
     def at_once(self, of: Iterable[str], *questions: Callable[[str], object]) -> None:
-        """Prefetch queries about IDs that were passed to `together`. On PostgreSQL they share one round trip."""
-        if (first := next(iter(of), None)) is not None:
-            self._link.at_once(partial(question, first) for question in questions)
+        """Prefetch queries about IDs that were passed to `together`. On PostgreSQL they share one round trip.
+
+        Every ID is tried, because an earlier batch may have answered a question for only some of them.
+        """
+        ids = tuple(of)
+        self._link.at_once(partial(_ask_each, question, ids) for question in questions)
 
     def derive_once(self, derive: Callable[[Any, S], F], ident: str, source: S) -> F:
         """Return `derive(self, source)`. While reads are batched nothing can change, so the answer is remembered.

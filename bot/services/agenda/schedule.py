@@ -45,9 +45,10 @@ class Schedule:
     """
 
     def __init__(self, tx: Transaction, body: Body, revived: str = "") -> None:
-        terms, sittings = tx.terms(body.terms), {sitting.meeting: sitting for sitting in tx.sittings(body.id)}
+        standing, states = tx.meetings_with_sittings(body.id)
+        terms, sittings = tx.terms(body.terms), {sitting.meeting: sitting for sitting in states}
         cancelled = (tx.meeting(key) for key, sitting in sittings.items() if sitting.state is SittingState.STOOD_DOWN)
-        meetings = sorted((*tx.meetings(body.id), *filter(None, cancelled)), key=lambda meeting: meeting.held_at)
+        meetings = sorted((*standing, *filter(None, cancelled)), key=lambda meeting: meeting.held_at)
         self.body, self._tx = body, tx
         self.by_id = {
             meeting.id: ScheduledMeeting(

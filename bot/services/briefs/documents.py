@@ -29,6 +29,7 @@ from bot.services.briefs.stored_minutes import FileBrief, FileQuery, read_file_d
 from bot.services.checks.permissions import Role, check_role, not_met
 from bot.services.checks.visibility import Readers, Shown
 from bot.services.minutes.copies import copying_of
+from bot.services.participants.batch_reads import read_bodies
 from bot.services.participants.body_roles import bodies_for, body_asked, roles_in
 from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.participants.meeting_roles import load_meeting
@@ -187,6 +188,8 @@ def _load_for_body(tx: Transaction, query: DocumentQuery) -> DocumentBrief | Ref
     body = _find_body(tx, query) or next(iter(bodies_for(tx, query.act.person)), None)
     if body is None:
         return refuse_unknown("no-such-body")
+    if query.document is not Document.EVIDENCE:  # A batch keeps what it reads, and an export reads everything.
+        read_bodies(tx, [body])
     asked = _build_context(tx, query, body)
     about: FinancialLog | ReportBrief | Registers | EvidenceBrief | Asked | None
     if query.document is Document.REPORT:

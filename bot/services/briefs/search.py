@@ -23,7 +23,7 @@ from bot.rules.parsing.money import PENCE, STERLING, format_sum, get_marks, is_o
 from bot.services.briefs.decision import RegisterLine
 from bot.services.briefs.register import build_lines
 from bot.services.checks.visibility import Shown
-from bot.services.participants.batch_reads import read_bodies
+from bot.services.participants.batch_reads import read_bodies, read_roles
 from bot.services.participants.body_roles import bodies_of, body_asked
 from bot.services.participants.confidentiality import can_read_decision
 from bot.services.participants.viewers import can_see_in_body
@@ -317,7 +317,7 @@ def _find_order(tx: Transaction, bodies: Iterable[Body]) -> DateOrder:
 
 def choose_bodies(tx: Transaction, body: str, channel: str) -> tuple[Body, ...]:
     """Return the body that was named or that uses the channel, if the reader may see it, or else all the reader's."""
-    tx.together("bodies", [known.id for known in tx.bodies()])
+    read_roles(tx, tx.act.person)
     named, person = body_asked(tx, body, channel), tx.act.person
     if named is None:
         bodies = () if body else bodies_of(tx, person)

@@ -20,7 +20,7 @@ from bot.services.duties.home import CommitteeSummary, list_roles, select_chased
 from bot.services.duties.lists import build_lines
 from bot.services.duties.task_cache import load_tasks
 from bot.services.ledger.budgets import budgets_now
-from bot.services.participants.batch_reads import read_decisions
+from bot.services.participants.batch_reads import read_decisions, read_roles
 from bot.services.participants.body_roles import bodies_of
 from bot.services.participants.viewers import can_see_in_body
 from bot.services.shared_writes.confirmations import map_other_entries
@@ -136,8 +136,7 @@ class CommitteePage:
 
 def find_own_committee(tx: Transaction, query: CommitteeQuery) -> Body | None:
     """Return the body if it is one of the reader's own. An office in its parent committee is not enough."""
-    tx.together("people", [query.act.person])  # This turns batching on, so that the bodies are read only once.
-    tx.together("bodies", [body.id for body in tx.bodies()])
+    read_roles(tx, query.act.person)
     return next((body for body in bodies_of(tx, query.act.person) if body.id == query.body), None)
 
 

@@ -18,14 +18,14 @@ from bot.services.checks.visibility import WITHHELD
 from bot.services.decisions.proposals import openers
 from bot.services.duties.duty import COVER_BEGINS, COVER_ENDS, NO_DAY, Duty, DutyFields
 from bot.services.duties.meeting_duties import LAST
-from bot.services.duties.snapshot import BodyThatDay, find_matter, list_occasion_ids
+from bot.services.duties.snapshot import BodyThatDay, list_occasion_ids
 from bot.services.participants.attendance import doubted
 from bot.services.participants.cover import list_cover_requests
 from bot.services.participants.meeting_roles import load_meeting
 from bot.services.participants.presiding import list_item_rulers, needs_own_request
 from bot.services.participants.recusals import list_unanswered_at
 from bot.services.petitions.meeting_requests import list_answerers
-from bot.services.results.earlier_matters import find_occasion
+from bot.services.results.earlier_matters import find_matter, find_occasion
 from bot.services.setup.activation import others, terms_of
 from bot.services.shared_writes.matter_questions import list_covered, list_possible_reviewers, select_reviewers
 from storage.facts import Body, Draft, DraftState, ItemState, MandateKind, Meeting, SittingState

@@ -21,7 +21,7 @@ from bot.services.participants.meeting_facts import MeetingFacts, is_held
 from bot.services.participants.meeting_roles import add_deputies, load_meeting
 from bot.services.participants.parents import goes_up
 from bot.services.participants.presiding import find_expected_chair
-from bot.services.results.earlier_matters import Occasion, find_occasion
+from bot.services.results.earlier_matters import find_matter, find_occasion
 from bot.services.shared_writes.matter_questions import list_possible_reviewers
 from storage.facts import Body, Decision, DecisionState, Meeting, MinutesState, Sitting, SittingState
 from storage.facts.matter_questions import MatterQuestion
@@ -93,14 +93,6 @@ def _read_matters(tx: Transaction, bodies: Collection[Body], unsettled: Collecti
         find_occasion(tx, ident)
     matters = [matter for ident in ids if (matter := find_matter(tx, ident)[0])]
     tx.together("matters", [*matters, *(decision.matter for decision in unsettled)])
-
-
-def find_matter(tx: Transaction, occasion_id: str) -> tuple[str, Occasion | None]:
-    """Return an occasion's matter ("" if it does not exist), and the occasion itself if it may be confidential."""
-    if matter := tx.matter_of_unrestricted(occasion_id):
-        return matter, None
-    occasion = find_occasion(tx, occasion_id)
-    return (occasion.matter, occasion) if occasion else ("", None)
 
 
 def list_occasion_ids(questions: Iterable[MatterQuestion]) -> list[str]:

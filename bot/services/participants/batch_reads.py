@@ -17,6 +17,13 @@ def read_bodies(tx: Transaction, bodies: Collection[Body]) -> None:
         tx.terms(body.terms)
 
 
+def read_roles(tx: Transaction, person: str) -> None:
+    """Batch the reads of every body, and prefetch what `bodies_of` reads about a person."""
+    tx.together("people", [person])  # This turns batching on, so that the bodies are read only once.
+    tx.together("bodies", [body.id for body in tx.bodies()])
+    tx.at_once([person], tx.seats_of, tx.offices_of, tx.mandates_of)
+
+
 def read_decisions(tx: Transaction, decisions: Collection[Decision], meetings: Iterable[str] = ()) -> None:
     """Batch later reads of these decisions, and of the decisions that reopened them.
 

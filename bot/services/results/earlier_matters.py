@@ -200,6 +200,14 @@ def find_occasion(tx: Transaction, occasion_id: str) -> Occasion | None:
     return tx.decision(occasion_id) or tx.item(occasion_id)
 
 
+def find_matter(tx: Transaction, occasion_id: str) -> tuple[str, Occasion | None]:
+    """Return an occasion's matter ("" if it does not exist), and the occasion itself if it may be confidential."""
+    if matter := tx.matter_of_unrestricted(occasion_id):
+        return matter, None
+    occasion = find_occasion(tx, occasion_id)
+    return (occasion.matter, occasion) if occasion else ("", None)
+
+
 def get_wording(occasion: Occasion) -> Wording:
     return Wording(
         get_stored_title(occasion.title), occasion.text if isinstance(occasion, Decision) else occasion.words

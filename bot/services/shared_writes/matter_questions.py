@@ -13,6 +13,7 @@ from bot.services.results.earlier_matters import (
     Occasion,
     can_read,
     describe_with_number,
+    find_matter,
     find_occasion,
     has_conflict,
 )
@@ -73,15 +74,15 @@ def list_covered(tx: Transaction, question: MatterQuestion) -> list[MatterQuesti
 
     One request and one answer serve for both. An answer about the item never covers a motion, whose wording may differ.
     """
-    motion, earlier = tx.decision(question.later), find_occasion(tx, question.earlier)
-    if motion is None or earlier is None or not question.asked:
+    motion, (matter, _) = tx.decision(question.later), find_matter(tx, question.earlier)
+    if motion is None or not matter or not question.asked:
         return []
     items = {item.id for item in tx.matter_items(motion.matter)}
     return [
         other
         for other in tx.open_matter_questions(question.body)
         if other.later in items and other.asked == question.asked and other.typed_at <= question.typed_at
-        if (about := find_occasion(tx, other.earlier)) is not None and about.matter == earlier.matter
+        if find_matter(tx, other.earlier)[0] == matter
     ]
 
 

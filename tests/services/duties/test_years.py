@@ -206,3 +206,30 @@ async def test_a_prefetched_query_is_not_sent_again_when_the_batch_changes(eithe
     statements.clear()
     assert len(await either.look(read)) == 10
     assert sum("FROM ballots" in sql for sql in statements) == 1
+
+
+async def test_prefetching_covers_the_ids_that_an_earlier_batch_left_out(either, statements):
+    decision = await carried(either)
+
+    def read(tx):
+        tx.together("decisions", [decision])
+        tx.ballots(decision)
+        tx.together("decisions", [decision, "another"])
+        tx.at_once([decision, "another"], tx.ballots)
+        return len(statements), tx.ballots("another"), len(statements), isinstance(tx._link, PipelinedConnection)
+
+    before, ballots, after, can_prefetch = await either.look(read)
+    assert (ballots, after - before) == ((), 0 if can_prefetch else 1)
+
+
+async def test_questions_about_earlier_matters_add_no_statement_for_each_committee(either, statements):
+    for title in ("A matter", "Another matter", "A third matter"):
+        await either.close(await either.opened(title=title, if_asked="different"))
+        either.now = START
+    await busy(either)
+    double_bodies(either, 3)
+    statements.clear()
+    home = await either.ask(home_of, HomeQuery, SECRETARY)
+    assert len(home.committees) == 8
+    assert max(Counter(statements).values()) < 8
+    assert len(statements) <= MAX_STATEMENTS
