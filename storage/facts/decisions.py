@@ -216,6 +216,8 @@ class Decision(Fact):
     """The cost of the spending in force that it would replace, as it was when this decision opened."""
     reported_pence: int | None = column(Number, default=None)
     """The cost according to the standing report of spending. None if there is no report, or its cost is unknown."""
+    is_out_of_order: bool | None = None
+    """True while a report of spending stands, if the decision could not have started as that spending."""
     cost_confirmed_by: str | None = None
     """Who confirmed the cost, or that there is none, when the form questioned it."""
     named_pence: int | None = column(Number, default=None)

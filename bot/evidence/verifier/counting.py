@@ -23,6 +23,8 @@ class Ended(NamedTuple):
 
 def certain(terms: Terms, record: Any) -> Ended:
     """Return the outcome of a record with no open questions. Spending must carry under both its classes."""
+    if record.get("is_out_of_order"):
+        return Ended("inquorate", quorate=False)
     if record["opened_as"]:
         money, own = (
             certain(terms, {**record, "decision_class": name, "opened_as": ""})

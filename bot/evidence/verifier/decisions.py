@@ -259,6 +259,8 @@ class Decisions:
             self.problems.append(
                 f"{known['closed']['ref']}: it was not counted under the rule for the cost in the log."
             )
+        if bool(record.get("is_out_of_order")) != bool((known.get("report") or {}).get("out_of_order")):
+            self.problems.append(f"{known['closed']['ref']}: the log disagrees on whether it could start as spending.")
         return cost
 
     def vote(self, data: Any) -> tuple[str, str, str]:

@@ -13,6 +13,7 @@ from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
 from bot.rules.schema.basics import Office
 from bot.rules.schema.counting import RatificationForm
+from bot.rules.terms.bands import require_both
 from bot.rules.terms.building import MEETING, MOTION, STOP, VOTE, of_class
 from bot.rules.terms.parts import Rule, Terms
 
@@ -34,11 +35,19 @@ class Asked:
 
 
 def seconders(terms: Terms, decision_class: str, channel: Channel) -> Rule | None:
-    """Return the rule on who must second a decision: the class's own, or else the channel's."""
+    """Return the rule on who must second a decision: the class's own, or else the channel's.
+
+    Special business at a cost also needs the seconders of that spending.
+    """
     if channel is Channel.URGENT:
         return None
     rules = terms.supports
-    return rules.get(of_class(decision_class)) or rules.get(MOTION if channel is Channel.MEETING else VOTE)
+    rule = rules.get(of_class(decision_class)) or rules.get(MOTION if channel is Channel.MEETING else VOTE)
+    kind = terms.classes.get(decision_class)
+    for name in kind.spending_classes if kind else ():
+        if (added := rules.get(of_class(name))) is not None:
+            rule = added if rule is None else require_both(rule, added)
+    return rule
 
 
 def enough_ask(terms: Terms, rule: Rule, by: Collection[str], vacant: Collection[str] = _NOBODY) -> Finding:

@@ -46,7 +46,7 @@ def decide_certain(terms: Terms, record: Record) -> Outcome:
     if terms.told_apart:
         terms = as_for(terms, record.decision_class)
     decision_class = terms.decision_class(record.decision_class)
-    if not decision_class.taken_in(record.channel):
+    if record.is_out_of_order or not decision_class.taken_in(record.channel):
         wrong_channel = Finding(
             code="class-not-here", clause=decision_class.clause, met=False, facts={"class": decision_class.id}
         )

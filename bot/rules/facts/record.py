@@ -254,6 +254,8 @@ class Record:
     """Each second seat in which a deputy acts, with its member's unruled seat. Barring both leaves it vacant."""
     quorum_stand_in: str | None = None
     """Between meetings, the seat of the member whom the chair named to meet the quorum's condition in their place."""
+    is_out_of_order: bool = False
+    """It was reported as spending, and lacked something that such spending needs in order to start, such as notice."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -253,6 +253,7 @@ def is_plain(terms: Terms, record: Record) -> bool:
     voted = terms.ballots.unit == "seat" and (terms.consensus is None or record.objections is None)
     usual = record.channel is not Channel.URGENT and terms.channels[record.channel].allowed
     usual = usual and terms.decision_class(record.decision_class).taken_in(record.channel)
+    usual = usual and not record.is_out_of_order
     bare = record.casting is None and record.ratified is not False and not record.lacks_authority | record.unsure
     bare = bare and record.casting_ended is None and not record.officer_seats
     bare = bare and not ((record.stands_in or record.quorum_stand_in) and terms.stand_in is not None)

@@ -28,8 +28,8 @@ def add_spending_rules(kind: DecisionClass, spending: Iterable[DecisionClass]) -
             financial=True,
             without_cost=alone,
             spending_classes=(*kind.spending_classes, other.id),
-            vote=_require_both(kind.vote, other.vote),
-            vote_by_channel={way: _require_both(kind.vote_in(way), other.vote_in(way)) for way in channels},
+            vote=require_both(kind.vote, other.vote),
+            vote_by_channel={way: require_both(kind.vote_in(way), other.vote_in(way)) for way in channels},
             only_in=tuple(way for way in Channel if kind.taken_in(way) and other.taken_in(way)),
             needs_signature=kind.needs_signature or other.needs_signature,
             needs_ratification=kind.needs_ratification or other.needs_ratification,
@@ -38,7 +38,13 @@ def add_spending_rules(kind: DecisionClass, spending: Iterable[DecisionClass]) -
     return kind
 
 
-def _require_both(own: Rule, other: Rule) -> Rule:
+def list_classes_to_meet(terms: Terms, decision_class: str) -> list[DecisionClass]:
+    """Return the class and, if it is special business at a cost, the spending classes whose rules it must also meet."""
+    kind = terms.decision_class(decision_class)
+    return [kind, *(terms.classes[name] for name in kind.spending_classes)]
+
+
+def require_both(own: Rule, other: Rule) -> Rule:
     parts = _list_parts(own.condition)
     added = [_cite(part, other) for part in _list_parts(other.condition) if part not in parts]
     return replace(own, condition=AllOf((*parts, *added))) if added else own

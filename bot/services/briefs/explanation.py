@@ -266,6 +266,8 @@ def _check_money(tx: Transaction, facts: DecisionFacts, logged: list[Mapping[str
         logged[-1].get(name) != now[name] for name in now
     ):
         yield "what is said to commit money is not what the log says"
+    if bool(decision.is_out_of_order) != bool(logged and logged[-1].get("out_of_order")):
+        yield "whether it could start as spending is not what the log says"
     kind = spending_flags.find_reported_class(tx.terms_on(decision), decision, words[-1]) if words else None
     judged = kind.id if kind and words[-1].commits else decision.decision_class
     if decision.money_class != (judged if words else None):

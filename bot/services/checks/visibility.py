@@ -21,7 +21,7 @@ _PUBLIC_FIELDS = {
         team id ref body decision_class money_class channel opened_by opened_at terms edition electorate_sha attempt
         again_of corrected_as closes_at closes_as_entered zone state closed_at processed_at outcome card_ts result_ts
         confidential reminded_at extended_at votes_from asked_at veto_until unopposed_at matter casting_until
-        correction agreed hold rescinds
+        correction agreed hold rescinds is_out_of_order
         withdrawn_at withdrawn_by chair_extended_by chair_extended_at stand_in stand_in_seat new_officers
     """,
     "AgendaItem": """

@@ -644,7 +644,7 @@ def _check_support(tx: Transaction, meeting: MeetingFacts, change: SupportChange
         return _error("proposer", "supporter-not-there")
     if len(set(named)) < len(named):
         return _error("seconders", "supporter-twice")
-    if (rule := seconders(meeting.terms, motion.decision_class, Channel.MEETING)) is None:
+    if (rule := seconders(tx.terms_on(motion), motion.decision_class, Channel.MEETING)) is None:
         return {}
     others = () if is_fully_named(change.people) else seats.values()
     finding = check_named_support(meeting.terms, rule, [seats[person] for person in named], others)

@@ -12,6 +12,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import takewhile
 
+from bot.rules.conduct.meetings import check_named_support, seconders
 from bot.rules.engine.decide import has_head_count
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel, Ruling
@@ -44,22 +45,24 @@ from bot.services.decisions.costs import (
     NONE,
     SOME,
     Before,
+    at_own_cost,
     choose_class,
     class_and_amount,
     find_cost_doubt,
     lacks_cost,
 )
-from bot.services.decisions.form import collect_earlier_text
+from bot.services.decisions.form import check_type, collect_earlier_text
 from bot.services.decisions.form_data import OpenDecision
 from bot.services.meetings.attendance import Noted, NoteOthers, note_others
-from bot.services.meetings.motions import name_after_item, out_of_order
+from bot.services.meetings.motions import is_fully_named, name_after_item, out_of_order
 from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.services.minutes.minutes import approved_already
 from bot.services.minutes.stored import StoreCopies
-from bot.services.participants.attendance import NOT_THERE
+from bot.services.participants.attendance import ARRIVED, NOT_THERE
 from bot.services.participants.confidentiality import can_read_decision, is_item_hidden
 from bot.services.participants.meeting_facts import MeetingFacts, date_decision
 from bot.services.participants.meeting_roles import load_meeting, unfit_at
+from bot.services.results.how_reached import map_corrected_support
 from bot.services.results.roll import load_as_held
 from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
 from bot.services.votes.show_of_hands import BY_ORGANISATION
@@ -420,8 +423,9 @@ def _read_form(
     if "plan_line" in errors:  # The form has no field for it, and it is put right by choosing another type.
         errors["class"] = errors.pop("plan_line")
     kind = choose_class(terms, command.decision_class, pence, motion.replaced_pence)
-    if MONEY not in errors and "class" not in errors and kind != motion.decision_class:
-        errors |= _check_new_class(tx, meeting, business, kind)
+    if MONEY not in errors and "class" not in errors:
+        changed = replace(motion, text=text, decision_class=kind, amount_pence=pence, lacks_cost=lacks_cost(form))
+        errors |= _check_new_class(tx, meeting, motion, changed)
     budget = "" if motion.amount_pence else budget_named(tx, meeting.body, form, pence, date_decision(tx, motion))
     errors |= {"budget": budget} if isinstance(budget, Finding) else {}
     confirmed_by, named = _find_cost_answer(motion, form, before, pence, terms.currency)
@@ -479,14 +483,36 @@ def _find_cost_answer(
     return (form.act.person, doubt.pence) if doubt else (None, None)
 
 
-def _check_new_class(tx: Transaction, meeting: MeetingFacts, business: Business, name: str) -> dict[str, Finding]:
-    """A type can need a special meeting or notice. One that a member's report of spending has set is kept."""
-    motion, tabled = business.decision, tx.tabled(business.decision.id)
+def _check_new_class(tx: Transaction, meeting: MeetingFacts, motion: Decision, changed: Decision) -> dict[str, Finding]:
+    """A motion must have been able to start as its new type. One that a member's report of spending has set is kept."""
+    terms, name, tabled = tx.terms(motion.terms), changed.decision_class, tx.tabled(motion.id)
+    before, after = (at_own_cost(terms, each).classes[each.decision_class] for each in (motion, changed))
+    if (before.id, before.spending_classes) == (after.id, after.spending_classes):
+        return {}
     item = tx.item(tabled.item) if tabled else None
-    if item is None or motion.money_class is not None or tx.terms(motion.terms).classes[name].needs_plan_line:
+    is_kept = name != motion.decision_class and (motion.money_class is not None or after.needs_plan_line)
+    if tabled is None or item is None or is_kept:
         return {"class": Finding(code="correction-not-listed", met=False, reading="entry")}
-    problems = out_of_order(tx, meeting, item, name, ("",))
-    return {"class": problems.errors["class"]} if problems and "class" in problems.errors else {}
+    problems = out_of_order(tx, meeting, item, changed, ("",))
+    if problems and "class" in problems.errors:
+        return {"class": problems.errors["class"]}
+    body, at = replace(meeting.body, terms=motion.terms), date_decision(tx, motion)
+    error = next(iter(check_type(tx, body, changed, matter=motion.matter, at=at).values()), None)
+    corrected = map_corrected_support(tx.record_corrections(tabled.meeting, CorrectionState.APPLIED))
+    people = corrected.get(motion.id, tuple((tabled.supported_by or "").split(",")))
+    error = error or _check_minuted_support(tx, meeting, changed, people)
+    return {} if error is None else {"class": error}
+
+
+def _check_minuted_support(
+    tx: Transaction, meeting: MeetingFacts, motion: Decision, people: tuple[str, ...]
+) -> Finding | None:
+    terms = at_own_cost(tx.terms(motion.terms), motion)
+    if (rule := seconders(terms, motion.decision_class, Channel.MEETING)) is None:
+        return None
+    there = {row.seat: row.person for row in list_attendance(tx, meeting) if row.state in ARRIVED}
+    named = [seat for seat, person in there.items() if person in people]
+    return check_named_support(terms, rule, named, () if is_fully_named(people) else list(there))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -29,7 +29,7 @@ from bot.rules.parsing.money import (
     sum_typed,
 )
 from bot.rules.parsing.numbers import SCALES, WORDS
-from bot.rules.terms.bands import find_class_for_cost
+from bot.rules.terms.bands import at_cost, find_class_for_cost
 from bot.rules.terms.parts import DecisionClass, Terms
 from bot.services.checks.fields import clean_text, parse_amount
 from bot.services.decisions.form_data import Draft, OpenDecision
@@ -285,6 +285,12 @@ def choose_class(terms: Terms, chosen: str, cost_pence: int | None, replaced_pen
     if kind is None or not kind.financial:
         return chosen
     return find_class_for_cost(terms, chosen, max(cost_pence or 0, replaced_pence or 0)).id
+
+
+def at_own_cost(terms: Terms, decision: Draft | Decision) -> Terms:
+    """Return the terms as they apply at the cost that a decision states, or replaces."""
+    cost = max(decision.amount_pence or 0, decision.replaced_pence or 0)
+    return at_cost(terms, cost, lacks_cost=bool(decision.lacks_cost))
 
 
 def apply_replaced_cost(

@@ -32,7 +32,7 @@ from bot.services.checks.fields import (
     wrong_fields,
 )
 from bot.services.checks.permissions import PERMISSIONS, Role, check_permission, check_timing
-from bot.services.decisions.costs import money_named, pounds_named
+from bot.services.decisions.costs import at_own_cost, money_named, pounds_named
 from bot.services.decisions.form import attach_papers, check_room, store_files
 from bot.services.decisions.form_data import OpenDecision
 from bot.services.decisions.opening import open_ready, ready_to_open
@@ -123,7 +123,7 @@ def correct_decision(tx: Transaction, command: CorrectDecision) -> MistakeCorrec
     ready = ready_to_open(tx, form, corrects=decision.id)
     if isinstance(ready, Refusal | FieldErrors):
         return ready
-    needed = seconders(tx.terms(ready.body.terms), ready.draft.decision_class, form.channel)
+    needed = seconders(at_own_cost(tx.terms(ready.body.terms), ready.draft), ready.draft.decision_class, form.channel)
     if needed is not None and needed != seconders(terms, decision.decision_class, decision.channel):
         return FieldErrors(errors={"class": enough_ask(terms, needed, ())})
 
@@ -183,7 +183,7 @@ def _has_responses(tx: Transaction, facts: DecisionFacts, person: str) -> bool:
     """
     decision = facts.decision
     moved_on = any(step.at > decision.opened_at for step in facts.steps)
-    seconded = seconders(tx.terms(decision.terms), decision.decision_class, decision.channel) is not None
+    seconded = seconders(tx.terms_on(decision), decision.decision_class, decision.channel) is not None
     if seconded or moved_on or facts.statements or facts.conflicts or tx.money_words(decision.id):
         return True
     has_cover = any(cover.mandate is None for cover in facts.nominations) or any(

@@ -36,6 +36,7 @@ from bot.services.decisions.costs import (
     MONEY,
     Before,
     CostDoubt,
+    at_own_cost,
     choose_class,
     class_and_amount,
     find_cost_doubt,
@@ -105,10 +106,15 @@ def read_draft(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -
     extras = _read_optional_fields(form, errors)
     amount, doubt = _read_amount(tx, body, form, errors)
     form = _apply_cost(tx, terms, form, amount)
-    _add_error(errors, "consulted", unconsulted(terms, form.decision_class, form.channel, extras["consulted"]))
+    costed = at_cost(terms, amount, lacks_cost=lacks_cost(form))
+    _add_error(errors, "consulted", unconsulted(costed, form.decision_class, form.channel, extras["consulted"]))
     under_item = form.channel is Channel.MEETING  # a different text under the same item is a new motion
     after = "" if under_item else form.after
-    _add_error(errors, "class", not_its_turn(tx, body, form.decision_class, text, after, matter=form.matter, at=now))
+    _add_error(
+        errors,
+        "class",
+        not_its_turn(tx, body, costed, form.decision_class, text, after=after, matter=form.matter, at=now),
+    )
     budget = budget_named(tx, body, form, amount, now)
     _add_error(errors, "budget", budget if isinstance(budget, Finding) else None)
     zone = form.zone or zone_of(tx, terms, form.act.person)
@@ -135,6 +141,18 @@ def read_draft(tx: Transaction, body: Body, form: OpenDecision, now: datetime) -
         lacks_cost=lacks_cost(form) or None,
         rescinds=form.rescinds,
     )
+
+
+def check_type(
+    tx: Transaction, body: Body, motion: Draft | Decision, *, matter: str, at: datetime
+) -> dict[str, Finding]:
+    """Return errors if a motion whose type has changed needed consultation, or its earlier defeats bar it."""
+    terms, name = at_own_cost(tx.terms(body.terms), motion), motion.decision_class
+    errors: dict[str, Finding] = {}
+    _add_error(errors, "consulted", unconsulted(terms, name, motion.channel, motion.consulted or ""))
+    own = motion.id if isinstance(motion, Decision) else ""
+    _add_error(errors, "class", not_its_turn(tx, body, terms, name, motion.text, matter=matter, at=at, own=own))
+    return errors
 
 
 def _read_allowed_deadline(

@@ -70,6 +70,7 @@ from bot.services.decisions.reopening import (
 from bot.services.decisions.rescinding import check_rescinding, follow_last_attempt, with_original_report
 from bot.services.decisions.signature import signatories
 from bot.services.decisions.spending_flags import carry_spending
+from bot.services.decisions.starting_conditions import Tabling
 from bot.services.interests.suggestions import suggest_on
 from bot.services.ledger.budgets import Balance, OverspendingQuery, read_overspending
 from bot.services.matters.interests import list_heading_matters
@@ -445,6 +446,7 @@ def enter(
     attempt: int = 1,
     after: str = "",
     withdraws: str = "",
+    tabling: Tabling | None = None,
 ) -> Decision:
     """Store and log a validated draft as a decision with its electorate, and queue its card for the channel.
 
@@ -467,7 +469,7 @@ def enter(
     tx.log(body.id, "slack:decision:opened", {**build_opening_log_entry(tx, decision), **origin}, decision=decision.id)
     tx.checkpoint(body.id)
     keep_funding(tx, decision, draft)
-    decision = carry_spending(tx, decision)
+    decision = carry_spending(tx, decision, tabling)
     if earlier is not None:
         skip_consensus(tx, decision, earlier)
     if decision.channel is not Channel.MEETING:

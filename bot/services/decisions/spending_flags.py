@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
+from typing import Any
 
 from bot.rules.conduct.votes import open_for, put_off
 from bot.rules.days.dates import DAY
@@ -17,6 +18,7 @@ from bot.services.checks.permissions import Role, check_permission, not_met
 from bot.services.decisions.closing import JUST_AFTER
 from bot.services.decisions.costs import money_named
 from bot.services.decisions.reopening import tell_those_who_acted
+from bot.services.decisions.starting_conditions import Tabling, could_have_started_as
 from bot.services.interests.suggestions import suggest_to_contractors
 from bot.services.ledger.spending import NO_BUDGET, find_report_options
 from bot.services.participants.body_roles import in_charge
@@ -232,7 +234,7 @@ def _build_flag(
     )
 
 
-def carry_spending(tx: Transaction, decision: Decision) -> Decision:
+def carry_spending(tx: Transaction, decision: Decision, tabling: Tabling | None) -> Decision:
     """Apply to a new decision a member's standing statement that the proposal involves spending, and return it."""
     terms = tx.terms_on(decision)
     earlier = [occasion for occasion in _list_earlier_occasions(tx, decision) if occasion.money_class]
@@ -244,7 +246,7 @@ def carry_spending(tx: Transaction, decision: Decision) -> Decision:
     if kind is None:
         return decision
     word = replace(report, id=tx.new_id(), decision=decision.id, at=tx.now())
-    return _store_flag(tx, decision, terms, kind, word)
+    return _store_flag(tx, decision, terms, kind, word, tabling=tabling)
 
 
 def _list_earlier_occasions(tx: Transaction, decision: Decision) -> list[Decision]:
@@ -275,14 +277,26 @@ def judge_as(tx: Transaction, decision: Decision, terms: Terms, kind: DecisionCl
     return MoneySaid(decision=decision.id, ref=decision.ref, decision_class=kind.id, closes_at=closes_at)
 
 
-def _store_flag(tx: Transaction, decision: Decision, terms: Terms, kind: DecisionClass, word: MoneyWord) -> Decision:
+def _store_flag(
+    tx: Transaction,
+    decision: Decision,
+    terms: Terms,
+    kind: DecisionClass,
+    word: MoneyWord,
+    *,
+    tabling: Tabling | None = None,
+) -> Decision:
     """Store and log a member's statement, and return the decision with its new class and deadline."""
     closes_at, reported = _extend_deadline(terms, kind, decision, word.at), find_reported_cost(terms, decision, word)
-    judged = replace(decision, money_class=kind.id, closes_at=closes_at, reported_pence=reported)
-    tx.update_decision(decision.id, money_class=kind.id, closes_at=closes_at, reported_pence=reported)
+    is_out_of_order = word.commits and not could_have_started_as(tx, decision, kind, tabling)
+    changes: dict[str, Any] = {"money_class": kind.id, "closes_at": closes_at, "reported_pence": reported}
+    changes["is_out_of_order"] = is_out_of_order or None
+    judged = replace(decision, **changes)
+    tx.update_decision(decision.id, **changes)
     tx.add(word)
     data = {**on_record(judged, word), "commits": word.commits, "amount_pence": word.amount_pence}
     data |= {"budget": word.budget} if word.budget else {}
+    data |= {"out_of_order": True} if is_out_of_order else {}
     event = "slack:money:said" if word.commits else "slack:money:taken-back"
     tx.log(decision.body, event, {**data, "reason": tx.text(word.words) if word.words else None}, decision.id)
     return judged

@@ -12,6 +12,7 @@ from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Channel, Ruling
 from bot.rules.forecast.ratification import find_consensus_question
 from bot.rules.parsing.text import beginning
+from bot.rules.terms.bands import list_classes_to_meet
 from bot.rules.terms.parts import as_for
 from bot.services.agenda.confidentiality import set_confidentiality
 from bot.services.agenda.declarations import note_asked, unasked
@@ -25,13 +26,14 @@ from bot.services.alternates.at_meetings import let_those_there_act, return_seat
 from bot.services.checks.fields import TEXT_LIMIT, TITLE_LIMIT, DecisionDetails, FieldErrors, clean_text
 from bot.services.checks.permissions import not_met
 from bot.services.decisions.closing import Closed
-from bot.services.decisions.costs import apply_replaced_cost, check_no_open_vote
-from bot.services.decisions.form import FIELD_OF, has_doubtful_cost, read_draft
+from bot.services.decisions.costs import apply_replaced_cost, at_own_cost, check_no_open_vote
+from bot.services.decisions.form import FIELD_OF, check_type, has_doubtful_cost, read_draft
 from bot.services.decisions.form_data import Draft, OpenDecision
 from bot.services.decisions.interests import apply_to_decision
 from bot.services.decisions.opening import enter
 from bot.services.decisions.reopening import find_reopened
 from bot.services.decisions.rescinding import follow_last_attempt
+from bot.services.decisions.starting_conditions import Tabling
 from bot.services.interests.suggestions import suggest_on
 from bot.services.matters.headings import find_scope, list_parts
 from bot.services.matters.interests import list_item_interests
@@ -299,8 +301,8 @@ def _check_and_put(
     if links.replaces and not command.replaces:  # What it replaces can decide its budget.
         return _check_and_put(tx, meeting, roll, item, replace(command, replaces=links.replaces))
     agreed = sought is not None and _is_put_as_consensus(roll, command, draft)
-    is_online = command.is_in_slack and not agreed and dispersed(meeting.terms, meeting.meeting, tx.now()) is None
-    error = out_of_order(tx, meeting, item, draft.decision_class, command.supported_by, needs_names=is_online)
+    is_online = _is_online(tx, meeting, command, agreed=agreed)
+    error = out_of_order(tx, meeting, item, draft, command.supported_by, needs_names=is_online)
     error = error or (_check_cost_is_stated(draft) if is_online else None)
     error = error or check_replaces(tx, item, command.replaces, draft.text, rescinds=command.rescinds)
     after = _choose_earlier(tx, command)
@@ -325,6 +327,10 @@ def _check_and_put(
     motion = _put(tx, meeting.at_item(item.id), item, draft, agreed=agreed, form=command)
     _record_doubts(tx, meeting, item, links, tx.decision(motion.decision))
     return motion
+
+
+def _is_online(tx: Transaction, meeting: MeetingFacts, command: PutDecision, *, agreed: bool) -> bool:
+    return command.is_in_slack and not agreed and dispersed(meeting.terms, meeting.meeting, tx.now()) is None
 
 
 def _find_inherited_reason(tx: Transaction, item: AgendaItem, *replaced: str) -> str | None:
@@ -390,14 +396,17 @@ def _check_other_votes(
 def _read_motion(tx: Transaction, meeting: MeetingFacts, item: AgendaItem, command: PutDecision) -> Draft | FieldErrors:
     """Validate a motion as of the day of its meeting, which decides the budgets that can pay for it."""
     form = _build_open_decision(tx, meeting, item, command)
-    draft = read_draft(tx, meeting.body, form, date_at_meeting(meeting.meeting, tx.now()))
+    at = date_at_meeting(meeting.meeting, tx.now())
+    draft = read_draft(tx, meeting.body, form, at)
     if isinstance(draft, FieldErrors):
         return draft
     if not meeting.terms.bands:
         return draft
     replaces = command.replaces or _find_links(tx, item, draft, command).replaces
     after = _choose_earlier(tx, replace(command, replaces=replaces))
-    return apply_replaced_cost(tx, meeting.terms, draft, find_reopened(tx, item.body, after))
+    raised = apply_replaced_cost(tx, meeting.terms, draft, find_reopened(tx, item.body, after))
+    errors = check_type(tx, meeting.body, raised, matter=form.matter, at=at)
+    return FieldErrors(errors=errors) if errors else raised
 
 
 def _refuse_motion(tx: Transaction, meeting: MeetingFacts, finding: Finding) -> Refusal | FieldErrors:
@@ -545,7 +554,9 @@ def _put(
     after = _choose_earlier(tx, form)
     among = list_attempts(tx, item.matter, find_reopened(tx, item.body, after)) if frozen.was_asked else None
     attempt = attempt_now(tx, house, item, draft.decision_class, among)
-    decision = enter(tx, house.body, frozen, now, attempt=attempt, after=after)
+    may_have_unnamed = not (_is_online(tx, house, form, agreed=agreed) or is_fully_named(form.supported_by))
+    tabling = Tabling(item=item.id, supporters=form.supported_by, may_have_unnamed=may_have_unnamed)
+    decision = enter(tx, house.body, frozen, now, attempt=attempt, after=after, tabling=tabling)
     tabled = Tabled(
         team=decision.team,
         decision=decision.id,
@@ -586,7 +597,7 @@ def out_of_order(
     tx: Transaction,
     house: MeetingFacts,
     item: AgendaItem,
-    decision_class: str,
+    motion: Draft | Decision,
     people: tuple[str, ...],
     *,
     needs_names: bool = True,
@@ -596,11 +607,14 @@ def out_of_order(
     `people` lists the proposer ("" if not given), then the seconders. `needs_names` is for a vote that Quorate is about
     to open. A motion that is only being recorded was seconded in the room, whether or not the names were minuted.
     """
-    kind = house.terms.decision_class(decision_class)
-    error = wrong_meeting(kind, house.meeting.kind)
-    if error is None and kind.notice is not None:
-        error = check_motion_notice(tx, house, item, kind.notice)
-    errors = {"class": error} if error else _check_supporters(tx, house, item, kind.id, people, needs_names=needs_names)
+    terms = at_own_cost(house.terms, motion)
+    for kind in list_classes_to_meet(terms, motion.decision_class):
+        error = wrong_meeting(kind, house.meeting.kind)
+        if error is None and kind.notice is not None:
+            error = check_motion_notice(tx, house, item, kind.notice)
+        if error is not None:
+            return FieldErrors(errors={"class": error})
+    errors = _check_supporters(tx, house, item, motion, people, needs_names=needs_names)
     return FieldErrors(errors=errors) if errors else None
 
 
@@ -608,14 +622,14 @@ def _check_supporters(
     tx: Transaction,
     meeting: MeetingFacts,
     item: AgendaItem,
-    decision_class: str,
+    motion: Draft | Decision,
     people: tuple[str, ...],
     *,
     needs_names: bool,
 ) -> dict[str, Finding]:
     """Return errors, by field, unless the supporters are present, not ruled out, and enough. Each counts once."""
-    terms = as_for(meeting.terms, decision_class)
-    rule = seconders(terms, decision_class, Channel.MEETING)
+    terms = as_for(at_own_cost(meeting.terms, motion), motion.decision_class)
+    rule = seconders(terms, motion.decision_class, Channel.MEETING)
     needs_names = needs_names and rule is not None
     if not needs_names and not any(people):
         return {}

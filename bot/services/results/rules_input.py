@@ -314,6 +314,7 @@ def _convert_facts(facts: DecisionFacts, *, at_close: bool) -> Record:
         unnamed=facts.unnamed,
         cost_pence=decision.rule_cost_pence,
         lacks_cost=bool(decision.lacks_cost),
+        is_out_of_order=bool(decision.is_out_of_order),
     )
 
 
@@ -372,7 +373,7 @@ def serialize_record(record: Record) -> str:
     """Serialise a record canonically for the audit log, so that anyone who has it can recount the decision."""
     values = asdict(record)
     newer = ("stand_in_unconfirmed", "lacks_cost", "chair_away", "officer_seats", "unruled_seconds", "quorum_stand_in")
-    for name in newer:
+    for name in (*newer, "is_out_of_order"):
         if not values[name]:
             del values[name]  # Records from before these facts existed keep their hashes.
     values["proxies"] = list(map(describe_proxy, record.proxies))

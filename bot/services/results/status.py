@@ -18,6 +18,7 @@ from zoneinfo import ZoneInfo
 from bot.rules.conduct.actors import Lost, out_of_turn
 from bot.rules.days.dates import day_of
 from bot.rules.facts.findings import Finding, Outcome, Result, Waiting
+from bot.rules.terms.bands import list_classes_to_meet
 from bot.rules.terms.parts import Terms
 from bot.services.matters.resemblance import is_bare_verdict
 from bot.services.participants.meeting_facts import date_decision
@@ -41,9 +42,6 @@ _STEP_ORDER: tuple[OutstandingStep, ...] = (
     *(Waiting.MEMBER, Waiting.RULING, Waiting.CASTING_VOTE, Waiting.CONFIRMATION),
     *(Waiting.SIGNATURE, APPROVAL, RECEIPTS, Waiting.RATIFICATION),
 )
-
-LOOKED_THROUGH = 200
-"""How many of a body's newest decisions are searched for the same matter."""
 
 FOLLOWING = frozenset({Waiting.SIGNATURE, Waiting.RATIFICATION})
 
@@ -320,34 +318,37 @@ def _has_finding(outcome: Outcome, *codes: str) -> bool:
 def not_its_turn(
     tx: Transaction,
     body: Body,
+    terms: Terms,
     decision_class: str,
     text: str,
-    after: str,
     *,
+    after: str = "",
     matter: str = "",
-    at: datetime | None = None,
+    at: datetime,
+    own: str = "",
 ) -> Finding | None:
     """Return a finding if the matter's earlier defeats, or lack of them, bar a proposal of this class now.
 
-    The proposal continues `matter`, or the decision `after`. It is dated `at`, or now.
+    The proposal continues `matter`, or the decision `after`. It is dated `at`, and `terms` are those for its cost.
+    If it is already on record, `own` is its ID, and only the decisions that opened before it count.
     """
-    terms = tx.terms(body.terms)
-    kind = terms.classes.get(decision_class)
-    if kind is None or (kind.not_again is None and kind.only_after is None):
+    kinds = list_classes_to_meet(terms, decision_class) if decision_class in terms.classes else ()
+    if all(kind.not_again is None and kind.only_after is None for kind in kinds):
         return None
-    zone = ZoneInfo(terms.time_zone)
+    zone, itself = ZoneInfo(terms.time_zone), tx.decision(own) if own else None
     lost = [
         Lost(day_of(date_decision(tx, row), zone), row.decision_class)
         for row in _list_earlier(tx, body, text, after, matter)
+        if itself is None or (row.id != own and row.opened_at <= itself.opened_at)
         if row.closed_at and (outcome := ended(tx, row)) and outcome.result is Result.LOST
     ]
-    return out_of_turn(kind, lost, day_of(at or tx.now(), zone))
+    return next(filter(None, (out_of_turn(kind, lost, day_of(at, zone)) for kind in kinds)), None)
 
 
 def _list_earlier(tx: Transaction, body: Body, text: str, after: str, matter: str) -> Iterator[Decision]:
     """Yield the decisions of the matter, and any with the same words, whatever their proposer says of them."""
-    words, recent = bare(text), () if is_bare_verdict(text) else tx.decisions(body=body.id, limit=LOOKED_THROUGH)
-    yield from (row for row in recent if bare(row.text) == words)
+    words, rows = bare(text), () if is_bare_verdict(text) else tx.decision_texts([body.id])
+    yield from filter(None, (tx.decision(ident) for ident, _, _, wording, *_ in rows if bare(wording) == words))
     if not matter and after and (earlier := tx.decision(after)) is not None:
         matter = earlier.matter
     yield from (decision for decision in (tx.matter_decisions(matter) if matter else ()) if decision.body == body.id)

@@ -8,6 +8,8 @@ from dataclasses import dataclass, replace
 from bot.rules.conduct.meetings import enough_ask, seconders
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.record import Channel
+from bot.rules.parsing.money import sum_typed
+from bot.rules.terms.bands import at_cost
 from bot.rules.terms.parts import Rule, Terms, as_for
 from bot.services.participants.confidentiality import can_read_decision
 from bot.services.participants.seats import find_first_seats, find_seat, list_moves, undo_moves
@@ -25,8 +27,13 @@ MAX_NAMED = 15
 def rule_of(terms: Terms, petition: Petition) -> Rule | None:
     """Return the rule for how much support a petition needs, or None if the terms do not allow such a petition."""
     if petition.form is not None:
-        return seconders(terms, str(petition.form["decision_class"]), Channel.REMOTE)
+        return _find_seconding_rule(terms, petition.form, Channel.REMOTE)
     return terms.supports.get(petition.wants.value)
+
+
+def _find_seconding_rule(terms: Terms, form: Mapping[str, object], channel: Channel) -> Rule | None:
+    pence = sum_typed(str(form.get("amount", "")), terms.currency)
+    return seconders(at_cost(terms, pence if isinstance(pence, int) else None), str(form["decision_class"]), channel)
 
 
 def begin_petition(
@@ -181,7 +188,7 @@ def await_seconders(
 ) -> ToBeSeconded | None:
     """Store a valid form as a petition and ask members to second it. Return None if it needs no more support."""
     terms = as_for(tx.terms(body.terms), str(form["decision_class"]))
-    rule = seconders(terms, str(form["decision_class"]), channel)
+    rule = _find_seconding_rule(terms, form, channel)
     if rule is None or enough_ask(terms, rule, own_seats(tx, body), vacant_in(tx, terms, body.id)).met:
         return None
     petition = begin_petition(tx, body, Wanted.VOTE, title, form=form)

@@ -26,6 +26,8 @@ from bot.views.decisions.tallies import describe_figures
 
 def carries(brief: DecisionBrief, words: Words) -> str:
     """Describe everything a decision needs to carry: any consensus stage, the majority and later approvals."""
+    if brief.decision.is_out_of_order:
+        return words.say("carries-out-of-order")
     rule = _describe_rule(brief, words)
     if not brief.consenting or brief.terms.consensus is None:
         return rule

@@ -42,7 +42,8 @@ def money_said(brief: DecisionBrief, words: Words) -> str:
         return all_said(_list_claims(brief), brief.terms, brief.decision.decision_class, words)
     who = who_with_seat(brief, person(step.person), step.seat, words)
     claim = words.say("money-said", who=who, reason=own(step.words, MAX_REASON_LENGTH), **classes(brief, words))
-    return f"{claim} {how_much(brief, words)}"
+    fault = [words.say("money-out-of-order")] if brief.decision.is_out_of_order else []
+    return " ".join([claim, how_much(brief, words), *fault])
 
 
 def all_said(said: Sequence[MoneyWord], terms: Terms, opened_as: str, words: Words) -> str:

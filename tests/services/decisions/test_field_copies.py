@@ -54,7 +54,7 @@ OTHER_FIELDS = {
         reminded_at corrected_as extended_at votes_from asked_at veto_until unopposed_at edition translated matter
         casting_until downtime_seconds
         replaced_pence reported_pence named_pence cost_confirmed_by lacks_cost was_asked had_slip is_removed
-        has_changed_papers stand_in stand_in_seat departures new_officers
+        has_changed_papers is_out_of_order stand_in stand_in_seat departures new_officers
         title_history chair_extended_by chair_extended_at
     """,
 }
