@@ -74,7 +74,7 @@ KINDS: Mapping[str, tuple[Grade, str]] = {
     "no-summer-time": (Grade.WARNING, "The time zone has no summer time. facts: zone"),
     "meetings-uncalled": (Grade.WARNING, "Meetings can decide, and nobody can call one. facts: none"),
     "veto-unused": (Grade.WARNING, "There is a veto, and no class of decisions waits for it. facts: none"),
-    "fallback-for-all": (Grade.WARNING, "One fallback vote replaces several different rules. facts: none"),
+    "fallback-for-all": (Grade.ERROR, "One fallback vote replaces several different rules. facts: none"),
     "cost-in-title": (Grade.WARNING, "A spending threshold is only in a title. facts: word, pounds"),
     "band-overlapped": (Grade.WARNING, "Another band takes every cost but one. facts: class"),
     "band-easier": (Grade.WARNING, "A larger cost needs less than a smaller one. facts: class, other"),

@@ -16,7 +16,7 @@ from bot.rules.lint.remarks import Remark, remark
 from bot.rules.parsing.days import read_usual
 from bot.rules.parsing.money import read_cost_line
 from bot.rules.schema.basics import GAP, SHARE, BlankRef
-from bot.rules.schema.counting import ConditionForm, RuleForm, WhoForm
+from bot.rules.schema.counting import ConditionForm, QuorumForm, RuleForm, WhoForm
 from bot.rules.schema.form import TermsForm
 from bot.rules.schema.membership import OfficeForm
 from bot.rules.terms.bands import is_below_bands
@@ -344,6 +344,32 @@ def check_ignored(form: TermsForm) -> Iterator[Remark]:
             yield remark("week-of-month-unused", ("meetings", "rhythm", "day"), rhythm.clause, day=rhythm.day)
 
 
+def _find_blanket_fallbacks(form: TermsForm) -> Iterator[Remark]:
+    """Report a fallback whose vote would replace different majorities, because one may be another clause's."""
+    for path, quorum, channels in _list_shared_quorums(form):
+        if (fallback := quorum.fallback) is None or fallback.vote is None:
+            continue
+        replaced = [
+            (kind.vote_by_channel.get(channel) or kind.vote).rule
+            for kind in form.classes
+            if kind.quorum is None and not kind.special
+            for channel in channels
+            if channel is Channel.MEETING or not fallback.at_next_meeting
+            if not kind.only_in or channel in kind.only_in
+        ]
+        if any(rule != replaced[0] for rule in replaced):
+            yield remark("fallback-for-all", (*path, "fallback", "vote"), fallback.clause)
+
+
+def _list_shared_quorums(form: TermsForm) -> Iterator[tuple[tuple[str, ...], QuorumForm, list[Channel]]]:
+    """Yield the committee's quorum and each channel's own, with its path and the channels that use it."""
+    used = {channel: settings for channel, settings in form.channels.items() if settings.allowed and not settings.alone}
+    yield ("quorum",), form.quorum, [channel for channel, settings in used.items() if settings.quorum is None]
+    for channel, settings in used.items():
+        if settings.quorum is not None:
+            yield ("channels", channel.value, "quorum"), settings.quorum, [channel]
+
+
 def misread(form: TermsForm) -> Iterator[Remark]:
     """Report a time zone without summer time, unusable meetings or vetoes, a blanket fallback and duplicate titles."""
     if form.time_zone.casefold().removeprefix("etc/") in _ZONES_WITHOUT_SUMMER_TIME:
@@ -352,14 +378,7 @@ def misread(form: TermsForm) -> Iterator[Remark]:
         yield remark("meetings-uncalled", ("channels", Channel.MEETING.value))
     if form.signature is not None and form.signature.veto and not any(kind.needs_signature for kind in form.classes):
         yield remark("veto-unused", ("signature",))
-    fallback = form.quorum.fallback
-    fallback_replaces = [kind.vote.rule for kind in form.classes if kind.quorum is None]
-    if (
-        fallback is not None
-        and fallback.vote is not None
-        and any(rule != fallback_replaces[0] for rule in fallback_replaces)
-    ):
-        yield remark("fallback-for-all", ("quorum", "fallback", "vote"), fallback.clause)
+    yield from _find_blanket_fallbacks(form)
     titles: Counter[tuple[str, frozenset[str]]] = Counter()
     for index, seat in enumerate(form.seats):
         title = (" ".join(str(seat.title).casefold().split()), frozenset(map(str, seat.organisations)))
