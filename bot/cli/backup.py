@@ -20,6 +20,7 @@ from bot.runtime.clock import Clock
 from storage.database.dumping import dump
 from storage.database.failures import DumpError, ForgetfulError
 from storage.database.last_backup import record_backup
+from storage.database.reloading import mark_as_backup
 from storage.snapshot import open_snapshot
 
 _DATED_NAME = re.compile(r"quorate-\d{4}-\d\d-\d\d-\d{6}-(?P<installation>\w+)\.(db|dump)")
@@ -69,7 +70,8 @@ def _write(database: str, target: Path) -> None:
     part = target.with_name(f".{target.name}.{uuid.uuid4().hex[:8]}")
     try:
         if (source := sqlite_file(database)) is None:
-            dump(database, part)
+            with mark_as_backup(database):
+                dump(database, part)
         else:
             copy_whole(source, part)
         target.touch(exist_ok=False)

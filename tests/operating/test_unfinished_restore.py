@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import shutil
+import subprocess
 from contextlib import contextmanager
 
 import psycopg
@@ -12,6 +13,7 @@ import pytest
 from bot.app import Quorate
 from bot.runtime.settings import Settings
 from storage.database.failures import UnfinishedRestoreError
+from storage.database.reloading import mark_as_backup
 from tests.support.commands import SECRET, slack
 from tests.support.databases import postgres_url
 from tests.support.operating.restoring import Database, quorate
@@ -76,6 +78,29 @@ async def test_a_loaded_backup_is_refused_until_the_restore_is_finished(serve, t
     await serve(loaded.url)
 
 
+async def test_a_backup_that_is_loaded_on_another_server_is_refused(serve, tmp_path):
+    database = Database(postgres_url(), tmp_path)
+    await serve(database.url)
+    await database.back_up()
+    await serve(database.url)
+    with new_server() as new:
+        await asyncio.to_thread(new.create)
+        await asyncio.to_thread(new.start)
+        command = [programs() / "pg_restore", "--no-owner", f"--dbname={new.url()}", database.backup]
+        await asyncio.to_thread(subprocess.run, command, check=True)
+        with pytest.raises(UnfinishedRestoreError):
+            await serve(new.url())
+        assert await quorate("restore", "--after-pg-restore", "--replaced", database.url, "--database", new.url()) == 0
+        await serve(new.url())
+
+
+async def test_the_database_is_served_while_it_is_being_backed_up(serve):
+    url = postgres_url()
+    await serve(url)
+    with mark_as_backup(url):
+        await serve(url)
+
+
 async def test_a_copy_from_sqlite_is_served(serve, tmp_path):
     source, target = f"sqlite:///{tmp_path}/quorate.db", postgres_url(migrated=False)
     await serve(source)
@@ -84,12 +109,13 @@ async def test_a_copy_from_sqlite_is_served(serve, tmp_path):
 
 
 @pytest.mark.parametrize("how", ["failover", "pg_upgrade", "dump"])
-async def test_a_failover_or_an_upgrade_of_postgresql_is_served(serve, how):
+async def test_a_failover_or_an_upgrade_of_postgresql_is_served(serve, how, tmp_path):
     with new_server() as old, new_server() as new:
         await asyncio.to_thread(old.create)
         await asyncio.to_thread(old.start)
         assert await quorate("migrate", "--database", old.url()) == 0
         await serve(old.url())
+        await Database(old.url(), tmp_path).back_up()
         await asyncio.to_thread(move, old, new, how)
         with psycopg.connect(new.url()) as connection:
             assert connection.execute("SELECT location FROM instance").fetchone()[0]
