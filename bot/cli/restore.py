@@ -43,8 +43,8 @@ _LOCK_SECONDS = 0.5
 
 _UNKNOWN = (
     "WARNING: the old database is missing, damaged or incomplete, so Quorate cannot tell everything that was lost.",
-    "Erasures, stopped calendar links, withheld interests and confidential markings since the backup may be undone.",
-    "Repeat any erasure before you start Quorate, and do not run quorate publish until the officers have checked.",
+    "Erasures and confidential markings since the backup may be undone. Repeat any erasure before you start Quorate.",
+    "Calendar links have stopped, and so has publishing until an officer starts it again.",
     "References skip ahead, so that none is used twice. Committees set up since the backup must be set up again.",
 )
 

@@ -16,6 +16,8 @@ class DisclosureKind(StrEnum):
     WITHHELD = "withheld"
     ALLOWED = "allowed"
     """The member no longer asks for the details to be withheld."""
+    LAPSED = "lapsed"
+    """A restore may have lost the member's answer to the notice, so they must be sent another."""
 
 
 class Disclosure(Fact):
@@ -40,5 +42,5 @@ class Disclosures(Disclosure, Numbered, table=True):
         owned("bodies", "body"),
         Index(None, "team", "body"),
         Index(None, "team", "interest"),
-        holds("kind", "kind IN ('notified', 'withheld', 'allowed')"),
+        holds("kind", "kind IN ('notified', 'withheld', 'allowed', 'lapsed')"),
     )

@@ -25,6 +25,8 @@ class Feed(Fact):
     ended_at: datetime | None = column(Instant(), default=None)
     """When the feed was revoked."""
 
+    order_by = ("made_at", "id")
+
 
 class Feeds(Feed, table=True):
     __table_args__ = (

@@ -210,6 +210,27 @@ async def test_what_was_withdrawn_for_someones_protection_stays_withdrawn(databa
     assert database.rows("installations", "sealed") == [{"sealed": "new"}]
 
 
+async def test_without_the_old_database_nothing_that_may_have_been_stopped_is_public(database):
+    lead, member = act("U0LEAD"), act("U0GP")
+    async with database.open() as store:
+        body = await find_cluster(store)
+        for scope in ("", body):
+            await store.run(make_feed, MakeFeed(act=member, digest="1" * 64, body=scope))
+        shares = DeclareInterest(act=member, body=body, kind="financial", organisation="Slate Ltd", nature="Shares")
+        interest = (await store.run(declare_interest, shares)).interest
+        await store.run(set_public, SetPublic(act=lead, body=body, public=True))
+        await database.back_up()
+    await database.restore(is_lost=True)
+    assert [row for row in database.rows("feeds") if row["ended_at"] is None] == []
+    assert database.rows("bodies", "public", team="T1") == [{"public": False}]
+
+    async with database.open() as store:
+        await accept(store)
+        await store.run(set_public, SetPublic(act=lead, body=body, public=True))
+    first, *_, second = (row["message"] for row in database.rows("disclosures", interest=interest))
+    assert second not in ("", first)
+
+
 @pytest.mark.parametrize("is_lost", [False, True])
 async def test_references_of_a_lost_committee_are_not_reused(database, is_lost):
     await database.back_up()

@@ -5,7 +5,7 @@ An interest's details may be published only after that notice.
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
@@ -28,6 +28,7 @@ NOTICE_PERIOD = timedelta(days=7)
 
 PUBLIC_FOR = timedelta(days=183)
 """How long an interest stays in the public register after it ends."""
+CHOICES = frozenset({DisclosureKind.WITHHELD, DisclosureKind.ALLOWED})
 Declaration = Interest | Conflict | ItemConflict
 
 
@@ -44,12 +45,29 @@ class Publication:
 def find_publication(tx: Transaction, interest_id: str) -> Publication:
     """Return the publication status of a registered interest, or of an interest in a matter."""
     disclosures = tx.all(Disclosure, interest=interest_id)
-    deliveries = (tx.delivered_at(entry.message) for entry in disclosures if entry.kind is DisclosureKind.NOTIFIED)
-    choices = [entry.kind for entry in disclosures if entry.kind is not DisclosureKind.NOTIFIED]
+    deliveries = (tx.delivered_at(notice.message) for notice in _map_notices(disclosures).values())
+    choices = [entry.kind for entry in disclosures if entry.kind in CHOICES]
     return Publication(
         is_withheld=choices[-1:] == [DisclosureKind.WITHHELD],
         public_from=next((at + NOTICE_PERIOD for at in deliveries if at is not None), None),
     )
+
+
+def _map_notices(disclosures: Iterable[Disclosure]) -> dict[str, Disclosure]:
+    """Return the notice that stands for each interest, by the interest's ID."""
+    notices: dict[str, Disclosure] = {}
+    for entry in disclosures:
+        if entry.kind is DisclosureKind.NOTIFIED:
+            notices.setdefault(entry.interest, entry)
+        elif entry.kind is DisclosureKind.LAPSED:
+            notices.pop(entry.interest, None)
+    return notices
+
+
+def lapse_notices(tx: Transaction, body: str) -> None:
+    """Keep a body's interests private until their members have had a new notice, and the time to answer it."""
+    for interest in _map_notices(tx.all(Disclosure, body=body)):
+        record_disclosure(tx, body, interest, DisclosureKind.LAPSED)
 
 
 def is_publishable(tx: Transaction, interest_id: str) -> bool:
@@ -150,8 +168,8 @@ def list_unnotified(tx: Transaction, body: Body) -> list[Declaration]:
     if not body.public:
         return []
     disclosures = tx.all(Disclosure, body=body.id)
-    notified = {entry.interest for entry in disclosures if entry.kind is DisclosureKind.NOTIFIED}
-    latest = {entry.interest: entry.kind for entry in disclosures}
+    notified = set(_map_notices(disclosures))
+    latest = {entry.interest: entry.kind for entry in disclosures if entry.kind in CHOICES}
     withheld = {interest for interest, kind in latest.items() if kind is DisclosureKind.WITHHELD}
     return list_declarations(tx, body, notified | withheld)
 

@@ -20,7 +20,7 @@ from bot.services.participants.seats import signing_under
 from bot.services.participants.viewers import get_viewer_roles
 from bot.services.restore.acceptance import can_take_effect, doubt_decisions
 from bot.services.restore.lost_changes import Change, History, count_votes, list_redo_lines
-from bot.services.restore.protections import Erasures
+from bot.services.restore.protections import Erasures, close_public_access
 from bot.services.restore.rulings import LostRuling, describe_rulings
 from bot.services.shared_writes.messages import copy_outside, list_members
 from bot.services.shared_writes.restored_bodies import BACKUP_RESTORED, Freeze, check_may_accept, freeze
@@ -86,6 +86,7 @@ def hold_and_notify(tx: Transaction, loss: Loss) -> Held:
     if body is None:
         raise LookupError(loss.body)
     missing = len(history.events) if history.is_complete else None
+    without_link = set() if history.is_complete else close_public_access(tx, body)
     freeze(tx, Freeze(act=loss.act, body=body.id, missing=missing, since=history.since))
     facts = {"until": history.since.isoformat(), "complete": history.is_complete, "events": len(history.events)}
     tx.log(body.id, BACKUP_RESTORED, {**facts, "applied": True})
@@ -112,7 +113,7 @@ def hold_and_notify(tx: Transaction, loss: Loss) -> Held:
             if loss.rulings and not _had_left_office(tx, terms, loss, person):
                 redo["rulings"] = describe_rulings(tx, loss.rulings, person)
             _post(tx, "restore-redo", body.id, person, {**notice, **redo})
-    for person in sorted({*own, *(() if history.is_complete else list_members(tx, body.id))}):
+    for person in sorted({*own, *without_link, *(() if history.is_complete else list_members(tx, body.id))}):
         _post(tx, "restore-votes", body.id, person, {**data, "changes": own.get(person, [])})
     return Held(
         team=tx.team,

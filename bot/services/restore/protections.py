@@ -18,8 +18,9 @@ from bot.services.decisions.interests import request_rulings
 from bot.services.decisions.opening import take_back
 from bot.services.decisions.ratification import record_answer
 from bot.services.decisions.signature import store_signature
-from bot.services.interests.publication import find_publication, record_disclosure
+from bot.services.interests.publication import CHOICES, find_publication, lapse_notices, record_disclosure
 from bot.services.participants.meeting_roles import load_meeting
+from bot.services.participants.viewers import get_viewer_roles
 from bot.services.restore.rulings import Bar, keep_bar, list_lost_bars
 from bot.services.results.rules_input import load_facts
 from bot.services.shared_writes.restored_bodies import PROTECTION_KEPT
@@ -27,6 +28,7 @@ from storage.facts import Act, Body, Contact, Decision, DecisionState, PersonKin
 from storage.facts.addresses import Address
 from storage.facts.around_meetings import InvitationChange, InvitationState
 from storage.facts.disclosures import DisclosureKind
+from storage.facts.feeds import Feed
 from storage.proof.erasing import TYPED
 from storage.proof.text_columns import PERSONAL, SUBJECT_COLUMNS, is_about
 from storage.snapshot import Row, Snapshot, get_key_columns
@@ -95,7 +97,7 @@ def _read_withheld(team: str, replaced: Snapshot) -> dict[str, str]:
     Earlier versions are included, because the restore may put one of them back in force.
     """
     disclosures = replaced.rows("disclosures", team=team)
-    choices = {row["interest"]: row for row in disclosures if row["kind"] is not DisclosureKind.NOTIFIED}
+    choices = {row["interest"]: row for row in disclosures if row["kind"] in CHOICES}
     earlier = {row["id"]: row["replaces"] for row in replaced.rows("interests", "id", "replaces", team=team)}
     withheld: dict[str, str] = {}
     for choice in (row for row in choices.values() if row["kind"] is DisclosureKind.WITHHELD):
@@ -122,6 +124,30 @@ def keep_protections(tx: Transaction, command: Protections) -> int:
 def end_sign_ins(tx: Transaction, _command: EndSignIns) -> None:
     """Sign every browser out, because the backup may have some that were ended later."""
     tx.end_all_sign_ins()
+
+
+def close_public_access(tx: Transaction, body: Body) -> set[str]:
+    """Stop a body's publishing and calendar links, because no one knows which were stopped after the backup.
+
+    Return the people whose links have ended.
+    """
+    if body.public:
+        _stop_publishing(tx, body)
+    lapse_notices(tx, body.id)
+    feeds = [feed for feed in tx.all(Feed) if feed.ended_at is None and _covers(tx, feed, body)]
+    for feed in feeds:
+        tx.end_feed(feed.id, tx.now())
+        tx.log(feed.body or "", PROTECTION_KEPT, {"kind": "calendar-link", "id": feed.id})
+    return {feed.person for feed in feeds}
+
+
+def _covers(tx: Transaction, feed: Feed, body: Body) -> bool:
+    return feed.body == body.id if feed.body else bool(get_viewer_roles(tx, body.id, feed.person))
+
+
+def _stop_publishing(tx: Transaction, body: Body) -> None:
+    tx.update(Body, body.id, public=False)
+    tx.log(body.id, "slack:publishing:set", {"public": False})
 
 
 def _end_ways_in(tx: Transaction, command: Protections) -> list[tuple[str, str, str]]:
@@ -159,8 +185,7 @@ def _hide_from_public(tx: Transaction, command: Protections) -> list[tuple[str, 
             applied.append((body, "interest", interest))
     for public in tx.bodies():
         if public.public and public.id in command.private_bodies:
-            tx.update(Body, public.id, public=False)
-            tx.log(public.id, "slack:publishing:set", {"public": False})
+            _stop_publishing(tx, public)
             applied.append((public.id, "publishing", public.id))
     return applied
 

@@ -46,7 +46,8 @@ restore-own-change = { $what ->
     [settings] Rheolau a gosodiadau.
    *[other] Sylwadau, tasgau, adroddiadau a chofnodion eraill.
     }
-restore-own-protections = Os gwnaethoch ddatgan buddiant, ei gadw’n ôl neu atal dolen calendr ers hynny, gwnewch hynny eto.
+restore-own-protections = Os gwnaethoch ddatgan buddiant neu ei gadw’n ôl ers hynny, gwnewch hynny eto. Mae dolenni calendr wedi’u hatal, felly teipiwch /quorate calendar i gael un newydd.
+    .away = Os gwnaethoch ddatgan buddiant neu ei gadw’n ôl ers hynny, gwnewch hynny eto.
 restore-message-lost = { $what ->
     [vote] Nid oes cofnod o’r bleidlais hon. Cafodd ei cholli pan adferwyd Quorate o gopi wrth gefn.
     [result] Nid oes cofnod o’r canlyniad hwn. Peidiwch â gweithredu arno. Cafodd ei golli pan adferwyd Quorate o gopi wrth gefn.
@@ -96,7 +97,7 @@ restore-ruling-undeclared = Rhaid datgan y buddiant eto, ac yna cofnodi hyn eto.
 restore-ruling-lost = Cofnodwch hyn eto.
 restore-ruling-kept = Mae mewn grym o hyd.
 restore-redo-item = { $what ->
-    [unknown] Efallai fod dileadau diweddar, dolenni calendr a ataliwyd a buddiannau a gadwyd yn ôl wedi’u dadwneud. Ail-wnewch nhw cyn parhau. Holwch yr aelodau am ddyfarniadau, eitemau cyfrinachol, a’r hyn a dynnwyd yn ôl neu a wrthodwyd: bydd y ffurflen yn gofyn amdanynt. Yna gwiriwch yr aelodaeth a’r cyhoeddi.
+    [unknown] Efallai fod dileadau diweddar wedi’u dadwneud. Ail-wnewch nhw cyn parhau. Holwch yr aelodau am ddyfarniadau, eitemau cyfrinachol, a’r hyn a dynnwyd yn ôl neu a wrthodwyd: bydd y ffurflen yn gofyn amdanynt. Yna gwiriwch yr aelodaeth. Mae unrhyw gyhoeddi wedi’i atal nes i chi ei ailddechrau.
     [erasure] Nid oedd modd ailadrodd dilead yn llawn. Dilëwch y geiriau hynny eto cyn parhau.
     [membership] Collwyd newidiadau i’r aelodaeth. Mae gan unrhyw un a dynnwyd fynediad eto.
     [addresses] Collwyd newidiadau i gyfeiriadau e-bost neu symudiadau i Slack. Rhowch gyfeiriad i’r bobl hynny eto, o’r rhestr aelodau.

@@ -47,7 +47,8 @@ restore-own-change = { $what ->
     [settings] Rules and settings.
    *[other] Comments, tasks, reports and other records.
     }
-restore-own-protections = If you declared or withheld an interest, or stopped a calendar link, since then, do it again.
+restore-own-protections = If you declared or withheld an interest since then, do it again. Calendar links have stopped, so type /quorate calendar for a new one.
+    .away = If you declared or withheld an interest since then, do it again.
 restore-message-lost = { $what ->
     [vote] This vote is not on record. It was lost when Quorate was restored from a backup.
     [result] This result is not on record. Do not act on it. It was lost when Quorate was restored from a backup.
@@ -98,7 +99,7 @@ restore-ruling-undeclared = Have the interest declared again, then enter this ag
 restore-ruling-lost = Enter it again.
 restore-ruling-kept = It still applies.
 restore-redo-item = { $what ->
-    [unknown] Recent erasures, stopped calendar links and withheld interests may have been undone. Redo them before you continue. Ask the members about rulings, confidential items, withdrawals and refusals, which the form will ask for. Then check membership and publishing.
+    [unknown] Recent erasures may have been undone. Redo them before you continue. Ask the members about rulings, confidential items, withdrawals and refusals, which the form will ask for. Then check membership. Any publishing has stopped until you start it again.
     [erasure] An erasure could not be repeated in full. Erase those words again before you continue.
     [membership] Changes of membership were lost. Anyone who was removed has access again.
     [addresses] Changes of email address or moves to Slack were lost. Give those people an address again, from the list of members.

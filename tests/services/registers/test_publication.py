@@ -32,6 +32,7 @@ from bot.services.interests.publication import (
     BodyRequest,
     WithholdInterest,
     is_publishable,
+    lapse_notices,
     load_own_interests,
     withhold_interest,
 )
@@ -264,3 +265,19 @@ async def test_the_public_is_not_told_not_to_spend(world, readers, is_told):
     text = said_in(drawn(await world.ask(document, DocumentQuery, owed=True, **facts), words()))
     assert ("Do not spend until this is signed." in text) is is_told
     assert "to sign by" in text
+
+
+async def test_after_a_notice_lapses_the_member_has_another_week(world):
+    await declare(world)
+    await start(world)
+    await deliver(world)
+    world.now += WEEK
+    assert NATURE in await published(world)
+    await world.do(lambda tx, _: lapse_notices(tx, world.body), Query, SECRETARY)
+    assert NATURE not in await published(world)
+    await sweep(world.store)
+    await deliver(world)
+    world.now += WEEK - timedelta(minutes=1)
+    assert NATURE not in await published(world)
+    world.now += timedelta(minutes=1)
+    assert NATURE in await published(world)
