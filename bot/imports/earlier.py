@@ -132,9 +132,10 @@ def leave_out_confidential(table: Table) -> None:
     stored = {at for name, columns in table.columns.items() if name != CONFIDENTIAL for at in columns}
     marked: list[int] = []
     doubtful: dict[int, str] = {}
-    are_ordinary = True
+    are_ordinary, remarks = True, _map_doubtful_comments(table)
     for number, section in list(_list_sections(table)):
         listed = list(_list_signs(table, number, kinds, stored))
+        listed += [(_Access.UNCLEAR, remarks[number])] if number in remarks else []
         signs = dict(listed)
         heading = "" if _Access.OPEN in signs else section
         if _Access.CONFIDENTIAL in signs:
@@ -159,6 +160,12 @@ def leave_out_confidential(table: Table) -> None:
     if marked:
         table.confidential = {number: table.rows[number] for number in sorted(marked)}
         table.skip("confidential", *sorted(marked))
+
+
+def _map_doubtful_comments(table: Table) -> dict[int, str]:
+    """Return a line of a cell's comment that suggests confidentiality, by row. The first is often only its author."""
+    lines = ((number, line) for (number, _), text in table.sheet.comments.items() for line in text.splitlines())
+    return {number: line for number, line in lines if _suggests_confidential(line)}
 
 
 def _list_sections(table: Table) -> Iterator[tuple[int, str]]:

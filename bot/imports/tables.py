@@ -149,8 +149,8 @@ class Sheet:
     hidden_rows: frozenset[int] = frozenset()
     hidden_columns: frozenset[int] = frozenset()
     merged: tuple[Span, ...] = ()
-    comments: tuple[tuple[int, int], ...] = ()
-    """The row and column of each cell, filled or not, that has a comment."""
+    comments: Mapping[tuple[int, int], str] = field(default_factory=dict)
+    """The text of each comment, by the row and column of its cell, which may be empty."""
 
     def texts(self) -> list[list[str]]:
         """Return the text of every row down to the last filled one. Hidden rows are empty."""

@@ -30,6 +30,17 @@ def test_comments_are_named_even_on_empty_cells():
     }
 
 
+@pytest.mark.parametrize("text", ["Confidential", "Mair:\nPart II", "This item is confidential, do not circulate"])
+def test_a_comment_that_calls_a_row_confidential_needs_a_persons_answer(text):
+    def comment(book):
+        book["Decisions"]["A3"].comment = Comment(text, "Mair")
+
+    sheets = {"Decisions": [DECISIONS, ["Sign", MAY, None, 400], ["Settle with Jo", MAY, None, 900]]}
+    lines, kinds = read(sheets, comment)
+    assert (list_cells(lines, "title"), kinds) == (["Sign"], ["confidential"])
+    assert [question.presumed for question in lines.review.questions] == [""]
+
+
 def test_a_ditto_mark_is_the_cell_above_but_never_the_heading():
     rows = [["Chairs", MAY, '"', 90], ["Desk", "”", "Agreed", '"'], ["Urn", "Ditto", "as above", '"']]
     lines, _ = read({"Decisions": [DECISIONS, *rows]})
