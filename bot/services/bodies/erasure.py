@@ -42,6 +42,7 @@ from bot.services.results.earlier_matters import can_read
 from bot.services.shared_writes.files import recall_erased_files, recall_erased_paper
 from bot.services.shared_writes.refusals import refuse_in, refuse_unknown
 from storage.facts import Act, Body, Decision, DecisionState
+from storage.facts.between import SentUp
 from storage.facts.uploads import Upload
 from storage.proof.matching import ELLIPSIS, Phrase, list_json_text
 from storage.proof.searching import Cell, Plan, Target
@@ -121,7 +122,8 @@ class Remains:
     fixed: tuple[str, ...] = ()
     """`terms` for the committee's name or terms of reference, and `name` for someone's name in Slack.
 
-    `papers` means that there are uploaded papers, which are not searched.
+    `papers` means that there are uploaded papers, which are not searched. `parent` means that a report took the words
+    to a parent committee's agenda, which only its own officers can change.
     """
 
 
@@ -191,11 +193,19 @@ def list_remains(tx: Transaction, body: Body, plan: Plan) -> Remains:
     terms = "\0".join((body.name, *list_json_text(tx.terms_as_written(body.terms))))
     names = "\0".join(person.name for person in tx.everybody() if person.id != target.person)
     has_uploads = any(tx.uploads(other.id) for other in (tx.bodies() if target.person else (body,)))
+    items = (tx.item(sent.item) for sent in tx.all(SentUp, body=body.id) if sent.item)
+    is_in_parent = any(target.words.is_in(f"{item.title}\0{item.words}") for item in items if item is not None)
+    places = {
+        "terms": wanted.is_in(terms),
+        "name": target.words.is_in(names),
+        "papers": has_uploads,
+        "parent": is_in_parent,
+    }
     return Remains(
         log_entries=tuple(sorted(plan.log_entries)),
         similar=plan.similar,
         other_interests=plan.other_interests,
-        fixed=("terms",) * wanted.is_in(terms) + ("name",) * target.words.is_in(names) + ("papers",) * has_uploads,
+        fixed=tuple(where for where, stays in places.items() if stays),
     )
 
 
