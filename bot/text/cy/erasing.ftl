@@ -47,7 +47,7 @@ erase-stays-interests = { $count ->
  } Dilëwch y person yno hefyd.
 erase-stays-terms = Mae’r testun yn aros yn enw neu gylch gorchwyl y pwyllgor.
 erase-stays-name = Mae’r testun yn aros yn enw rhywun. I ddileu enw, dilëwch y person.
-erase-stays-parent = Mae’r testun yn aros mewn adroddiad ar agenda’r rhiant-bwyllgor. Gofynnwch i’w Gadeirydd neu ei ysgrifennydd ei ddileu yno hefyd.
+erase-stays-parent = Mae’r testun yn aros mewn adroddiad ar agenda’r rhiant-bwyllgor. Gofynnwch i’w ysgrifennydd ei ddileu yno hefyd.
 erase-stays-outside = Mae Quorate yn dileu’r ffeiliau a anfonodd yn Slack. Mae’r testun yn aros mewn hysbysiadau, e-byst, copïau a lawrlwythwyd a chopïau wrth gefn, ac yn negeseuon Slack pobl eu hunain.
 erase-file-not-cleared = Gall olion y testun fod yn ffeil y gronfa ddata o hyd. Gall eich gweinyddwr eu tynnu: gweler y llawlyfr.
 erase-message-cleared = Roedd y neges hon wedi dyddio. Cafodd ei chlirio pan ddilëwyd testun o’r cofnod.

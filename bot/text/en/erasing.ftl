@@ -47,7 +47,7 @@ erase-stays-interests = { $count ->
  } Erase the person there too.
 erase-stays-terms = The text stays in the committee’s name or terms of reference.
 erase-stays-name = The text stays in someone’s name. To erase a name, erase the person.
-erase-stays-parent = The text stays in a report on the parent committee’s agenda. Ask its Chair or secretary to erase it there too.
+erase-stays-parent = The text stays in a report on the parent committee’s agenda. Ask its secretary to erase it there too.
 erase-stays-outside = Quorate deletes the files that it sent in Slack. Notifications, emails, downloaded copies and backups keep the text. So do people’s own Slack messages.
 erase-file-not-cleared = The database file may still hold traces of the text. Your administrator can remove them: see Erasing in the manual.
 erase-message-cleared = This message was out of date. It was cleared when text was erased from the record.
