@@ -24,7 +24,7 @@ from tests.services.duties.owing import owed
 from tests.support.services.conflicts.conflicts import declare
 from tests.support.services.duties.years import busy, carried
 from tests.support.services.meeting_world import called
-from tests.support.services.world import DEADLINE, PEOPLE, SECRETARY, SIGNATORY, START, TEAM
+from tests.support.services.world import DEADLINE, PEOPLE, SEATS, SECRETARY, SIGNATORY, START, TEAM, Query
 from tests.support.services.years import double_bodies, double_years
 
 pytestmark = pytest.mark.e2e
@@ -223,10 +223,14 @@ async def test_prefetching_covers_the_ids_that_an_earlier_batch_left_out(either,
 
 
 async def test_questions_about_earlier_matters_add_no_statement_for_each_committee(either, statements):
-    for title in ("A matter", "Another matter", "A third matter"):
-        await either.close(await either.opened(title=title, if_asked="different"))
-        either.now = START
-    await busy(either)
+    """Each has the default wording, so each is said to be different from those before it. The first is settled."""
+    titles = ("A matter", "Another matter", "A third matter")
+    opened = [await either.opened(title=title, if_asked="different") for title in titles]
+    for decision in opened:
+        await either.votes(decision, SEATS[:8])
+    for decision in opened:
+        await either.close(decision)
+    await either.do(lambda tx, _: tx.settle(opened[0]), Query, "U00")
     double_bodies(either, 3)
     statements.clear()
     home = await either.ask(home_of, HomeQuery, SECRETARY)
