@@ -10,6 +10,7 @@ from tests.bench import (
     crowd,
     documents,
     evidence,
+    features,
     files,
     large_meeting,
     long_meeting,
@@ -46,6 +47,7 @@ SECTIONS = {
     "corrections": corrections.show,
     "long-meeting": long_meeting.show,
     "large-meeting": large_meeting.show,
+    "features": features.show,
     "years": years.show,
     "workspaces": workspaces.show,
 }

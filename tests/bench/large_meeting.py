@@ -63,6 +63,10 @@ class Story:
     clock: Clock
     delivery: outbox.Delivery
     members: int
+    team: str = TEAM
+    items: int = ITEMS
+    held: datetime = HELD
+    topic: str = "Matter"
     seats: dict[str, str] = field(default_factory=dict)
     body: str = ""
     meeting: str = ""
@@ -72,7 +76,7 @@ class Story:
     requests: count[int] = field(default_factory=count)
 
     async def run(self, service: Callable[..., Any], command: type, by: str, /, **fields: Any) -> Any:
-        act = Act(team=TEAM, person=by, request=f"r{next(self.requests)}", via="bench")
+        act = Act(team=self.team, person=by, request=f"r{next(self.requests)}", via="bench")
         response = await self.store.run(service, build_command(command, act=act, **fields))
         assert not isinstance(response, Refusal | FieldErrors), response
         return response
@@ -96,24 +100,27 @@ class Story:
         yield
         self.costs[name] = time.process_time() - began, self.statements - before
 
+    def fill_seats(self, seats: dict[str, str]) -> dict[str, str]:
+        return seats
+
     async def adopt(self) -> None:
         terms = terms_data("cluster")
         terms["seats"] += [{"id": f"m{n}", "title": f"Member {n}"} for n in range(len(terms["seats"]), self.members)]
         self.seats = {seat["id"]: f"U0M{number}" for number, seat in enumerate(terms["seats"])}
         for ident in (*self.seats.values(), SECRETARY, SIGNATORY):
-            person = Person(team=TEAM, id=ident, name=f"Person {ident}", kind=PersonKind.MEMBER)
+            person = Person(team=self.team, id=ident, name=f"Person {ident}", kind=PersonKind.MEMBER)
             await self.run(remember_person, RememberPerson, ident, person=person)
         size = self.members
         fill = FILL | {"members": size, "quorum": size // 3, "majority": size // 2 + 1, "three_quarters": 3 * size // 4}
         officers = {"secretariat": (SECRETARY,), "signatory": (SIGNATORY,)}
-        people = {"seats": self.seats, "attendees": {}, "officers": officers}
+        people = {"seats": self.fill_seats(self.seats), "attendees": {}, "officers": officers}
         names = {"key": "large", "name": "Large", "channel": "C0CLUSTER", "fill": fill, "meetings": ()}
         self.body = (await self.run(adopt_body, AdoptBody, SECRETARY, terms=terms, **names, **people)).body
         await self.deliver()
 
     async def call(self) -> None:
-        notice = {"kind": "ordinary", "date": "2027-03-11", "time": "14:00", "place": "Town hall"}
-        matters, lead = "\n".join(f"Matter {number}" for number in range(ITEMS)), self.seats["lead"]
+        notice = {"kind": "ordinary", "date": self.held.date().isoformat(), "time": "14:00", "place": "Town hall"}
+        matters, lead = "\n".join(f"{self.topic} {number}" for number in range(self.items)), self.seats["lead"]
         called = await self.run(call_meeting, CallMeeting, lead, body=self.body, matters=matters, **notice)
         self.meeting = called.meeting
         await self.deliver()
@@ -124,10 +131,10 @@ class Story:
 
     async def write_up(self) -> None:
         """Enter the meeting on the next day. Five in every six members were there."""
-        self.move_to(HELD + timedelta(days=1))
+        self.move_to(self.held + timedelta(days=1))
         present = tuple(self.seats)[: self.members * 5 // 6]
         await self.run(start_meeting, StartMeeting, SECRETARY, meeting=self.meeting, present=present)
-        act = Act(team=TEAM, person=SECRETARY)
+        act = Act(team=self.team, person=SECRETARY)
         agenda = await self.store.read(lambda tx, _: tx.items(self.meeting), SeatedQuery(act=act, body=""))
         for number, item in enumerate(item for item in agenda if item.kind is ItemKind.MATTER and not item.standing):
             if number < MOTIONS:
