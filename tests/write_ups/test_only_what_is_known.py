@@ -34,6 +34,17 @@ async def test_declarations_are_not_reached_if_nothing_after_them_was(tmp_path):
         assert "Not reached at this meeting. No declarations were recorded." in declarations
 
 
+@pytest.mark.parametrize("is_on_agenda", [True, False])
+async def test_declarations_with_nothing_entered_are_minuted_only_if_the_agenda_had_them(tmp_path, is_on_agenda):
+    agenda = ("1. Declarations of interest" if is_on_agenda else "1. Parks", "2. Roads")
+    async with open_write_up(tmp_path, agenda) as (council, screen):
+        await start(screen)
+        await screen.submit()
+        assert ("no declarations were recorded" in screen.text) is is_on_agenda
+        await screen.submit(untouched="Dealt with")
+        assert ("eclarations" in (await read_record(council)).part_one) is is_on_agenda
+
+
 async def test_another_members_interest_needs_no_description(tmp_path):
     async with open_write_up(tmp_path, ("Roads",)) as (council, screen):
         await start(screen)
@@ -48,7 +59,7 @@ async def test_another_members_interest_needs_no_description(tmp_path):
 
 @pytest.mark.parametrize(
     ("apologies", "line"),
-    [((), "No apologies were recorded."), ((CAT,), "Attendance and apologies were recorded as above.")],
+    [((), "No apologies were recorded."), ((CAT,), f"Apologies were received from {CAT}.")],
 )
 async def test_the_welcome_points_to_apologies_only_if_there_were_any(tmp_path, apologies, line):
     async with open_write_up(tmp_path, ("Roads",)) as (council, screen):

@@ -24,7 +24,9 @@ minute-part-two-actions = Camau gweithredu Rhan II
 minute-part-two-money = Cofnod ariannol Rhan II
 minute-confidential-item = Eitem gyfrinachol
 minute-taken-in-part-two = Trafodwyd yr eitem hon yn Rhan II. Y rheswm a roddwyd oedd “{ $reason }”.
+    .again = Trafodwyd yr eitem hon yn Rhan II am yr un rheswm.
 minute-listed-for-part-two = Rhestrwyd yr eitem hon ar gyfer Rhan II. Y rheswm a roddwyd oedd “{ $reason }”.
+    .again = Rhestrwyd yr eitem hon ar gyfer Rhan II am yr un rheswm.
 minute-item-withheld = Nid yw’r eitem hon yn eich copi chi.
 minute-no-actions = Ni chofnodwyd camau gweithredu yn Rhan I, ac nid oes un o Ran I ar agor.
     .all = Ni chofnodwyd camau gweithredu.
@@ -217,7 +219,7 @@ minute-no-declarations-recorded = { $scope ->
 ## Items and results
 
 minute-cancelled = Canslwyd y cyfarfod hwn.
-minute-welcome = Cofnodwyd presenoldeb ac ymddiheuriadau fel uchod.
+minute-apologies = Derbyniwyd ymddiheuriadau gan { $names }.
 minute-no-apologies = Ni chofnodwyd unrhyw ymddiheuriadau.
 minute-no-other-business = Ni chofnodwyd unrhyw fater arall.
 minute-other-business = { $count ->

@@ -27,7 +27,9 @@ minute-part-two-actions = Part II actions
 minute-part-two-money = Part II financial log
 minute-confidential-item = Confidential item
 minute-taken-in-part-two = This item was taken in Part II. The reason given was “{ $reason }”.
+    .again = This item was taken in Part II for the same reason.
 minute-listed-for-part-two = This item was listed for Part II. The reason given was “{ $reason }”.
+    .again = This item was listed for Part II for the same reason.
 minute-item-withheld = This item is left out of your copy.
 minute-no-actions = No actions were recorded in Part I, and none from Part I remain open.
     .all = No actions were recorded.
@@ -225,7 +227,7 @@ minute-no-declarations-recorded = { $scope ->
 ## Items and results
 
 minute-cancelled = This meeting was cancelled.
-minute-welcome = Attendance and apologies were recorded as above.
+minute-apologies = Apologies were received from { $names }.
 minute-no-apologies = No apologies were recorded.
 minute-no-other-business = No other business was recorded.
 minute-other-business = { $count ->

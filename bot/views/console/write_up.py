@@ -60,6 +60,7 @@ from bot.views.meetings.notice import heading, which
 from bot.views.meetings.pages import waiting
 from bot.views.meetings.proxy_votes import offer_recording
 from bot.views.meetings.quorum import describe_quorum
+from bot.views.papers.minute_interests import is_unused_addition
 from bot.views.papers.minute_parts import sort_as_taken
 from storage.facts import ItemKind, ItemState, StandingItem
 
@@ -307,7 +308,8 @@ def _describe_formal(unfinished: Unfinished, brief: MeetingBrief, words: Words) 
     declarations = formal & {entry.item.id for entry in brief.items if entry.item.kind is ItemKind.DECLARATIONS}
     blocks = list_items("write-up-formal", formal - declarations, brief, words)
     has_note = any(entry.item.note for entry in brief.items if declarations & {entry.item.id, entry.item.heading})
-    if declarations and not has_note and not any(entry.interests for _, entry in brief.part_one):
+    is_minuted = any(entry.item.id in declarations and not is_unused_addition(entry, brief) for entry in brief.items)
+    if is_minuted and not has_note and not any(entry.interests for _, entry in brief.part_one):
         blocks.append(section(words.say("write-up-no-declarations")))
     return blocks
 

@@ -469,6 +469,11 @@ def _say_with_time(key: str, entered_at: datetime | None, brief: MeetingBrief, w
     return words.say(f"{key}.untimed", **facts)
 
 
+def describe_apologies(brief: MeetingBrief, words: Words) -> str:
+    names = _list_apologies(brief, words)
+    return words.say("minute-apologies", names=words.listing(names)) if names else words.say("minute-no-apologies")
+
+
 def _list_apologies(brief: MeetingBrief, words: Words) -> list[str]:
     order = [*(seat.id for seat in brief.terms.seats), *(place.id for place in brief.terms.attendees)]
     apologies = brief.attendance.apologies.items()

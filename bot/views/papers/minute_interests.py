@@ -11,6 +11,7 @@ from bot.documents.model.paper import Part
 from bot.rules.facts.record import Ruling
 from bot.rules.parsing.agendas import speaks_of_interests
 from bot.rules.terms.interests import NOT_DESCRIBED
+from bot.services.agenda.declarations import asks_at_meetings
 from bot.services.briefs.items import ItemBrief
 from bot.services.briefs.meeting import MeetingBrief
 from bot.services.matters.interests import get_interest_id
@@ -46,6 +47,21 @@ def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingB
     lines = [line for number, item in brief.part_two for line in _describe_open_interests(number, item, brief, words)]
     lines += [" ".join(sentences)] if sentences else []
     return [*parts, *(Para(runs=runs(line, words)) for line in dict.fromkeys(lines))]
+
+
+def is_unused_addition(item: ItemBrief, brief: MeetingBrief) -> bool:
+    """Return whether these are declarations that Quorate added to an agenda, and that nothing shows were invited.
+
+    The minutes leave them out, unless the terms require declarations at every meeting.
+    """
+    entry = item.item
+    if entry.kind is not ItemKind.DECLARATIONS or entry.title or brief.labels[entry.id].is_numbered:
+        return False
+    under = {*(action.item for action in brief.actions), *(view.item for view in brief.around.views)}
+    under |= {other.item.heading for other in brief.items}
+    is_used = entry.state is not ItemState.ACCEPTED or bool(entry.note or item.put) or entry.id in under
+    has_interests = any(other.interests for _, other in brief.part_one) or bool(brief.minuted.open_interests)
+    return not (is_used or has_interests or asks_at_meetings(brief.terms))
 
 
 def _list_open_interests(item: ItemBrief, brief: MeetingBrief) -> list[Entry]:

@@ -51,11 +51,12 @@ from bot.views.papers.layout import (
     runs,
     typed,
 )
-from bot.views.papers.minute_attendance import list_attendance
+from bot.views.papers.minute_attendance import describe_apologies, list_attendance
 from bot.views.papers.minute_interests import (
     describe_interests,
     describe_returns,
     has_own_interests,
+    is_unused_addition,
     list_declarations,
     recall_interests,
     recall_open_interests,
@@ -386,32 +387,37 @@ def _list_business(brief: MeetingBrief, words: Words) -> list[Part]:
     if [number for number, _ in items] != [number for number, _ in place_part_two(brief.agenda, brief)]:
         parts.insert(0, make_sentence("minute-order-changed", words))
     references = {item.item.id: _refer_to_part_two(item, words) for _, item in items if item.confidential is not None}
+    items = [(number, item) for number, item in items if not is_unused_addition(item, brief)]
+    last_reason = None
     for number, item, lines in _attach_lines(_put_other_business_first(items), brief):
+        is_repeated, last_reason = item.confidential == last_reason, item.confidential
         if item.confidential is None:
             parts += _nest(_minute_item(number, item, lines, brief, words), item, brief.agenda, brief)
         elif brief.labels[item.item.id].letter or references[item.item.id] != references.get(item.item.heading or ""):
-            parts += _nest(_stand_in_for(item, brief, words), item, brief.agenda, brief)
+            parts += _nest(_stand_in_for(item, brief, words, is_repeated=is_repeated), item, brief.agenda, brief)
     for item in brief.left_off:
         facts = {"title": item_title(item, words), "who": name_person(item.item.left_off_by or "", brief, words)}
         parts += _make_paragraphs([words.say("minute-left-off", **facts)], words)
     return parts or [make_sentence("paper-no-items", words)]
 
 
-def _stand_in_for(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
-    """Return Part I's heading and line for a confidential item."""
+def _stand_in_for(item: ItemBrief, brief: MeetingBrief, words: Words, *, is_repeated: bool = False) -> list[Part]:
+    """Return Part I's heading and line for a confidential item. `is_repeated` means that its reason was just given."""
     if is_named_by_heading(item, brief):
         return []
     if letter := brief.labels[item.item.id].letter:
         title = words.say("item-lettered.alone", letter=letter)
     else:
         title = add_number(words.say("minute-confidential-item"), item, brief)
-    lines = [_refer_to_part_two(item, words), *recall_open_interests(item, brief, words)]
+    lines = [_refer_to_part_two(item, words, is_repeated=is_repeated), *recall_open_interests(item, brief, words)]
     return [_make_heading(title, words), *_make_paragraphs(lines, words)]
 
 
-def _refer_to_part_two(item: ItemBrief, words: Words) -> str:
+def _refer_to_part_two(item: ItemBrief, words: Words, *, is_repeated: bool = False) -> str:
     was_reached = item.item.state is not ItemState.ACCEPTED or bool(item.put)
     key = "minute-taken-in-part-two" if was_reached else "minute-listed-for-part-two"
+    if is_repeated:
+        return words.say(f"{key}.again")
     return words.say(key, reason=own(item.confidential or "", REASON).removesuffix("."))
 
 
@@ -496,8 +502,8 @@ def _minute_item(number: int, item: ItemBrief, lines: list[ItemBrief], brief: Me
     is_empty = len(parts) == 1 and not has_business
     if is_empty and item.item.standing and not is_placed and brief.sitting.state is SittingState.CLOSED:
         key = "item-became-not-taken" if item.item.state == "accepted" else "minute-no-other-business"
-        welcome = "minute-welcome" if brief.attendance.apologies else "minute-no-apologies"
-        parts.append(make_sentence(welcome if item.item.standing == "welcome" else key, words))
+        sentence = describe_apologies(brief, words) if item.item.standing == "welcome" else words.say(key)
+        parts += _make_paragraphs([sentence], words)
     return [parts[0], *text, *parts[1:]]
 
 

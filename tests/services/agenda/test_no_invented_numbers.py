@@ -168,6 +168,17 @@ async def test_part_one_cites_an_item_that_was_left_until_last_in_the_place_of_i
     assert not any("order in which" in line for line in text)
 
 
+async def test_part_one_gives_a_reason_once_for_items_that_follow_each_other(world):
+    meeting = await paste_agenda(world, *OPENING, "3. Staff", "4. Claim", "5. Hall", "6. Lease")
+    for title in ("Staff", "Claim", "Lease"):
+        await mark(world, meeting, title)
+    await start(world, meeting, 9)
+    text = await take(world, meeting, dict.fromkeys(("Staff", "Claim", "Hall", "Lease"), "done"))
+    given = "This item was taken in Part II. The reason given was “Personal”."
+    again = "This item was taken in Part II for the same reason."
+    assert [line for line in text if line.startswith("This item was taken")] == [given, again, given]
+
+
 async def test_part_one_of_the_minutes_never_has_a_confidential_title(world):
     meeting = await paste_agenda(world, *OPENING, "3. Staff", "Sick pay", "4. AOB")
     await mark(world, meeting, "Staff")
@@ -180,8 +191,9 @@ async def test_part_one_of_the_minutes_never_has_a_confidential_title(world):
     text = await take(world, meeting, dict.fromkeys(("AOB", "Staff", "Grievance"), "done"))
     part_one = text[: next(at for at, line in enumerate(text) if line.startswith("# Part II"))]
     assert "Confidential item A was raised as other business." in part_one
-    taken = "This item was taken in Part II. The reason given was “Personal”."
-    headings = [part_one[at - 1] for at, line in enumerate(part_one) if line == taken]
+    headings = [
+        part_one[at - 1] for at, line in enumerate(part_one) if line.startswith("This item was taken in Part II")
+    ]
     assert headings == ["## 3. Confidential item", "## Confidential item A"]
     assert not any(title in line for line in part_one for title in ("Staff", "Sick pay", "Grievance"))
     assert "## Confidential item A: Grievance" in text

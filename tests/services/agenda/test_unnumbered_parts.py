@@ -98,7 +98,7 @@ async def test_part_one_of_the_minutes_does_not_repeat_a_headings_line(world):
         references = {
             text[at - 1].split()[1]: "was taken" in line
             for at, line in enumerate(text)
-            if "Part II. The reason" in line
+            if line.startswith("This item was") and "Part II" in line
         }
         assert references == {"3.": True, "3.2": False, "4.1": True}
 
