@@ -120,10 +120,22 @@ def _build_log_sheet(log: FinancialLog, words: Words) -> Sheet:
     )  # fmt: skip
     if log.lines:
         table = replace(table, guide=words.say("log-guide"))
+    waiting = [] if log.lines else [words.say("log-change-unconfirmed", ref=ref) for ref in _list_unconfirmed(log)]
+    intro = " ".join((intro, *waiting))
     if not log.has_earlier:
-        return replace(table, said=intro) if log.withheld else table  # An empty sheet must not claim there was none.
+        # An empty sheet must not claim that there was none.
+        return replace(table, said=intro) if log.withheld or waiting else table
     note = words.say("log-earlier-listed" if log.earlier else "log-earlier-excluded")
     return replace(table, said=f"{intro} {note}")
+
+
+def _list_unconfirmed(log: FinancialLog) -> Iterator[str]:
+    """Yield the references of the meetings' spending that is on no row, because it awaits a second person."""
+    for meeting in log.meetings:
+        yield from meeting.awaited
+        for entry in meeting.lines:
+            if entry.then is not None and _is_still_unconfirmed(entry, entry.then):
+                yield entry.line.decision.ref
 
 
 def _note_committed(log: FinancialLog, words: Words) -> Iterator[Note]:

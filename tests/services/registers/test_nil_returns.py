@@ -24,14 +24,15 @@ TIED = {"against": MEMBERS[:6]}
 """A motion with no cost, which waits because the secretary records the casting vote."""
 
 
-async def write_up(world, *, confidential="", **motion):
+async def write_up(world, *, confidential="", confirms_log=False, **motion):
     """The secretary enters one carried motion two days late, and closes the meeting."""
     terms, fill = casting_terms()
     del terms["confirmation"]
     for kind in terms["classes"]:
         kind["needs_signature"] = False
-    terms["meetings"]["closing"]["financial_log"] = False
-    terms["duties"] = [duty for duty in terms["duties"] if duty["name"] != "financial-log"]
+    if not confirms_log:
+        terms["meetings"]["closing"]["financial_log"] = False
+        terms["duties"] = [duty for duty in terms["duties"] if duty["name"] != "financial-log"]
     await adopt(world, terms, seats=PEOPLE, fill=fill, meetings=())
     meeting = await gathered(world, MEMBERS)
     world.now = HELD + LATER
@@ -45,7 +46,7 @@ async def write_up(world, *, confidential="", **motion):
         )
     for item in await matters(world, meeting):
         accepted(await world.do(finish_item, FinishItem, SECRETARY, item=item.id))
-    accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting))
+    accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=meeting, confirmed=confirms_log))
     world.now += timedelta(hours=1)
     return decision
 
@@ -61,6 +62,16 @@ async def test_spending_that_awaits_a_second_person_is_no_nil_return(world, is_c
     assert await read_return(world) == (0, 0, WAITING)
     accepted(await answer(world, "lead", decision, is_correct=is_correct))
     assert await read_return(world) == settled
+
+
+@pytest.mark.parametrize("confirms_log", [False, True])
+async def test_the_first_sheet_names_waiting_spending_instead_of_saying_that_there_is_none(world, confirms_log):
+    decision = await write_up(world, confirms_log=confirms_log, **SPENDING)
+    said = (await read_log(world, 2026)).sheets[0].said
+    assert said.startswith("Spending decisions, not payments.")
+    assert said.endswith(WAITING)
+    accepted(await answer(world, "lead", decision, is_correct=False))
+    assert (await read_log(world, 2026)).sheets[0].said.startswith("No spending decisions.")
 
 
 async def test_a_waiting_motion_with_no_cost_leaves_a_nil_return(world):
