@@ -88,6 +88,19 @@ async def test_a_lost_withdrawal_and_a_lost_correction_are_named_to_everyone_who
     assert "Corrections to a meeting’s record, or objections to it, were lost." in lists[LEAD]
 
 
+async def test_a_chairs_action_that_is_withdrawn_again_keeps_the_date_of_its_withdrawal(database):
+    async with open_world(database) as world:
+        await world.adopt()
+        boiler = await take_signed_action(world, "Boiler")
+        await database.back_up()
+        accepted(await world.do(withdraw_decision, WithdrawDecision, LEAD, decision=boiler, reason="Under warranty"))
+    (withdrawn,) = database.rows("decisions")
+
+    await database.restore()
+
+    assert [row["withdrawn_at"] for row in database.rows("decisions")] == [withdrawn["withdrawn_at"]]
+
+
 async def test_a_lost_vote_names_no_decision_and_gives_the_officers_and_signatory_nothing_to_do(database):
     async with open_world(database) as world:
         await world.adopt()

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+from operator import itemgetter
+
 import pytest
 
 from bot.rules.facts.record import Ruling
@@ -48,6 +51,37 @@ def read_rulings(database, officer=SECRETARY):
 async def change(world, declared, ruling):
     facts = {"conflict": declared.conflict, "ruling": ruling, "reason": "On advice"}
     accepted(await world.do(change_ruling, ChangeRuling, LEAD, **facts))
+
+
+async def test_a_ruling_that_is_put_back_keeps_its_date(database):
+    async with open_world(database) as world:
+        await world.adopt()
+        decision = await world.opened()
+        await database.back_up()
+        world.now += timedelta(days=1)
+        accepted(await rule(world, await declare(world, decision, "gp")))
+    (given,) = database.rows("matterrulings")
+
+    await database.restore()
+
+    assert [row["ruled_at"] for row in database.rows("matterrulings")] == [given["ruled_at"]]
+
+
+async def test_a_ruling_is_not_put_back_with_a_date_before_one_that_the_backup_has(database):
+    async with open_world(database) as world:
+        await world.adopt()
+        declared = await declare(world, await world.opened(), "gp")
+        world.now += timedelta(days=2)
+        accepted(await rule(world, declared, Ruling.SPEAK))
+        await database.back_up()
+        world.now -= timedelta(days=1)  # As if the two databases had gone separate ways after an earlier restore.
+        await change(world, declared, Ruling.WITHDRAW)
+    backed_up, lost = (row["ruled_at"] for row in sorted(database.rows("matterrulings"), key=itemgetter("ruling")))
+    assert lost < backed_up
+
+    await database.restore()
+
+    assert max(database.rows("matterrulings"), key=itemgetter("ruled_at"))["ruling"] == Ruling.WITHDRAW
 
 
 @pytest.mark.parametrize("kind", ["sqlite", "postgresql"])

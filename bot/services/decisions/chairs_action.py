@@ -150,13 +150,16 @@ def told_before(tx: Transaction, before: tuple[Decision, ...]) -> dict[str, obje
     return {"before": newest.ref, "ended": outcome.result.value if outcome else "open"}
 
 
-def withdraw_action(tx: Transaction, decision: Decision, *, by: str, reason: str, corrected_as: str = "") -> None:
+def withdraw_action(
+    tx: Transaction, decision: Decision, *, by: str, reason: str, corrected_as: str = "", at: datetime | None = None
+) -> None:
     """Withdraw a chair's action. The caller holds its lock, and has called `check_action_withdrawal`.
 
-    `corrected_as` is the reference of the chair's action that was taken in its place.
+    `corrected_as` is the reference of the chair's action that was taken in its place. `at` is when it was first
+    withdrawn, if a restore lost that.
     """
     replacement = {"corrected_as": corrected_as} if corrected_as else {}
-    facts = {"withdrawn_at": tx.now(), "withdrawn_by": by, "withdrawn_reason": reason, **replacement}
+    facts = {"withdrawn_at": at or tx.now(), "withdrawn_by": by, "withdrawn_reason": reason, **replacement}
     tx.update_decision(decision.id, hold=None, **facts)  # No meeting needs to confirm it any longer.
     data = {"ref": decision.ref, "by": by, "reason": tx.text(reason), **replacement}
     tx.log(decision.body, WITHDRAWN, data, decision=decision.id)

@@ -416,6 +416,7 @@ def record_ruling(
     reason: str = "",
     *,
     by: str = "",
+    at: datetime | None = None,
     lifted: Mapping[str, Ruling] | None = None,
     told: str = "",
 ) -> tuple[str, ...]:
@@ -423,6 +424,7 @@ def record_ruling(
 
     With `by`, the actor only records what happened. `lifted` has the bars that this lifts on their word, by matter.
     `told` is a member whose message about an item's ruling will say what counts again on its motion. Return that.
+    `at` is when the ruling was first given, if a restore lost it.
     """
     interest = get_interest_id(entry)
     matters = list_ruled_matters(tx, occasion.matter, interest)
@@ -435,7 +437,7 @@ def record_ruling(
             interest=interest,
             ruling=ruling,
             ruled_by=by or tx.act.person,
-            ruled_at=tx.now(),
+            ruled_at=at or tx.now(),
             reason=reason,
             recorded_by=tx.act.person if by else None,
             lifted=lifted.get(matter) if lifted else None,

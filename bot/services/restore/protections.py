@@ -7,6 +7,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import datetime
 from typing import Any
 
 from bot.services.agenda.automatic_items import update_agendas
@@ -383,6 +384,8 @@ class Stop:
     withdrawn_by: str | None = None
     """Who withdrew it, or "" if Quorate did. None if it was not withdrawn."""
     reason: str = ""
+    withdrawn_at: datetime | None = None
+    """When it was withdrawn, if it is a chair's action."""
     declined: Row | None = None
     """The signatory's last answer, if that was no."""
     not_ratified: Row | None = None
@@ -409,7 +412,9 @@ def read_stops(act: Act, events: Iterable[Mapping[str, Any]], replaced: Snapshot
         if name in ("chairs-action:withdrawn", "decision:withdrawn") and not data.get("restored"):
             texts = replaced.rows("texts", "words", team=act.team, commitment=data.get("reason", ""))
             by, reason = data.get("by") or event["actor"]["user"], texts[0]["words"] if texts else ""
-            stops[stop.decision] = replace(stop, withdrawn_by=by, reason=reason)
+            rows = replaced.rows("decisions", "withdrawn_at", team=act.team, id=stop.decision)
+            at = rows[0].get("withdrawn_at") if rows else None
+            stops[stop.decision] = replace(stop, withdrawn_by=by, reason=reason, withdrawn_at=at)
         elif name == "signature:declined":
             stops[stop.decision] = replace(stop, declined=_find_refusal(act, replaced, "signatures", stop, "signed"))
         elif name == "ratification:recorded":
@@ -441,7 +446,10 @@ def keep_stops(tx: Transaction, command: KeepStops) -> int:
 def _apply(tx: Transaction, decision: Decision, stop: Stop) -> bool:
     is_open = decision.state is DecisionState.OPEN
     if stop.withdrawn_by is not None:
-        (take_back if is_open else withdraw_action)(tx, decision, by=stop.withdrawn_by, reason=stop.reason)
+        if is_open:
+            take_back(tx, decision, by=stop.withdrawn_by, reason=stop.reason)
+        else:
+            withdraw_action(tx, decision, by=stop.withdrawn_by, reason=stop.reason, at=stop.withdrawn_at)
         return True
     if is_open:
         return False

@@ -28,6 +28,7 @@ _STATES = (Ruling.WITHDRAW, Ruling.SEND_ALTERNATE, Ruling.SPEAK, UNRULED, Ruling
 """From the strictest to the mildest."""
 _DECISION_COLUMNS = ("id", "body", "matter", "confidential", "ref", "title", "is_removed", "closed_at")
 _BAR_COLUMNS = ("seat", "kind", "nature", "declared_at", "raised_by", "recorded_by")
+_RULING_COLUMNS = ("id", "matter", "interest", "ruling", "ruled_by", "ruled_at")
 _ITEM_COLUMNS = ("id", "body", "matter", "confidential", "title", "meeting", "heading", "decision", "settled_at")
 
 
@@ -45,6 +46,7 @@ class Bar:
     kind: str = UNSTATED
     nature: str = NOT_DESCRIBED
     declared_at: datetime | None = None
+    ruled_at: datetime | None = None
     raised_by: str | None = None
     recorded_by: str | None = None
 
@@ -92,7 +94,7 @@ def _apply(tx: Transaction, subject: Subject[Any], bar: Bar) -> bool:
     if entry is None:
         entry = _add_entry(tx, subject, bar)
     if entry is not None:
-        record_ruling(tx, record, entry, bar.ruling, by=bar.ruled_by)
+        record_ruling(tx, record, entry, bar.ruling, by=bar.ruled_by, at=bar.ruled_at)
     return entry is not None
 
 
@@ -115,7 +117,7 @@ def _add_entry(tx: Transaction, subject: Subject[Any], bar: Bar) -> Conflict | I
     if isinstance(entry, Conflict) and _is_closed(subject):  # An entry of the vote's own would change its count.
         entry = replace(entry, is_later=True)
         if bar.ruling is not None:
-            entry = replace(entry, ruling=bar.ruling, ruled_by=bar.ruled_by, ruled_at=tx.now())
+            entry = replace(entry, ruling=bar.ruling, ruled_by=bar.ruled_by, ruled_at=bar.ruled_at or tx.now())
         tx.add(entry)
     else:
         subject.store(entry, choose_ruler(subject.load_occasion(), entry))
@@ -159,7 +161,7 @@ class _Interests:
             if row[column] in self.occasions
         }
         self.declared = {entry["interest"] for entry in self.entries.values()}
-        self.rulings = database.rows("matterrulings", "id", "matter", "interest", "ruling", "ruled_by", team=team)
+        self.rulings = database.rows("matterrulings", *_RULING_COLUMNS, team=team)
         self._latest = {(row["matter"], row["interest"]): row["ruling"] for row in self.rulings}
 
     def get_matter(self, occasion: str) -> str:
@@ -170,9 +172,15 @@ class _Interests:
         ruling: Ruling | None = self._latest.get((self.get_matter(entry["occasion"]), entry["interest"]))
         return ruling or entry["ruling"]
 
-    def get_ruler(self, entry: Row) -> str:
-        rulers = (row["ruled_by"] for row in reversed(self.rulings) if row["interest"] == entry["interest"])
-        return str(next(rulers, entry["ruled_by"]))
+    def get_last_ruling(self, entry: Row) -> Row:
+        """Return the row that says who last ruled on an interest, and when."""
+        return next((row for row in reversed(self.rulings) if row["interest"] == entry["interest"]), entry)
+
+    def is_all_before(self, moment: datetime) -> bool:
+        """Return whether every ruling was given, and all finished business was finished, before a moment."""
+        ends = (row.get("closed_at") or row.get("settled_at") for row in self.occasions.values())
+        rulings = (row.get("ruled_at") for row in (*self.rulings, *self.entries.values()))
+        return all(other < moment for other in (*ends, *rulings) if other)
 
     def list_occasions(self, occasion: str, among: Collection[str]) -> tuple[str, ...]:
         """Return those of `among` that are about the same matter as this vote or item."""
@@ -205,10 +213,14 @@ def list_lost_bars(team: str, restored: Snapshot, replaced: Snapshot) -> Iterato
         if (ruling is None or ruling.recuses) and _get_state(entry, ruling) != IN_ERROR and not entry.get("part"):
             occasions = later.list_occasions(entry["occasion"], backup.occasions)
             details = {name: entry[name] for name in _BAR_COLUMNS if name in entry}
+            given = later.get_last_ruling(entry)
+            # After an earlier restore, the backup can have later results. An older date would reach into their counts.
+            is_latest = given["ruled_at"] is not None and backup.is_all_before(given["ruled_at"])
             yield Bar(
                 person=entry["declared_by"],
                 ruling=ruling,
-                ruled_by=later.get_ruler(entry),
+                ruled_by=str(given["ruled_by"]),
+                ruled_at=given["ruled_at"] if is_latest else None,
                 occasions=occasions,
                 **details,
             )
