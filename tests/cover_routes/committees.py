@@ -86,7 +86,8 @@ class Workspace(Database):
             item = self.find_item(meeting, title)
             self.submit(keep_confidential, KeepConfidential, SECRETARY, item=item, reason="Commercial")
         self.submit(send_agenda, SendAgenda, chair, meeting=meeting)
-        if colleague := AGENDA_AGREED_WITH.get(self.committee.name):
+        colleague = AGENDA_AGREED_WITH.get(self.committee.name)
+        if colleague and not self.read().sitting(meeting).agenda_agreed_at:  # One who is away is not waited for.
             self.submit(agree_agenda, AgreeAgenda, colleague, meeting=meeting)
         assert self.read().sitting(meeting).agenda_agreed_at, "the agenda was not sent"
         return meeting

@@ -41,6 +41,7 @@ MEANINGS = {
     "alternate-ended": Meaning.RELEASED,
     "meeting-notice": Meaning.NOTICE,
     "agenda": Meaning.AGENDA,
+    "agenda-asked": Meaning.OTHER,
     "digest": Meaning.OTHER,
 }
 """The check reports any other kind that a deputy is sent, so that it gets listed here."""

@@ -13,6 +13,7 @@ from bot.documents.model import Bullets, Paper, Para, Table
 from bot.documents.model.kept import said_in
 from bot.documents.model.paper import Runs
 from bot.rules.facts.findings import Refusal
+from bot.rules.facts.record import Channel
 from bot.services.briefs.decision_for_reader import brief_of
 from bot.services.briefs.documents import Document, DocumentQuery, document
 from bot.services.briefs.editions import list_awaited_under
@@ -216,7 +217,7 @@ class Surfaces:
             elif paper:
                 statements = (
                     *read_summary(f"the summary in {name}", _list_bullets(paper), decision, number),
-                    *_read_minute(name, paper, decision),
+                    *_read_minute(name, paper, decision, _find_results(paper, decision, brief)),
                 )
                 yield from map(_read_as_agreed, statements) if decision.lacks_cost else statements
 
@@ -297,16 +298,38 @@ def _read_as_agreed(statement: Statement) -> Statement:
     return statement._replace(reading=Reading(statement.reading.standing), is_minute=True)
 
 
-def _read_minute(name: str, paper: Paper, decision: Decision) -> Iterator[Statement]:
+def _find_results(paper: Paper, decision: Decision, brief: MeetingBrief) -> list[int]:
+    """Return the places of a decision's result lines. The note cites it, but the minutes only quote it.
+
+    They quote a chair's action above its result. Words that another decision also has identify neither.
+    """
+    paragraphs = {index: _join(part.runs) for index, part in enumerate(paper.parts) if isinstance(part, Para)}
+    results = [index for index in paragraphs if paper.parts[index].look == "decision"]
+    if cited := [index for index in results if paragraphs[index].endswith(f"({decision.ref})")]:
+        return cited
+    wording = _get_wording(decision)
+    others = (other for item in brief.items for other in (item.about, *(put.decision for put in item.put)) if other)
+    if any(other.id != decision.id and wording in _get_wording(other) for other in others):
+        return []
+    if decision.channel is not Channel.URGENT:
+        return [index for index in results if paragraphs[index].removesuffix("”").endswith(wording)]
+    quoted = next((index for index, text in paragraphs.items() if f"“{wording}”" in text), len(paper.parts))
+    return [index for index in results if index > quoted][:1]
+
+
+def _get_wording(decision: Decision) -> str:
+    return decision.text.strip() or decision.title
+
+
+def _read_minute(name: str, paper: Paper, decision: Decision, places: Iterable[int]) -> Iterator[Statement]:
     """Read a decision's label with the paragraphs that follow it, and its row in the table of spending."""
-    for index, part in enumerate(paper.parts):
-        if isinstance(part, Para) and part.look == "decision" and _join(part.runs).endswith(f"({decision.ref})"):
-            text = [part.runs[0].words.strip()]
-            for following in paper.parts[index + 1 :]:
-                if not isinstance(following, Para) or following.look:
-                    break
-                text.append(_join(following.runs))
-            yield quote(name, " ".join(text))
+    for index in places:
+        text = [next(run.words.strip() for run in paper.parts[index].runs if run.bold)]
+        for following in paper.parts[index + 1 :]:
+            if not isinstance(following, Para) or following.look:
+                break
+            text.append(_join(following.runs))
+        yield quote(name, " ".join(text))
     for row in _list_rows(paper):
         if _join(row[0]) == decision.ref:
             yield quote(f"the spending table in {name}", _join(row[-1]))
