@@ -278,6 +278,7 @@ minute-the-decision = penderfyniad { $day }, sef
     .quoted = penderfyniad { $day }.
 minute-cost = Cyfanswm y gost: { $amount }.
 minute-to-approve = cymeradwyo cofnodion cyfarfod { $day } yn gofnod cywir.
+minute-approved-inquorate = Cytunodd y rhai a oedd yn bresennol ar gofnodion cyfarfod { $day }, ond nid oedd cworwm.
 minute-unanswered = Ni wnaeth y cyfarfod ei gadarnhau na’i wrthod, felly roedd yn dal i aros am gadarnhad.
 minute-undecided = Nid oedd ateb y cyfarfod yn ddigon i benderfynu’r mater, felly roedd yn dal i aros am gadarnhad.
     .inquorate = Nid oedd cworwm ar gyfer yr eitem hon, felly nid oedd ateb y cyfarfod yn cyfrif ac roedd y penderfyniad yn dal i aros am gadarnhad.

@@ -286,6 +286,7 @@ minute-the-decision = the decision of { $day }, namely
     .quoted = the decision of { $day }.
 minute-cost = Total cost: { $amount }.
 minute-to-approve = to approve the minutes of the meeting on { $day } as a true record.
+minute-approved-inquorate = Those present agreed the minutes of the meeting on { $day }, but they were not a quorum.
 minute-unanswered = The meeting neither ratified nor refused it, so it still awaited ratification.
 minute-undecided = The meeting’s answer did not settle it, so it still awaited ratification.
     .inquorate = The meeting was not quorate for this item, so its answer did not count and the decision still awaited ratification.
