@@ -273,9 +273,9 @@ minute-figures-required = { $figures }; angen { $needed }
 minute-voted-by-proxy = Pleidleisiodd { $member } drwy brocsi (deiliad: { $holder }).
     .unheld = Pleidleisiodd { $member } drwy brocsi.
 minute-to-ratify = cadarnhau penderfyniad { $day }, sef
-    .quoted = cadarnhau penderfyniad { $day }.
+    .quoted = cadarnhau penderfyniad { $day } ar “{ $title }”.
 minute-the-decision = penderfyniad { $day }, sef
-    .quoted = penderfyniad { $day }.
+    .quoted = penderfyniad { $day } ar “{ $title }”.
 minute-cost = Cyfanswm y gost: { $amount }.
 minute-to-approve = cymeradwyo cofnodion cyfarfod { $day } yn gofnod cywir.
 minute-approved-inquorate = Cytunodd y rhai a oedd yn bresennol ar gofnodion cyfarfod { $day }, ond nid oedd cworwm.
@@ -294,7 +294,7 @@ minute-answered-elsewhere = Trafodwyd hyn mewn cyfarfod arall.
 minute-chairs-action = Penderfyniad brys y cadeirydd ({ $who }), { $day }, oedd:
 minute-item-chairs-action = Penderfyniad brys y cadeirydd: { $title }
 minute-started-by-deputy = Dechreuodd { $who } y bleidlais rhwng cyfarfodydd, fel { $alternate } ar ran { $member }.
-minute-urgency = Y rheswm a roddwyd dros y brys oedd “{ $reason }”.
+minute-urgency = Y rheswm a roddwyd ar y pryd dros y brys oedd “{ $reason }”.
 minute-urgency-shown = Bydd y cofnodion yn rhoi’r rheswm: “{ $reason }”.
 minute-could-not-wait = Pam na allai aros: { $reason }.
 minute-signed = Llofnod ({ CAP($chair) }):
@@ -352,7 +352,7 @@ log-includes-disputed = Yn cynnwys { $amount } sydd mewn anghydfod.
 ## Actions
 
 minute-action = CAM GWEITHREDU { $number }:
-minute-owner-in-action = Gweler y cam
+minute-no-owner = Heb ei gofnodi
 minute-action-unnumbered = CAM GWEITHREDU:
 
 ## Notice of decision

@@ -281,9 +281,9 @@ minute-figures-required = { $figures }; { $needed } required
 minute-voted-by-proxy = { CAP($member) } voted by proxy, held by { $holder }.
     .unheld = { CAP($member) } voted by proxy.
 minute-to-ratify = to ratify the decision of { $day }, namely
-    .quoted = to ratify the decision of { $day }.
+    .quoted = to ratify the decision of { $day } on “{ $title }”.
 minute-the-decision = the decision of { $day }, namely
-    .quoted = the decision of { $day }.
+    .quoted = the decision of { $day } on “{ $title }”.
 minute-cost = Total cost: { $amount }.
 minute-to-approve = to approve the minutes of the meeting on { $day } as a true record.
 minute-approved-inquorate = Those present agreed the minutes of the meeting on { $day }, but they were not a quorum.
@@ -302,7 +302,7 @@ minute-answered-elsewhere = This was dealt with at another meeting.
 minute-chairs-action = On { $day }, { $who } decided by chair’s action:
 minute-item-chairs-action = Chair’s action: { $title }
 minute-started-by-deputy = The vote between meetings was started by { $who }, as { $alternate } for { $member }.
-minute-urgency = The reason given for the urgency was “{ $reason }”.
+minute-urgency = The reason given at the time for the urgency was “{ $reason }”.
 minute-urgency-shown = The minutes will give the reason: “{ $reason }”.
 minute-could-not-wait = Why it could not wait: { $reason }.
 minute-signed = Signed ({ CAP($chair) }):
@@ -372,7 +372,7 @@ log-includes-disputed = Includes { $amount } that is disputed.
 ## Actions
 
 minute-action = ACTION { $number }:
-minute-owner-in-action = See action
+minute-no-owner = Not recorded
 minute-action-unnumbered = ACTION:
 
 ## Notice of decision

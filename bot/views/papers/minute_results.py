@@ -252,7 +252,7 @@ def _cite_earlier(label: str, key: str, decision: Decision, brief: MeetingBrief,
     day = _format_day(decision.closed_at or decision.opened_at, brief, words)
     if decision.channel is not Channel.URGENT:
         return _quote_decision(label, words.say(key, day=day), decision, words)
-    line = _make_line(label, words.say(f"{key}.quoted", day=day), words)
+    line = _make_line(label, words.say(f"{key}.quoted", day=day, title=own(decision.title, MAX_QUOTE)), words)
     return replace(line, runs=(*line.runs, _make_reference(decision)))
 
 
@@ -540,7 +540,12 @@ def _explain_urgency(decision: Decision, brief: MeetingBrief, words: Words) -> l
     if decision.channel is not Channel.URGENT:
         return []
     reason = words.say("minute-urgency", reason=quote_reason(decision.reason)) if decision.reason else ""
-    return [reason, *_describe_withdrawal(decision, brief, words)]
+    return [_add_amount(decision, words), reason, *_describe_withdrawal(decision, brief, words)]
+
+
+def _add_amount_to_result(decision: Decision, words: Words) -> str:
+    """The cost of a chair's action is given where the action is set out."""
+    return "" if decision.channel is Channel.URGENT else _add_amount(decision, words)
 
 
 def _describe_withdrawal(decision: Decision, brief: MeetingBrief, words: Words) -> list[str]:
@@ -556,7 +561,7 @@ def _describe_withdrawal(decision: Decision, brief: MeetingBrief, words: Words) 
 
 def _describe_earlier_decision(item: ItemBrief, decision: Decision, brief: MeetingBrief, words: Words) -> list[Part]:
     """Return what the meeting did about a decision that was brought to it to ratify or to note."""
-    subject, details = "minute-the-decision", [_add_amount(decision, words)]
+    subject, details = "minute-the-decision", [_add_amount_to_result(decision, words)]
     if item.answer is not None:
         return _describe_ratification(item, item.answer, decision, brief, words)
     if _is_held_up(item, brief) or is_unanswered(item, brief):
@@ -617,7 +622,7 @@ def _describe_ratification(
     status = classify_ratification(replace(item, dispute=dispute), answer)
     kind = "disputed" if status == "disputed" else "resolved" if answer.ratified else "not-ratified"
     result = words.say(f"minute-result-{kind}")
-    label, details = words.say("paper-result", result=result), [_add_amount(decision, words)]
+    label, details = words.say("paper-result", result=result), [_add_amount_to_result(decision, words)]
     details.append(_describe_missing_cost(item, decision, words))
     if vote is not None:
         proxied = count_proxy_votes(terms, vote)

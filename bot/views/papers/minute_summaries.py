@@ -145,7 +145,7 @@ def _find_owners(action: ActionPoint, brief: MeetingBrief, words: Words) -> str:
     known = {name.casefold() for name in (*brief.names.values(), *titles, *_OFFICERS)}
     if opening and all(_COURTESY.sub("", name).casefold() in known for name in _AND.split(opening[1])):
         return own(opening[1], MAX_ACTION)
-    return words.say("minute-owner-in-action")
+    return words.say("minute-no-owner")
 
 
 def _describe_status(action: ActionPoint, brief: MeetingBrief, words: Words) -> str:

@@ -163,7 +163,7 @@ async def test_an_approval_of_minutes_always_shows_their_date(world, line, is_pr
     (row,) = (label for label in check.rows if label.startswith("Minutes of the meeting on 1 October 2026"))
     assert check.presets[row] == (f"3. {line}" if is_preset else "")
     await check.answer({row: f"3. {line}"})
-    assert await titles(world, meeting) == [*FINAL[:2], f"3. {line} (meeting on 1 October 2026)"]
+    assert await titles(world, meeting) == [*FINAL[:2], f"3. {line} (1 October 2026)"]
 
 
 @pytest.mark.parametrize(("line", "is_whole"), [("Approval of prior minutes", True), ("Hall (10 minutes)", False)])

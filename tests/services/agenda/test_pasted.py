@@ -146,7 +146,7 @@ async def test_the_minutes_use_the_numbers_and_a_heading_is_neither_noted_nor_ca
     assert [item.title for item in await matters(world, following)] == ["Roof"]
     assert [entry.item.label for entry in brief.items if entry.item.kind is ItemKind.MINUTES] == ["1."]
     assert (await titles(world, following))[2:5] == [
-        "1. Minutes of the last meeting (meeting on 3 December 2026)",
+        "1. Minutes of the last meeting (3 December 2026)",
         "2. Matters arising",
         "Roof",
     ]

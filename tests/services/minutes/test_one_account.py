@@ -204,7 +204,7 @@ async def check_notices(documents, motion, minutes):
         if motion.result == "noted":
             reason = find(notice, "Why it could not wait: Power cut")
             assert reason
-            assert "The reason given for the urgency was “Power cut”." in " ".join(minutes)
+            assert "The reason given at the time for the urgency was “Power cut”." in " ".join(minutes)
             assert "Voting closed" not in " ".join(notice)
     (table,) = tables
     if motion.votes is not None:
