@@ -28,7 +28,7 @@ from bot.services.bodies.seating import (
     seat_elected,
 )
 from bot.services.checks.permissions import check_role
-from bot.services.participants.body_roles import get_officer_roles, in_charge, list_ordinary_seats
+from bot.services.participants.body_roles import get_officer_roles, in_charge, list_ordinary_seats, may_sit
 from bot.services.participants.contacts import are_independent
 from bot.services.participants.decision_roles import SECRETARIAT
 from bot.services.participants.seats import is_signatory, signing_office
@@ -66,8 +66,9 @@ def seconders(tx: Transaction, one: Handover) -> tuple[str, ...]:
 
 
 def list_approvers(tx: Transaction, asker: str, officers: set[str], members: set[str]) -> tuple[str, ...]:
-    """Return the officers who are independent of the requester, or else the members who are."""
-    independent = {person for person in officers | members if are_independent(tx, asker, person)}
+    """Return the officers who can answer and are independent of the requester, or else the members who are."""
+    reachable = (person for person in officers | members if may_sit(tx.person(person)))
+    independent = {person for person in reachable if are_independent(tx, asker, person)}
     return tuple(sorted(officers & independent or independent))
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -9,8 +10,10 @@ import pytest
 from bot.services.bodies.appointments import Appoint, Appointed, AppointmentEnded, EndAppointment, appoint
 from bot.services.bodies.handovers import AnswerHandover, HandoverAsked, answer_handover, change_places, with_power
 from bot.services.checks.fields import FieldErrors
+from storage.facts import PersonKind
 from tests.services.bodies.helpers.appointing import holder
 from tests.services.duties.owing import owed
+from tests.services.minutes.stored_world import change
 from tests.support.services.world import COLLEAGUE, OTHER, PEOPLE, SECRETARY, refused
 
 LEAD = PEOPLE["lead"]
@@ -52,6 +55,13 @@ async def test_the_secretariat_is_named_by_the_lead_and_a_second_person(world):
     assert asked.asked == (SECRETARY,)
     assert asked.leaving == ()
     assert (await says(world, asked, SECRETARY)).agreed
+
+
+async def test_the_members_are_asked_if_the_other_officers_account_is_closed(world):
+    await change(world, lambda tx: tx.put_person(replace(tx.person(SECRETARY), kind=PersonKind.DEACTIVATED)))
+    asked = await asks(world, "office:secretariat", by=LEAD)
+    assert asked.asked == tuple(sorted(set(PEOPLE.values()) - {LEAD}))
+    assert (await says(world, asked, PEOPLE["gp"])).agreed
 
 
 async def test_other_places_and_ones_own_need_one_person(world):
