@@ -352,7 +352,7 @@ log-includes-disputed = Yn cynnwys { $amount } sydd mewn anghydfod.
 ## Actions
 
 minute-action = CAM GWEITHREDU { $number }:
-minute-no-owner = Heb ei gofnodi
+minute-owner-in-action = Fel y nodwyd
 minute-action-unnumbered = CAM GWEITHREDU:
 
 ## Notice of decision

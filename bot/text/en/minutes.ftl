@@ -372,7 +372,7 @@ log-includes-disputed = Includes { $amount } that is disputed.
 ## Actions
 
 minute-action = ACTION { $number }:
-minute-no-owner = Not recorded
+minute-owner-in-action = As stated
 minute-action-unnumbered = ACTION:
 
 ## Notice of decision

@@ -309,7 +309,7 @@ def _describe_formal(unfinished: Unfinished, brief: MeetingBrief, words: Words) 
     blocks = list_items("write-up-formal", formal - declarations, brief, words)
     has_note = any(entry.item.note for entry in brief.items if declarations & {entry.item.id, entry.item.heading})
     is_minuted = any(entry.item.id in declarations and not is_unused_addition(entry, brief) for entry in brief.items)
-    if is_minuted and not has_note and not any(entry.interests for _, entry in brief.part_one):
+    if is_minuted and not has_note and not any(entry.interests for entry in brief.items):
         blocks.append(section(words.say("write-up-no-declarations")))
     return blocks
 

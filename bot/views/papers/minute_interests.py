@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from itertools import dropwhile
 from typing import TypeAlias
 
@@ -36,15 +36,15 @@ def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingB
     scope = "part-one" if len(part_one) < len(brief.agenda) else "all"
     if parts:
         parts.insert(0, Para(runs=runs(words.say("minute-interests-scope", scope=scope), words)))
+    lines = [line for number, item in brief.part_two for line in _describe_open_interests(number, item, brief, words)]
     sentences = []
     is_complete = not _may_have_other_interests(brief)
     declarations = (item.item for _, item in part_one if item.item.kind is ItemKind.DECLARATIONS)
     if is_complete and any(item.state is ItemState.DONE for item in declarations):
         sentences.append(words.say("minute-no-other-interests" if parts else "minute-no-interests", scope=scope))
-    elif is_complete and not parts and brief.sitting.state is SittingState.CLOSED:
+    elif is_complete and not (parts or lines) and brief.sitting.state is SittingState.CLOSED:
         sentences += [words.say("item-became-not-taken")] if _ended_before_declarations(brief) else []
         sentences.append(words.say("minute-no-declarations-recorded", scope=scope))
-    lines = [line for number, item in brief.part_two for line in _describe_open_interests(number, item, brief, words)]
     lines += [" ".join(sentences)] if sentences else []
     return [*parts, *(Para(runs=runs(line, words)) for line in dict.fromkeys(lines))]
 
@@ -73,21 +73,26 @@ def _list_open_interests(item: ItemBrief, brief: MeetingBrief) -> list[Entry]:
 
 def _describe_open_interests(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
     """Give neither the type nor the nature. An item with no number would be cited by its title, so it is not cited."""
-    names = [name_person(entry.declared_by, brief, words) for entry in _list_open_interests(item, brief)]
+    if not (entries := _list_open_interests(item, brief)):
+        return []
+    who = _list_people(entries, brief, words)
     if not brief.label(number).is_numbered:
-        return [words.say("minute-open-interest.unnumbered", who=who) for who in names]
-    return [words.say("minute-open-interest", who=who, item=cite_positions([number], brief, words)) for who in names]
+        return [words.say("minute-open-interest.unnumbered", who=who)]
+    return [words.say("minute-open-interest", who=who, item=cite_positions([number], brief, words))]
 
 
 def recall_open_interests(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[str]:
-    """Return Part I's sentences under a confidential item. They say who left the room, but nothing of what followed."""
-    sentences = []
+    """Return Part I's sentences under a confidential item. They say who stayed or left, but nothing of its business."""
+    by_ruling: dict[Ruling | None, list[Entry]] = {}
     for entry in _list_open_interests(item, brief):
-        declared = words.say("minute-open-interest.recalled", who=name_person(entry.declared_by, brief, words))
-        if entry.ruling is Ruling.WITHDRAW and _is_as_happened(entry, item, brief):
-            sentences.append(words.say("minute-happened.joined", declared=declared, ruling=entry.ruling.value))
-        else:
+        by_ruling.setdefault(entry.ruling if _is_as_happened(entry, item, brief) else None, []).append(entry)
+    sentences = []
+    for ruling, entries in by_ruling.items():
+        declared = words.say("minute-open-interest.recalled", who=_list_people(entries, brief, words))
+        if ruling is None:
             sentences.append(words.say("full-stop", sentence=declared))
+        else:
+            sentences.append(words.say("minute-happened.joined", declared=declared, ruling=ruling.value))
     return sentences
 
 
@@ -142,9 +147,29 @@ def _ended_before_declarations(brief: MeetingBrief) -> bool:
 
 
 def describe_interests(number: int, item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Part]:
-    """Return a paragraph for each interest in an item, unless it is set out under a heading or part."""
-    own_interests = (entries for entries in _group_entries(item) if not _find_cited_source(entries, item, brief))
-    return [Para(runs=runs(_describe(number, entries, item, brief, words), words)) for entries in own_interests]
+    """Return a paragraph for each interest in an item, unless it is set out under a heading or part.
+
+    Members who declared the same interest, and then did the same, share a paragraph.
+    """
+    alike: dict[object, list[Sequence[Entry]]] = {}
+    for entries in _group_entries(item):
+        if not _find_cited_source(entries, item, brief):
+            first, is_plain = entries[0], _is_plain(entries, item, brief, words)
+            alike.setdefault((first.kind, first.nature, first.ruling) if is_plain else first.id, []).append(entries)
+    return [Para(runs=runs(_describe(number, shared, item, brief, words), words)) for shared in alike.values()]
+
+
+def _list_people(entries: Iterable[Entry], brief: MeetingBrief, words: Words) -> str:
+    return words.listing(dict.fromkeys(name_person(entry.declared_by, brief, words) for entry in entries))
+
+
+def _is_plain(entries: Sequence[Entry], item: ItemBrief, brief: MeetingBrief, words: Words) -> bool:
+    """Return whether all that is recorded is the member's own declaration, and what they then did."""
+    first = entries[0]
+    if first.raised_by or first.ruling is None:
+        return False
+    happened = words.say("minute-happened", who=name_person(first.declared_by, brief, words), ruling=first.ruling.value)
+    return [_describe_ruling(entry, item, brief, words) for entry in entries] == [happened]
 
 
 def has_own_interests(item: ItemBrief, brief: MeetingBrief) -> bool:
@@ -161,16 +186,17 @@ def recall_interests(item: ItemBrief, declared_at: int | None, brief: MeetingBri
     declarations = "" if declared_at is None else dict(brief.agenda)[declared_at].item.id
     late = [entries for entries in interests if _is_after_the_vote(entries, item)]
     sentences = [_describe_late(entries[0], item, brief, words) for entries in late]
+    alike: dict[tuple[str, str, str, str], list[Entry]] = {}
+    for entries in interests:
+        last, source = entries[-1], declarations or _find_cited_source(entries, item, brief)
+        if source and last.in_error is not InError.AGREED and entries not in late:
+            is_shared = _is_as_happened(last, item, brief)
+            key = "minute-happened.recalled" if is_shared else "minute-interest-recalled"
+            ruling = last.ruling.value if last.ruling else "none"
+            alike.setdefault((key, ruling, source, "" if is_shared else last.id), []).append(last)
     sentences += [
-        words.say(
-            "minute-happened.recalled" if _is_as_happened(entries[-1], item, brief) else "minute-interest-recalled",
-            who=name_person(entries[-1].declared_by, brief, words),
-            ruling=entries[-1].ruling.value if entries[-1].ruling else "none",
-            item=cite_item(source, brief, words),
-        )
-        for entries in interests
-        if (source := declarations or _find_cited_source(entries, item, brief))
-        if entries[-1].in_error is not InError.AGREED and entries not in late
+        words.say(key, who=_list_people(shared, brief, words), ruling=ruling, item=cite_item(source, brief, words))
+        for (key, ruling, source, _), shared in alike.items()
     ]
     sentences += [
         words.say("minute-interest-after-earlier-vote", who=name_person(entries[-1].declared_by, brief, words))
@@ -276,9 +302,13 @@ def describe_nature(nature: str, words: Words) -> str:
     return own(nature, NATURE).removesuffix(".") or words.say("minute-details-withheld")
 
 
-def _describe(number: int, entries: Sequence[Entry], item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
-    first = entries[0]
-    facts = {"who": name_person(first.declared_by, brief, words), "nature": describe_nature(first.nature, words)}
+def _describe(
+    number: int, shared: Sequence[Sequence[Entry]], item: ItemBrief, brief: MeetingBrief, words: Words
+) -> str:
+    """`shared` has the entries of each member who had this interest."""
+    entries, first = shared[0], shared[0][0]
+    who = _list_people((each[0] for each in shared), brief, words)
+    facts = {"who": who, "nature": describe_nature(first.nature, words)}
     facts["item"] = cite_positions([number], brief, words)
     if first.raised_by:
         by = _name_ruler(first.raised_by, brief, words)
@@ -287,11 +317,9 @@ def _describe(number: int, entries: Sequence[Entry], item: ItemBrief, brief: Mee
         details = "none" if first.nature == NOT_DESCRIBED else "given"
         key = "minute-interest-earlier" if _was_declared_elsewhere(entries[-1], item, brief) else "minute-interest"
         opening = words.say(key, kind=first.kind, details=details, **facts)
-    rulings = [_describe_ruling(entry, item, brief, words) for entry in entries]
-    ruling = first.ruling.value if first.ruling else ""
-    if not first.raised_by and rulings == [words.say("minute-happened", who=facts["who"], ruling=ruling)]:
-        return words.say("minute-happened.joined", declared=opening.removesuffix("."), ruling=ruling)
-    return " ".join([opening, *rulings])
+    if first.ruling is not None and _is_plain(entries, item, brief, words):
+        return words.say("minute-happened.joined", declared=opening.removesuffix("."), ruling=first.ruling.value)
+    return " ".join([opening, *(_describe_ruling(entry, item, brief, words) for entry in entries)])
 
 
 def _was_declared_elsewhere(entry: Entry, item: ItemBrief, brief: MeetingBrief) -> bool:

@@ -32,6 +32,7 @@ MAX_ACTION = 900
 _NAMED_OWNERS = re.compile(r"(.+?) (?:to|will) ")
 _AND = re.compile(r",? (?:and|&) |, ")
 _COURTESY = re.compile(r"^(?:the|cllr\.?|councillor|dr\.?) ", re.IGNORECASE)
+_TITLED_NAME = re.compile(r"(?:[Tt]he|Cllr|Councillor|Dr|Mrs?|Ms)\.?(?: [A-Z][\w’'-]*){1,4}")
 _OFFICERS = ("chair", "chairman", "vice-chair", "vice-chairman", "clerk", "secretary", "treasurer", "headteacher")
 _WIDTHS = {"number": 10, "action": 40, "owner": 20, "due-by": 17, "status": 13}
 _UNDATED_WIDTHS = {"number": 10, "action": 52, "owner": 25, "status": 13}
@@ -139,13 +140,19 @@ def _make_action_row(action: ActionPoint, brief: MeetingBrief, words: Words) -> 
 
 
 def _find_owners(action: ActionPoint, brief: MeetingBrief, words: Words) -> str:
-    """Repeat the opening of "Ann Lee and the Clerk to ...", if it is only a list of the committee's people."""
+    """Repeat the opening of "Ann Lee and the Clerk to ...", if it can only be a list of people or groups.
+
+    Any other opening may be an instruction, as in "Email Ann to ask", so the reader is only pointed to it.
+    """
     opening = _NAMED_OWNERS.match(action.words)
     titles = [*(seat.shown_title for seat in brief.terms.seats), *(place.title for place in brief.terms.attendees)]
     known = {name.casefold() for name in (*brief.names.values(), *titles, *_OFFICERS)}
-    if opening and all(_COURTESY.sub("", name).casefold() in known for name in _AND.split(opening[1])):
+    if opening is None:
+        return "\N{EN DASH}"
+    names = _AND.split(opening[1])
+    if all(_COURTESY.sub("", name).casefold() in known or _TITLED_NAME.fullmatch(name) for name in names):
         return own(opening[1], MAX_ACTION)
-    return words.say("minute-no-owner")
+    return words.say("minute-owner-in-action")
 
 
 def _describe_status(action: ActionPoint, brief: MeetingBrief, words: Words) -> str:

@@ -140,6 +140,22 @@ async def test_part_one_has_an_interest_in_part_two_only_if_it_was_last_recorded
     assert (NATURE in part_one, NATURE in part_two) == (False, True)
 
 
+@pytest.mark.parametrize("confidential", [None, "Contracts"])
+@pytest.mark.parametrize("second", [Ruling.TAKE_PART, Ruling.WITHDRAW], ids=str)
+async def test_members_share_a_sentence_only_if_they_declared_and_did_the_same(world, confidential, second):
+    meeting, item = await start(world)
+    await change(world, lambda tx: tx.update_item(item, confidential=confidential))
+    for person, ruling in ((DENTIST, Ruling.TAKE_PART), (GP, second)):
+        accepted(await record(world, item, ruling, person, is_open=bool(confidential)))
+    await finish_meeting(world, meeting)
+    brief = await look(world, meeting, LEAD)
+    text, both = said_in(minutes(brief, words())), f"{brief.held['dental']} and {brief.held['gp']}"
+    is_same = second is Ruling.TAKE_PART
+    assert (f"{both} declared a financial interest" in text, text.count(NATURE)) == (is_same, 1 if is_same else 2)
+    assert (f"{both} had an interest" in text, "left the room" in text) == (is_same, not is_same)
+    assert "No declarations" not in text
+
+
 async def test_where_members_decide_it_is_the_members_own_choice(world):
     terms = terms_data()
     terms["conflicts"]["members_decide"] = True

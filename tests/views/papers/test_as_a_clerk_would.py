@@ -108,7 +108,7 @@ def test_the_heading_gives_only_an_unusual_type(write, kind, name, language, ope
     assert write(brief, language).subtitle.startswith(opening)
 
 
-@pytest.mark.parametrize(("language", "cell"), [(EN, "Not recorded"), (CY, "Heb ei gofnodi")])
+@pytest.mark.parametrize(("language", "cell"), [(EN, "As stated"), (CY, "Fel y nodwyd")])
 def test_an_action_with_no_single_owner_has_no_empty_cell(language, cell):
     brief = at.closed()
     brief = replace(brief, actions=(replace(brief.actions[0], owner="", words="Ann and Huw to meet the bank"),))

@@ -76,7 +76,12 @@ def test_part_one_names_only_who_declared_an_interest_in_open_session(is_open, i
 
 @pytest.mark.parametrize(
     ("task", "owner"),
-    [("The Chairman and Clerk to inspect it", "The Chairman and Clerk"), ("Email Ann and Huw to ask", "Not recorded")],
+    [
+        ("The Chairman and Clerk to inspect it", "The Chairman and Clerk"),
+        ("The Digital Team and Mr Moss will look into it", "The Digital Team and Mr Moss"),
+        ("Email Ann and Huw to ask", "As stated"),
+        ("Change the button", "\N{EN DASH}"),
+    ],
 )
 def test_the_owners_of_a_shared_action_are_those_that_it_opens_with(task, owner):
     brief = at.closed()
