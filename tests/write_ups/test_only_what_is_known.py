@@ -22,7 +22,7 @@ async def test_the_note_has_the_approval_of_outside_minutes_and_presumes_nothing
         note = " ".join((await read_record(council)).part_one.split())
         assert "The minutes are in a separate file" in note
         assert "approve the minutes of the meeting on 6 January 2027" in note
-        assert "No declarations were recorded." in note
+        assert "eclar" not in note
         assert "Not reached" not in note
 
 
@@ -43,6 +43,30 @@ async def test_declarations_with_nothing_entered_are_minuted_only_if_the_agenda_
         assert ("no declarations were recorded" in screen.text) is is_on_agenda
         await screen.submit(untouched="Dealt with")
         assert ("eclarations" in (await read_record(council)).part_one) is is_on_agenda
+
+
+async def test_an_interest_is_minuted_under_its_item_if_the_agenda_had_no_declarations(tmp_path):
+    async with open_write_up(tmp_path, ("1. Parks", "2. Roads")) as (council, screen):
+        await start(screen)
+        await screen.tap_row("Roads", "Record interest")
+        await screen.submit(member=CAT, kind="Personal", ruling="Left the room")
+        await close(screen, untouched="Dealt with")
+        record = await read_record(council)
+        assert f"{CAT} declared a personal interest in item 2" in record.find("Roads")
+        assert "Declarations" not in record.part_one
+
+
+async def test_an_interest_in_an_item_that_was_only_discussed_can_be_corrected(tmp_path):
+    async with open_write_up(tmp_path, ("1. Parks", "2. Roads")) as (council, screen):
+        await start(screen)
+        await screen.tap_row("Roads", "Record interest")
+        await screen.submit(member=CAT, kind="Personal", nature="Lives there", ruling="Left the room")
+        await close(screen, untouched="Dealt with")
+        await screen.press("correct.open")
+        await screen.press_row("interest or a ruling")
+        await screen.submit(member=CAT, item="Roads", ruling="Left the room", kind="Personal", nature="Lives nearby")
+        await screen.submit(reason="A slip.")
+        assert "(Lives nearby)" in (await read_record(council)).find("Roads")
 
 
 async def test_another_members_interest_needs_no_description(tmp_path):

@@ -47,7 +47,7 @@ from bot.services.corrections.options import (
 )
 from bot.services.corrections.ratifications import Question, list_questions, recount_ratification
 from bot.services.decisions.costs import money_named
-from bot.services.matters.headings import add_related
+from bot.services.matters.headings import add_related, find_taken
 from bot.services.matters.interests import has_interest
 from bot.services.meetings.attendance import has_voted_personally
 from bot.services.meetings.motions import is_fully_named
@@ -583,7 +583,7 @@ def _check_chair(tx: Transaction, meeting: MeetingFacts, change: ChairChange) ->
 
 
 def _check_interest(tx: Transaction, meeting: MeetingFacts, change: InterestChange) -> _Errors:
-    taken = add_related(tx.items(meeting.meeting.id), load_timeline(tx, meeting).items)
+    taken = find_taken(tx.items(meeting.meeting.id), load_timeline(tx, meeting).items)
     if meeting.sitting.closed_at is None:
         taken |= {item.id for item in tx.items(meeting.meeting.id) if is_listed(item)}
     item = tx.item(change.item) if change.item in taken else None

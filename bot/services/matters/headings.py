@@ -455,6 +455,11 @@ def add_related(items: Collection[AgendaItem], ids: Iterable[str]) -> set[str]:
     return included
 
 
+def find_taken(items: Collection[AgendaItem], timed: Iterable[str]) -> set[str]:
+    """Return the IDs of the items that a meeting took. One that was only discussed may be written up with no time."""
+    return add_related(items, (*timed, *(item.id for item in items if item.state is ItemState.DONE)))
+
+
 def is_done_with_heading(part: AgendaItem) -> bool:
     """Return whether a part was finished without being taken by itself. One from before 0.6.0 keeps its own outcome."""
     return bool(part.heading and part.has_current_numbering) and part.state is ItemState.DONE and not part.settled_at

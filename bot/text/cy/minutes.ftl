@@ -293,6 +293,7 @@ minute-other-undecided = Nid yr ateb hwnnw a benderfynodd y mater.
 minute-answered-elsewhere = Trafodwyd hyn mewn cyfarfod arall.
 minute-chairs-action = Penderfyniad brys y cadeirydd ({ $who }), { $day }, oedd:
 minute-item-chairs-action = Penderfyniad brys y cadeirydd: { $title }
+minute-earlier-vote = Cafwyd pleidlais ar hyn rhwng cyfarfodydd ({ $figures }).
 minute-started-by-deputy = Dechreuodd { $who } y bleidlais rhwng cyfarfodydd, fel { $alternate } ar ran { $member }.
 minute-urgency = Y rheswm a roddwyd ar y pryd dros y brys oedd “{ $reason }”.
 minute-urgency-shown = Bydd y cofnodion yn rhoi’r rheswm: “{ $reason }”.

@@ -301,6 +301,7 @@ minute-other-undecided = That answer did not settle it.
 minute-answered-elsewhere = This was dealt with at another meeting.
 minute-chairs-action = On { $day }, { $who } decided by chair’s action:
 minute-item-chairs-action = Chair’s action: { $title }
+minute-earlier-vote = There had been a vote on this between meetings ({ $figures }).
 minute-started-by-deputy = The vote between meetings was started by { $who }, as { $alternate } for { $member }.
 minute-urgency = The reason given at the time for the urgency was “{ $reason }”.
 minute-urgency-shown = The minutes will give the reason: “{ $reason }”.

@@ -15,7 +15,7 @@ from bot.services.corrections.screen import Options
 from bot.services.decisions.budgets import sum_written
 from bot.services.decisions.costs import find_listed_type
 from bot.services.ledger.spending import NO_BUDGET
-from bot.services.matters.headings import add_related
+from bot.services.matters.headings import find_taken
 from bot.services.minutes.corrections import WORDS_LIMIT
 from bot.services.participants.attendance import ARRIVED
 from bot.services.results.ties import CASTING_FIELD
@@ -346,7 +346,7 @@ class ChangeForm:
 
 def list_declarable(brief: MeetingBrief, options: Options) -> list[str]:
     """Return the items that were taken, in which an interest can be declared, and that the reader may see."""
-    taken = add_related([row.item for row in brief.items], options.items) - get_correcting(brief).hidden
+    taken = find_taken([row.item for row in brief.items], options.items) - get_correcting(brief).hidden
     return [row.item.id for row in brief.items if row.item.kind in DECLARABLE and row.item.id in taken]
 
 

@@ -52,7 +52,7 @@ def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingB
 def is_unused_addition(item: ItemBrief, brief: MeetingBrief) -> bool:
     """Return whether these are declarations that Quorate added to an agenda, and that nothing shows were invited.
 
-    The minutes leave them out, unless the terms require declarations at every meeting.
+    Unless the terms require them at every meeting, the minutes leave them out, and give each interest under its item.
     """
     entry = item.item
     if entry.kind is not ItemKind.DECLARATIONS or entry.title or brief.labels[entry.id].is_numbered:
@@ -60,8 +60,7 @@ def is_unused_addition(item: ItemBrief, brief: MeetingBrief) -> bool:
     under = {*(action.item for action in brief.actions), *(view.item for view in brief.around.views)}
     under |= {other.item.heading for other in brief.items}
     is_used = entry.state is not ItemState.ACCEPTED or bool(entry.note or item.put) or entry.id in under
-    has_interests = any(other.interests for _, other in brief.part_one) or bool(brief.minuted.open_interests)
-    return not (is_used or has_interests or asks_at_meetings(brief.terms))
+    return not (is_used or asks_at_meetings(brief.terms))
 
 
 def _list_open_interests(item: ItemBrief, brief: MeetingBrief) -> list[Entry]:

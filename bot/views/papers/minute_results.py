@@ -125,6 +125,7 @@ def introduce_earlier_decision(item: ItemBrief, brief: MeetingBrief, words: Word
         return []
     sentences = [
         *_explain_urgency(decision, brief, words),
+        _describe_earlier_vote(item, decision, words),
         _describe_starter(item, decision, brief, words),
         describe_no_vote(item.reached, decision.plan_line, words),
     ]
@@ -164,6 +165,15 @@ def _list_outcome(item: ItemBrief, brief: MeetingBrief, words: Words) -> list[Pa
         *_describe_ending(item, brief, words),
         *_describe_lack_of_authority(item, brief, words),
     ]
+
+
+def _describe_earlier_vote(item: ItemBrief, vote: Decision, words: Words) -> str:
+    """Give the figures of a vote between meetings. Business that passed in silence has none."""
+    outcome = item.outcome
+    if vote.channel is not Channel.REMOTE or outcome is None or not outcome.votes_for or item.reached.is_planned:
+        return ""
+    figures = _format_votes(outcome.votes_for, outcome.votes_against, outcome.abstentions, words)
+    return words.say("minute-earlier-vote", figures=figures)
 
 
 def _describe_starter(item: ItemBrief, vote: Decision, brief: MeetingBrief, words: Words) -> str:

@@ -147,12 +147,11 @@ def _find_owners(action: ActionPoint, brief: MeetingBrief, words: Words) -> str:
     opening = _NAMED_OWNERS.match(action.words)
     titles = [*(seat.shown_title for seat in brief.terms.seats), *(place.title for place in brief.terms.attendees)]
     known = {name.casefold() for name in (*brief.names.values(), *titles, *_OFFICERS)}
-    if opening is None:
-        return "\N{EN DASH}"
-    names = _AND.split(opening[1])
-    if all(_COURTESY.sub("", name).casefold() in known or _TITLED_NAME.fullmatch(name) for name in names):
+    names = _AND.split(opening[1]) if opening else []
+    if opening and all(_COURTESY.sub("", name).casefold() in known or _TITLED_NAME.fullmatch(name) for name in names):
         return own(opening[1], MAX_ACTION)
-    return words.say("minute-owner-in-action")
+    may_be_names = bool(names) and all(word[:1].isupper() for name in names for word in name.split())
+    return words.say("minute-owner-in-action") if may_be_names else "\N{EN DASH}"
 
 
 def _describe_status(action: ActionPoint, brief: MeetingBrief, words: Words) -> str:

@@ -265,7 +265,7 @@ def list_record(brief: MeetingBrief, words: Words) -> list[Part]:
     for number, item in sort_as_taken(brief.agenda, brief):
         if item.confidential is not None:
             business += _stand_in_for(item, brief, words)
-        elif _is_on_record(item) and not _is_only_text(item, brief):
+        elif _is_on_record(item) and not (_is_only_text(item, brief) or is_unused_addition(item, brief)):
             business += _open_item(number, item, brief, words, is_extract=True)
             # The notes on an approval say how the minutes were amended, so they are part of its result.
             business += lay_out_notes(item.item.note, words) if item.minutes_of is not None else []
@@ -436,7 +436,8 @@ def _open_item(
     """Return an item's heading, its interests and who took part in it."""
     parts: list[Part] = [_make_heading(_name_item(item, brief, words), words)]
     # Interests in Part I are set out under the declarations, if the agenda has that item. Part II has its own.
-    declarations = (number for number, entry in brief.part_one if entry.item.kind is ItemKind.DECLARATIONS)
+    minuted = ((number, entry) for number, entry in brief.part_one if not is_unused_addition(entry, brief))
+    declarations = (number for number, entry in minuted if entry.item.kind is ItemKind.DECLARATIONS)
     declared_at = next(declarations, None) if item.confidential is None else None
     if number == declared_at:
         parts += list_declarations(brief.part_one, brief, words)
@@ -452,9 +453,12 @@ def _open_item(
 
 
 def _name_item(item: ItemBrief, brief: MeetingBrief, words: Words) -> str:
-    """The agenda says what the meeting is to do with an earlier decision. The minutes say only what it is."""
+    """The agenda says what the meeting is to do with an earlier decision. The minutes say only what it is.
+
+    One that was withdrawn keeps the agenda's heading, which says so.
+    """
     decision = item.about
-    if decision is None or item.item.kind not in (ItemKind.RATIFICATION, ItemKind.NOTING):
+    if decision is None or decision.withdrawn_at or item.item.kind not in (ItemKind.RATIFICATION, ItemKind.NOTING):
         return numbered_title(item, brief, words)
     title = own(decision.title, TITLE)
     if decision.channel is Channel.URGENT:

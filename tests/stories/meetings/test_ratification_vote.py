@@ -117,6 +117,7 @@ async def test_a_mistaken_answer_is_changed_where_it_was_entered(workspace, chai
     await chair.go_item_by_item()
     minutes = await chair.close_meeting(confirmed="yes")
     assert "RESOLVED (11 for, 1 against): to ratify" in minutes
+    assert "There had been a vote on this between meetings (9 for, 1 against)." in minutes
     assert "corrected" not in minutes.lower()
 
 

@@ -80,7 +80,7 @@ def test_part_one_names_only_who_declared_an_interest_in_open_session(is_open, i
         ("The Chairman and Clerk to inspect it", "The Chairman and Clerk"),
         ("The Digital Team and Mr Moss will look into it", "The Digital Team and Mr Moss"),
         ("Email Ann and Huw to ask", "As stated"),
-        ("Change the button", "\N{EN DASH}"),
+        ("Email the minutes to members", "\N{EN DASH}"),
     ],
 )
 def test_the_owners_of_a_shared_action_are_those_that_it_opens_with(task, owner):
