@@ -33,6 +33,7 @@ async def _vote_all(database, members, seconds, edits_before_last_vote=0):
     await bot.start()
     decision = await seat(bot.store, members)
     await _card_settled(bot)
+    await until(lambda: _has_none_pending(bot, "reminder"), "the requests")
     idle = await lines(int(bot.url.rpartition(":")[2]), 16)
     people = crowd(members)
 
@@ -63,11 +64,12 @@ async def _list_calls(slack):
         return await answer.json()
 
 
-async def _card_settled(bot):
-    async def drawn():
-        return not await pending(bot.store, kind="card")
+async def _has_none_pending(bot, kind):
+    return not await pending(bot.store, kind=kind)
 
-    await until(drawn, "the last drawing of the card")
+
+async def _card_settled(bot):
+    await until(lambda: _has_none_pending(bot, "card"), "the last drawing of the card")
 
 
 def _where(kind, tmp_path):
