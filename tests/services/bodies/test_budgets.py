@@ -154,4 +154,4 @@ async def test_where_the_terms_say_nothing_of_money_a_sum_can_be_recorded_and_ch
     brief = await world.brief(put_now.decision, CHAIR)
     assert (brief.amount_pence, brief.outcome.result) == ((50_000_00 if amount else 0), "carried")
     assert brief.outcome.waiting_for <= {"receipts"}
-    assert ("left after this" in str(pages.explanation(brief, words()))) is bool(amount)
+    assert ("£30,000 over budget after this" in str(pages.explanation(brief, words()))) is bool(amount)

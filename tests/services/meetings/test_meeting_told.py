@@ -151,9 +151,7 @@ async def test_minutes_quote_what_was_decided_with_its_sum_the_votes_and_who_was
     await end(world, meeting)
     said = await minuted(world, meeting)
     item = under(said, "Winter pressures")
-    assert item[1:] == [
-        "NOT CARRIED (7 for, 1 against; 9 required): Buy a dressings fridge for £2,400. (cluster-2026-1)"
-    ]
+    assert item[1:] == ["NOT CARRIED (7 for, 1 against; 9 required): Buy a dressings fridge for £2,400."]
     (absent,) = (line for line in said if line.startswith("Absent: "))
     assert PEOPLE["senior-manager"] in absent
     assert PEOPLE["development-manager"] in absent
