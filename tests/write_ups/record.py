@@ -88,7 +88,7 @@ def read_attendance_lines(entry: Entry) -> list[str]:
     """Return the paragraphs on attendance in the meeting's minutes."""
     tx = entry.database.read(SECRETARY)
     shown = meeting_brief(tx, MeetingQuery(act=tx.act, meeting=entry.meeting, reader=SECRETARY))
-    return ["".join(run.words for run in part.runs) for part in list_attendance(shown, words("en"))]
+    return ["".join(run.words for run in part.runs) for part in list_attendance(shown, words("en").for_minutes())]
 
 
 def _drop_observed_times(line: str) -> str:

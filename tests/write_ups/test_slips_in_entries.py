@@ -28,8 +28,9 @@ async def test_someone_who_was_ticked_by_mistake_was_never_there(tmp_path, route
         assert screen.taps - before <= MAX_TAPS
         await close(screen, untouched="Dealt with")
         minutes = (await read_record(council)).part_one
-        assert minutes.count(CAT) == 1
+        assert minutes.count(CAT) == 2
         assert f"Apologies: {CAT}" in minutes
+        assert f"Apologies were received from {CAT}." in minutes
         assert not any(word in minutes.lower() for word in ("left", "disputed", "corrected"))
 
 

@@ -285,7 +285,7 @@ async def test_a_later_dispute_is_noted_beneath_the_stored_text(world):
     assert (await says(world, decision, "gp", words="I was against it.")).disputed
     disputed = await read(world, held, SECRETARY)
     text_before, _, postscript = said_in(disputed.parts).partition("Recorded since")
-    assert said_in(draft.parts) in text_before
+    assert said_in(draft.parts[:-1]) in text_before
     assert "dispute" in postscript.lower()
 
 
