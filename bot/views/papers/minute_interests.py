@@ -58,7 +58,7 @@ def is_unused_addition(item: ItemBrief, brief: MeetingBrief) -> bool:
     if entry.kind is not ItemKind.DECLARATIONS or entry.title or brief.labels[entry.id].is_numbered:
         return False
     under = {*(action.item for action in brief.actions), *(view.item for view in brief.around.views)}
-    under |= {other.item.heading for other in brief.items}
+    under |= {other.item.heading or "" for other in brief.items}
     is_used = entry.state is not ItemState.ACCEPTED or bool(entry.note or item.put) or entry.id in under
     return not (is_used or asks_at_meetings(brief.terms))
 
