@@ -34,6 +34,7 @@ EXCUSED = {
     "stand_in_unconfirmed": "A nomination counts for a ratification only once the Chair has confirmed it.",
     "quorum_stand_in": "It is for a vote between meetings.",
     "chair_away": "It is for a chair's action.",
+    "is_out_of_order": "Such a decision is not carried, so it is never ratified.",
     "unnamed": "A ratification is always recorded by name.",
     **dict.fromkeys(("rules_met", "rules_not_met"), "They were answered for the decision itself."),
 }

@@ -98,8 +98,8 @@ async def test_the_minutes_do_not_mistake_who_deputised_or_who_took_them(workspa
     )
     brief = await store.read(document, query)
     english, welsh = ("\n".join(lines(drawn(brief, words(language)))) for language in ("en", "cy"))
-    assert re.search("Huw Bevan.*\\n[Aa]n unnamed deputy for Siân Maddocks\\n", english)
-    assert re.search("Huw Bevan.*\\n[Dd]irprwy nas enwir ar ran Siân Maddocks\\n", welsh)
+    assert re.search("(?s)Huw Bevan.*\\n[Aa]n unnamed deputy for Siân Maddocks\\n", english)
+    assert re.search("(?s)Huw Bevan.*\\n[Dd]irprwy nas enwir ar ran Siân Maddocks\\n", welsh)
     assert "Minutes taken by" not in english
 
     await workspace.slack.command(SECRETARY, CHANNEL, "/quorate minutes")
