@@ -24,7 +24,8 @@ def read_number(pattern: str, text: str) -> int | None:
 
 
 def read_figures(text: str) -> tuple[int, ...] | None:
-    match = re.search(r"(\d+) for, (\d+) against(?:, (\d+) abstention)?", text)
+    """Read the meeting's own figures. A ratification's come after those of the vote that it ratifies."""
+    match = re.search(r"(?<!between meetings \()\b(\d+) for, (\d+) against(?:, (\d+) abstention)?", text)
     return tuple(map(int, match.groups("0"))) if match else None
 
 
