@@ -29,10 +29,9 @@ from bot.views.papers.minute_results import find_dispute, is_carried_without_cos
 from storage.facts import ActionPoint, Decision, ItemKind, ItemState
 
 MAX_ACTION = 900
-_NAMED_OWNERS = re.compile(r"(.+?) (?:to|will) ")
+_NAMED_OWNERS = re.compile(r"(.+?) (?:to|will) (?!be )")
 _AND = re.compile(r",? (?:and|&) |, ")
 _COURTESY = re.compile(r"^(?:the|cllr\.?|councillor|dr\.?) ", re.IGNORECASE)
-_TITLED_NAME = re.compile(r"(?:[Tt]he|Cllr|Councillor|Dr|Mrs?|Ms)\.?(?: [A-Z][\w’'-]*){1,4}")
 _OFFICERS = ("chair", "chairman", "vice-chair", "vice-chairman", "clerk", "secretary", "treasurer", "headteacher")
 _WIDTHS = {"number": 10, "action": 40, "owner": 20, "due-by": 17, "status": 13}
 _UNDATED_WIDTHS = {"number": 10, "action": 52, "owner": 25, "status": 13}
@@ -140,7 +139,7 @@ def _make_action_row(action: ActionPoint, brief: MeetingBrief, words: Words) -> 
 
 
 def _find_owners(action: ActionPoint, brief: MeetingBrief, words: Words) -> str:
-    """Repeat the opening of "Ann Lee and the Clerk to ...", if it can only be a list of people or groups.
+    """Repeat the opening of "Ann Lee and the Clerk to ...", if it is only a list of the committee's people.
 
     Any other opening may be an instruction, as in "Email Ann to ask", so the reader is only pointed to it.
     """
@@ -148,7 +147,7 @@ def _find_owners(action: ActionPoint, brief: MeetingBrief, words: Words) -> str:
     titles = [*(seat.shown_title for seat in brief.terms.seats), *(place.title for place in brief.terms.attendees)]
     known = {name.casefold() for name in (*brief.names.values(), *titles, *_OFFICERS)}
     names = _AND.split(opening[1]) if opening else []
-    if opening and all(_COURTESY.sub("", name).casefold() in known or _TITLED_NAME.fullmatch(name) for name in names):
+    if opening and all(_COURTESY.sub("", name).casefold() in known for name in names):
         return own(opening[1], MAX_ACTION)
     may_be_names = bool(names) and all(word[:1].isupper() for name in names for word in name.split())
     return words.say("minute-owner-in-action") if may_be_names else "\N{EN DASH}"

@@ -78,7 +78,9 @@ def test_part_one_names_only_who_declared_an_interest_in_open_session(is_open, i
     ("task", "owner"),
     [
         ("The Chairman and Clerk to inspect it", "The Chairman and Clerk"),
-        ("The Digital Team and Mr Moss will look into it", "The Digital Team and Mr Moss"),
+        ("The Digital Team and Mr Moss will look into it", "As stated"),
+        ("The Hall to be painted", "\N{EN DASH}"),
+        ("The Chairman to be thanked", "\N{EN DASH}"),
         ("Email Ann and Huw to ask", "As stated"),
         ("Email the minutes to members", "\N{EN DASH}"),
     ],
