@@ -31,7 +31,8 @@ async def test_someone_who_was_ticked_by_mistake_was_never_there(tmp_path, route
         assert minutes.count(CAT) == 2
         assert f"Apologies: {CAT}" in minutes
         assert f"Apologies were received from {CAT}." in minutes
-        assert not any(word in minutes.lower() for word in ("left", "disputed", "corrected"))
+        without_code = minutes.partition("Verification code")[0]  # "left" is one of its words
+        assert not any(word in without_code.lower() for word in ("left", "disputed", "corrected"))
 
 
 @pytest.mark.parametrize(("last", "present"), [("", [7, 6, 6]), ("Parks", [7, 7, 6])])

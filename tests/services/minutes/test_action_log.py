@@ -169,10 +169,10 @@ async def test_a_draft_stops_following_the_log_when_a_later_meeting_starts(world
     before = await read_every_edition(world, held)
     await begin_next_meeting(world)
     assert await world.ask(*asking, about=held.action)
-    assert not (await change(world, held.action, "Book the library", owner=GP, due="2027-03-31")).is_draft_corrected
+    assert not (await change(world, held.action, "Book the pavilion", owner=GP, due="2027-03-31")).is_draft_corrected
     assert not (await remove(world, (await find_confidential(world)).id)).is_draft_corrected
     assert await read_every_edition(world, held) == before
-    assert [line.action.words for line in (await read_log(world, LEAD)).lines] == ["Book the library"]
+    assert [line.action.words for line in (await read_log(world, LEAD)).lines] == ["Book the pavilion"]
 
     lines = [line for line in (await text(world, held, LEAD)).splitlines() if "ACTION" in line]
     added = await add(world, held.meeting, "Order the ckae", item=held.open_item)
@@ -180,7 +180,7 @@ async def test_a_draft_stops_following_the_log_when_a_later_meeting_starts(world
     assert (await change(world, added.action, "Order the cake")).is_draft_corrected
     redrafted = await text(world, held, LEAD)
     assert ["Book the big hall" in line and line in redrafted for line in lines] == [True]
-    assert ("Order the cake" in redrafted, "library" in redrafted, "solicitor" in redrafted) == (True, False, False)
+    assert ("Order the cake" in redrafted, "pavilion" in redrafted, "solicitor" in redrafted) == (True, False, False)
     assert "Ring the solicitor" in await text(world, held, LEAD, part_two=True)
 
 

@@ -145,12 +145,12 @@ async def test_the_last_confirmation_prompts_an_unsent_draft(world, when_sent, i
 @pytest.mark.parametrize("has_come", [False, True])
 async def test_a_recorded_absence_is_minuted_as_apologies_without_its_reason(world, last, has_come):
     await past.set_up(world)
-    absence = {"body": world.body, "member": PEOPLE["gp"], "reason": "In hospital", "first": "2026-12-01", "last": last}
+    absence = {"body": world.body, "member": PEOPLE["gp"], "reason": "For surgery", "first": "2026-12-01", "last": last}
     accepted(await world.do(record_absence, RecordAbsence, SECRETARY, **absence))
     meeting = await past.write_up(world, [seat for seat in SEATS if seat != "gp" or has_come])
     await finish_meeting(world, meeting)
     text = await read_minutes(world, meeting)
-    assert ("Apologies:" in text, "Absent:" in text, "hospital" in text) == (not has_come, False, False)
+    assert ("Apologies:" in text, "Absent:" in text, "surgery" in text) == (not has_come, False, False)
 
 
 @pytest.mark.parametrize(

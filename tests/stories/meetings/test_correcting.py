@@ -70,13 +70,13 @@ async def test_the_minutes_gain_an_interest_and_lose_it_again(workspace):
     secretary = await write_up(workspace)
     interest = {"member": GP, "item": "Winter", "ruling": "Took part"}
     await secretary.press_row("An interest")
-    await secretary.submit(**interest, kind="Personal", nature="His sister is a nurse")
-    assert "His sister is a nurse), and took part in the item." in await secretary.submit(reason="It was missed.")
+    await secretary.submit(**interest, kind="Personal", nature="His stepson is a nurse")
+    assert "His stepson is a nurse), and took part in the item." in await secretary.submit(reason="It was missed.")
     await secretary.press("correct.open")
     await secretary.press_row("An interest")
     await secretary.submit(**interest | {"ruling": "No interest"})
     minutes = await secretary.submit(reason="That was another meeting.")
-    assert ("No interests were declared." in minutes, "sister" in minutes) == (True, False)
+    assert ("No interests were declared." in minutes, "stepson" in minutes) == (True, False)
 
 
 async def test_a_cost_and_a_count_are_corrected_together(workspace):
