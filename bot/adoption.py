@@ -20,6 +20,8 @@ from bot.imports.people import find_heading, is_nobody
 from bot.imports.tables import FileDates, UnreadableError, find_file_order, read_rows
 from bot.rules.facts.findings import Finding
 from bot.rules.facts.problems import Problem
+from bot.rules.lint.remarks import Grade
+from bot.rules.lint.run import lint
 from bot.rules.parsing.addresses import EMAIL, to_sendable
 from bot.rules.parsing.days import DateOrder
 from bot.rules.terms.reading import read_terms
@@ -38,7 +40,7 @@ from bot.services.imports.member_lists import PeopleQuery, people_in
 from bot.services.imports.rosters import NAMES_NOBODY, Roster
 from bot.services.participants.contacts import format_invitee
 from bot.terms.countries import find_date_order
-from bot.terms.reading import load_terms, read_terms_data
+from bot.terms.reading import MODELS, load_terms, read_terms_data
 from bot.terms.strict_yaml import ReadingError
 from bot.text import plainly, words
 from bot.views.bodies.member_lists import explain_unreadable
@@ -454,12 +456,15 @@ async def _add_people(
 
 
 def _build_command(act: Act, body: BodyEntry, beside: Path) -> AdoptBody:
+    terms = read_terms_data(body.terms, relative_to=beside)
+    remarks = () if body.terms in MODELS else lint(terms, body.fill)
     return AdoptBody(
         act=act,
         key=body.key,
         name=body.name,
         channel=body.channel,
-        terms=read_terms_data(body.terms, relative_to=beside),
+        terms=terms,
+        lint_errors=sum(remark.grade is Grade.ERROR for remark in remarks),
         fill=body.fill,
         seats=holders(body.seats),
         attendees=holders(body.attendees),

@@ -151,13 +151,15 @@ def _report(
         for place, finding in answer.errors.items() if not import_errors else ():
             has_errors = True
             line = document.line_of(("bodies", number, *_to_yaml_path(place)))
-            print(f"{body.key}: {path}:{line}: {place}: {_explain(finding)}", file=err)
+            print(f"{body.key}: {path}:{line}: {place}: {_explain(finding, path.parent / body.terms)}", file=err)
     if has_errors:
         print(words().say("adopt-none"), file=err)
     return int(has_errors)
 
 
-def _explain(finding: Finding) -> str:
+def _explain(finding: Finding, terms: Path) -> str:
+    if finding.code == "terms-faults-unreadable":
+        return words().say("adopt-lint", problem=words().finding(finding, None).removesuffix("."), file=str(terms))
     return describe_no_members(words()) if finding is NAMES_NOBODY else words().finding(finding, None)
 
 

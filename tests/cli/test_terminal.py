@@ -8,7 +8,7 @@ import pytest
 
 from tests.support.commands import PASSWORD, ROOT, run
 from tests.support.databases import postgres_url, sqlite_url
-from tests.support.terminal import own_file
+from tests.support.terminal import OWN, own_file
 
 pytestmark = pytest.mark.e2e
 
@@ -87,6 +87,25 @@ def test_a_meeting_in_the_file_may_be_written_as_people_write_it(tmp_path, held)
     assert run(tmp_path, "adopt", file, "--team", "T1", DATABASE_URL=url) == (0, "allotments: adopted\n", "")
     again = run(tmp_path, "adopt", file, "--team", "T1", DATABASE_URL=url)
     assert again == (0, "allotments: already exists, not changed\n", "")
+
+
+def test_terms_with_a_lint_error_are_refused_unless_the_committee_already_exists(tmp_path):
+    sound, faulty = OWN.with_name("allotments.yaml"), tmp_path / "faulty.yaml"
+    majority = '{clause: "2", rule: {count: for, more_than: 1/2, of: votes_cast}}'
+    fallback = f'{{clause: "2", rule: {{count: present, at_least: 2}}, vote: {majority}}}'
+    text = sound.read_text(encoding="utf-8").replace("  to_meet:", f"  fallback: {fallback}\n  to_meet:", 1)
+    faulty.write_text(text, encoding="utf-8")  # It lowers the majority for spending, so one more vote can defeat it.
+    url = sqlite_url(tmp_path)
+
+    def adopt(terms):
+        file = own_file(tmp_path, **{str(sound): str(terms)})
+        return run(tmp_path, "adopt", file, "--team", "T1", DATABASE_URL=url)
+
+    status, out, err = adopt(faulty)
+    assert (status, out) == (1, "")
+    assert f"Correct 2 errors in the terms of reference first. For details, run: quorate lint {faulty}\n" in err
+    assert adopt(sound) == (0, "allotments: adopted\n", "")
+    assert adopt(faulty) == (0, "allotments: already exists, not changed\n", "")
 
 
 def test_a_workspace_is_named_by_its_id(tmp_path):

@@ -85,6 +85,8 @@ class AdoptBody:
     since: Mapping[str, str] = field(default_factory=dict)
     entered_by: str = ""
     """Who entered the terms, if that was not the person who adopts them."""
+    lint_errors: int = 0
+    """The number of errors that `bot.rules.lint` found in the terms, which is too slow to run in a transaction."""
 
 
 @service_result
@@ -115,7 +117,7 @@ def adopt_body(tx: Transaction, command: AdoptBody) -> Adopted | FieldErrors:
         return FieldErrors(errors={"terms": Finding(code="terms-unreadable", met=False, facts=facts, reading="entry")})
     name = clean_text(command.name)
     errors = {
-        **blank_errors(terms),
+        **(blank_errors(terms) or _check_lint(command)),
         **identity_errors(tx, key=command.key, name=name, channel=command.channel),
         **_check_places(command, terms),
         **_find_partners(tx, command),
@@ -141,6 +143,11 @@ def adopt_body(tx: Transaction, command: AdoptBody) -> Adopted | FieldErrors:
     notify_left_rules(tx, body, terms, 1)
     by_email = list_invitees(person for _, person in _list_chosen(command))
     return Adopted(body=body.id, key=body.key, terms=body.terms, by_email=by_email)
+
+
+def _check_lint(command: AdoptBody) -> dict[str, Finding]:
+    finding = Finding(code="terms-faults-unreadable", met=False, facts={"count": command.lint_errors}, reading="entry")
+    return {"terms": finding} if command.lint_errors else {}
 
 
 def blank_errors(terms: Terms, *, is_set_up: bool = False) -> dict[str, Finding]:

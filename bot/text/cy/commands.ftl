@@ -75,6 +75,7 @@ case-lapsed = Heb eu cyfrif ar ôl absenoldeb cyson: { $seats }
 adopt-done = { $key }: mabwysiadwyd
 adopt-there = { $key }: yn bodoli eisoes, heb ei newid
 adopt-none = Nid oes dim wedi’i fabwysiadu. Cywirwch y ffeil a rhedwch y gorchymyn eto.
+adopt-lint = { $problem }. Am fanylion, rhedwch: quorate lint { $file }
 adopt-team = Nid dynodydd man gwaith yw --team “{ $team }”: mae’n dechrau â T, fel T0123ABCD. Mae yng nghyfeiriad Slack mewn porwr, ar ôl /client/
 adopt-workbook = { $file }: llyfr gwaith gwag wedi’i greu. Llenwch ef, yna rhedwch y gorchymyn eto heb --workbook.
 adopt-workbook-unnamed = Nid oes pwyllgor yn y ffeil hon yn enwi llyfr gwaith. Ysgrifennwch earlier: ENW.xlsx o dan un ohonynt.

@@ -83,6 +83,7 @@ case-lapsed = Not counted after repeated absence: { $seats }
 adopt-done = { $key }: adopted
 adopt-there = { $key }: already exists, not changed
 adopt-none = Nothing was adopted. Correct the file and run the command again.
+adopt-lint = { $problem }. For details, run: quorate lint { $file }
 adopt-team = --team “{ $team }” is not a workspace ID, such as T0123ABCD. Open Slack in a browser and copy it from the address, after /client/
 adopt-workbook = { $file }: empty workbook created. Fill it in, then run the command again without --workbook.
 adopt-workbook-unnamed = No committee in this file names a workbook. Add earlier: NAME.xlsx to one of them.
