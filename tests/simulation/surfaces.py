@@ -213,7 +213,9 @@ class Surfaces:
         for name, kind in papers.items():
             paper = self._download(kind, brief.meeting.id)
             if paper and is_awaited:  # Its result is as it was recorded, and a note gives its status.
-                assert item.is_withheld or "no one may act or spend on it" in said_in(paper), (name, decision.ref)
+                said = said_in(paper)
+                is_unratified = item.unconfirmed_entry is not None and "Nothing is ratified under" in said
+                assert item.is_withheld or is_unratified or "no one may act or spend on" in said, (name, decision.ref)
             elif paper:
                 statements = (
                     *read_summary(f"the summary in {name}", _list_bullets(paper), decision, number),

@@ -7,7 +7,10 @@ minute-status-both-parts = { $status } · Rhannau I a II (cyfrinachol)
 minute-status-corrected = Drafft { $number } ({ $day }). Cywiriadau i ddrafft 1: { $count } (mae Rhan II yn rhestru’r cywiriadau i’r ddwy ran)
 minute-status-updated = Drafft { $number } ({ $day })
 minute-status-outdated = Drafft diwygiedig, sy’n disodli drafft { $day }
-minute-awaited = Mae cofnod { $items } yn aros am gadarnhad gan ail berson. Nes iddo gael ei gadarnhau, ni chaiff neb weithredu na gwario ar ei sail.
+minute-awaited = Mae cofnod { $items } yn aros am gadarnhad gan ail berson.
+    .barred = Nes iddo gael ei gadarnhau, ni chaiff neb weithredu na gwario ar ei sail.
+    .barred-items = Nes iddo gael ei gadarnhau, ni chaiff neb weithredu na gwario ar sail { $items }.
+    .unratified = Tan hynny, nid oes dim wedi’i gadarnhau o dan { $items }.
 minute-awaited-deputy = Mae canlyniad { $items } yn dibynnu ar gyfrif { $names }, ac nid yw’r { $count ->
         [one] aelod hwnnw
        *[other] aelodau hynny

@@ -10,7 +10,10 @@ minute-status-corrected = Draft { $number } of { $day }, with { $count ->
     } to draft 1 (Part II lists the corrections to both parts)
 minute-status-updated = Draft { $number } of { $day }
 minute-status-outdated = Revised draft, which replaces the draft of { $day }
-minute-awaited = The record of { $items } awaits confirmation by a second person. Until it is confirmed, no one may act or spend on it.
+minute-awaited = The record of { $items } awaits confirmation by a second person.
+    .barred = Until it is confirmed, no one may act or spend on it.
+    .barred-items = Until it is confirmed, no one may act or spend on { $items }.
+    .unratified = Nothing is ratified under { $items } until then.
 minute-awaited-deputy = The result of { $items } depends on { $names }, whom { $count ->
         [one] that member has
        *[other] those members have

@@ -138,9 +138,29 @@ def _describe_items(
     rules = dict.fromkeys(rule for item in listed for rule in _quote_unchecked_rules(item, brief, words))
     return [
         words.say("minute-awaited", items=cite_items((item.item.id for item in listed), brief, words)),
+        *_describe_effect(listed, brief, words),
         *(words.say("minute-rule-unconfirmed", rule=rule) for rule in rules),
         *_describe_deputies([item for item in listed if _rests_on_deputy(item)], brief, awaited, words),
     ]
+
+
+def _describe_effect(listed: list[ItemBrief], brief: MeetingBrief, words: Words) -> Iterator[str]:
+    """A ratification that waits leaves its decision as it was, and the rules may already allow its spending."""
+    unratified = [item.item.id for item in listed if _only_ratification_waits(item)]
+    barred = [item.item.id for item in listed if item.item.id not in unratified]
+    if not unratified:
+        yield words.say("minute-awaited.barred")
+        return
+    if barred:
+        yield words.say("minute-awaited.barred-items", items=cite_items(barred, brief, words))
+    yield words.say("minute-awaited.unratified", items=cite_items(unratified, brief, words))
+
+
+def _only_ratification_waits(item: ItemBrief) -> bool:
+    entry = item.unconfirmed_entry
+    if entry is None or entry.is_approval or item.conditions.has_waiting_refusal:
+        return False
+    return item.recorded_outcome is None and list_awaited_under(item) == [item.item.id]
 
 
 def _rests_on_deputy(item: ItemBrief) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -18,6 +19,7 @@ from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.services.minutes.stored import find_stored
 from bot.text import words
 from bot.views.papers.downloads import drawn, file_name
+from storage.facts import ItemKind
 from tests.support.services import past_meeting_world as past
 from tests.support.services.inbox import Inbox
 from tests.support.services.meeting_world import HELD, LEAD, attended, called, matters
@@ -59,6 +61,27 @@ async def test_results_are_as_recorded_and_are_listed_once_but_have_no_effect(wo
     assert text.index(AWAITED) < text.index("RESOLVED, unanimously") < text.index("RESOLVED (11 for, 1 against)")
     assert (text.count(AWAITED), "to be confirmed" in text.lower(), "final" in text) == (1, False, False)
     assert await get_result(world, motions[0]) == ("undetermined", "confirmation")
+
+
+@pytest.mark.parametrize("has_motion", [False, True])
+@pytest.mark.parametrize("is_ratified", [False, True])
+async def test_only_a_motion_or_a_refusal_that_waits_bars_spending(world, is_ratified, has_motion):
+    await past.set_up(world)
+    vote = await carry_vote(world)
+    meeting = await past.write_up(world)
+    accepted(await record_ratification(world, vote, ratified=is_ratified))
+    if has_motion:
+        await enter_motion(world, meeting, **SPENDING)
+    await finish_meeting(world, meeting)
+    items = await world.look(lambda tx: tx.items(meeting))
+    ratification = 1 + [item.kind for item in items].index(ItemKind.RATIFICATION)
+    motion = 1 + [item.id for item in items].index((await matters(world, meeting))[0].id)
+
+    text = await read(world, meeting)
+    assert text.count(AWAITED) == 1
+    assert (f"Nothing is ratified under item {ratification} until then." in text) is is_ratified
+    expected = [f"item {motion}"] * has_motion if is_ratified else ["it"]
+    assert re.findall(r"no one may act or spend on ([^.]+)\.", text) == expected
 
 
 async def test_part_one_does_not_say_that_a_confidential_result_is_waiting(world):
