@@ -45,6 +45,7 @@ class ReadersCopy:
     """See `StoredMinutes.results`. This has only the decisions that the reader's edition describes."""
     corrections: tuple[str, ...] = ()
     awaited: tuple[str, ...] = ()
+    was_approval_inquorate: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -707,7 +707,7 @@ def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list
     """Return the line that says how an item ended, unless the line for one of its motions has said so."""
     state = item.item.state
     if item.minutes_of is not None and item.minutes_approved:
-        if _was_never_quorate(brief):  # A correction to the attendance showed this after the approval.
+        if brief.was_never_quorate:  # A correction to the attendance showed this after the approval.
             day = _format_day(item.minutes_of.held_at, brief, words)
             return _make_paragraph([words.say("minute-approved-inquorate", day=day)], words)
         label = words.say("paper-result", result=words.say("minute-result-resolved"))
@@ -732,12 +732,6 @@ def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list
     if key == "minute-deferred" and _goes_to_next_meeting(item, brief):
         key = "minute-deferred-to-next"
     return [Para(runs=runs(words.say(key), words, bold=True), look="decision")] if key else []
-
-
-def _was_never_quorate(brief: MeetingBrief) -> bool:
-    """The quorum is counted at the close, so it may have been met earlier if a member left."""
-    has_leaver = any(stay.until is not None for stay in brief.attendance.stays if stay.seat in brief.terms.seat_ids)
-    return brief.quorum.met is False and not has_leaver
 
 
 def _goes_to_next_meeting(item: ItemBrief, brief: MeetingBrief) -> bool:

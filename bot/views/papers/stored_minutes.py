@@ -153,6 +153,7 @@ def _list_later_events(brief: MeetingBrief, stored: ReadersCopy, copy: Copy, wor
     lines = [line for item in brief.items for line in _describe_changes(item, changed, text, brief, words)]
     lines += list_refusals(brief, stored.awaited, words)
     lines += filter(None, [describe_outside_approval(brief, words)])
+    lines += [words.say("stored-minutes-inquorate")] if stored.was_approval_inquorate else []
     sent_at = brief.sitting.minutes_sent_at
     if sent_at is not None and any(at >= sent_at for at in brief.minuted.denying.values()):
         lines += describe_disputed_attendance(brief, words)

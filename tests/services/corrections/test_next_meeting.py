@@ -128,6 +128,8 @@ async def test_an_approval_is_minuted_as_a_resolution_only_if_the_meeting_proves
         accepted(await confirm(world, following))
     minutes = await read_minutes(world, following)
     assert ("to approve the minutes" in minutes, "they were not a quorum" in minutes) == (is_quorate, not is_quorate)
+    approved, _, since = (await read_minutes(world, meeting)).partition("Recorded since")
+    assert ("no quorum" in approved, "its approval was not valid" in since) == (False, not is_quorate)
 
 
 @pytest.mark.parametrize(("accepts", "result"), [(True, "lost"), (False, "carried")])
