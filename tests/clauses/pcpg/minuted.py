@@ -21,7 +21,8 @@ async def minutes_and_actions_are_one_record(room):
     minutes = await room.types("SECRETARY", "/quorate minutes")
     for noted in (
         "Present: \n@U0DIRECTOROFPUBLICHEALTH (Director of Public Health; Chair; representing Public Health Wales)",
-        "RESOLVED",
+        "RESOLVED: That ten more beds open in January.",
+        "RESOLVED (5 for, 0 against): That two nurses are there at night.",
         "Jones Ltd",
         "Find the ten beds – @U0LEAD – 20\u00a0Jan\u00a02027",
     ):

@@ -18,6 +18,7 @@ from bot.views.decisions.card import card
 from bot.views.decisions.result import result
 from bot.views.meetings.closing import closing
 from bot.views.meetings.notice import panel
+from bot.views.papers.minutes import note
 from bot.views.votes import explanation as pages
 from bot.views.votes.signature import signature_request
 from storage.facts import ItemState, MinutesState, PresenceState
@@ -25,6 +26,7 @@ from tests.services.meetings.helpers.meeting_told import SAY, end, minuted
 from tests.support.services.meeting_world import LEAD, SEVEN, attended, close, gathered, here, look, matters, put
 from tests.support.services.world import CHANNEL, MEETING, PEOPLE, SECRETARY, refused
 from tests.support.views.meetings.consoles import motion_step
+from tests.support.views.papers.reading import lines
 from tests.support.views.reading import read
 
 MONEY = {"decision_class": "financial", "amount": "2400", "text": "Buy a dressings fridge for £2,400."}
@@ -152,6 +154,7 @@ async def test_minutes_quote_what_was_decided_with_its_sum_the_votes_and_who_was
     said = await minuted(world, meeting)
     item = under(said, "Winter pressures")
     assert item[1:] == ["NOT CARRIED (7 for, 1 against; 9 required): Buy a dressings fridge for £2,400."]
+    assert f"{item[1]} (cluster-2026-1)" in lines(note(await look(world, meeting), SAY))
     (absent,) = (line for line in said if line.startswith("Absent: "))
     assert PEOPLE["senior-manager"] in absent
     assert PEOPLE["development-manager"] in absent

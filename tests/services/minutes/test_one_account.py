@@ -159,26 +159,29 @@ def describe_figures(motion):
     return f"({in_favour} for, {against} against{abstentions}"
 
 
-def find_result(text, motion, ref):
-    """Return a motion's result without its reference, and the line on any proxy. A chair's action is quoted above."""
-    text = [line.removesuffix(f" ({ref})") for line in text]
-    if motion.result == "noted":
-        (quoted,) = (at for at, line in enumerate(text) if f"by chair’s action: “{motion.text}”" in line)
-        return next(line for line in text[quoted:] if line.startswith("NOTED: the decision of")), ""
+def find_result(text, motion, title, citation=""):
+    """Return a motion's result without the citation that must end it, and the line on any proxy."""
     wording = f": {motion.text}" if motion.result in ("carried", "lost") else f", namely “{motion.text}”"
+    if motion.result == "noted":  # A chair's action is quoted above its result, which gives its title.
+        (quoted,) = (at for at, line in enumerate(text) if f"by chair’s action: “{motion.text}”" in line)
+        text, wording = text[quoted:], f" on “{title}”."
     ((line, details),) = {
-        (line, text[at + 1] if motion.by_proxy else "") for at, line in enumerate(text) if line.endswith(wording)
+        (line.removesuffix(citation), text[at + 1] if motion.by_proxy else "")
+        for at, line in enumerate(text)
+        if line.endswith(wording + citation)
     }
     return line, details
 
 
-async def check_results(documents, *texts):
+async def check_results(documents, minutes, note, slack):
     played = documents.played
     register = {row["Reference"]: row for row in await documents.rows(Document.DECISIONS)}
     channel = read(over(await look(documents.world, played.meeting), {}, EN).blocks)
     for motion in played.motions:
         ref = await documents.ref(motion)
-        ((line, details),) = {find_result(text, motion, ref) for text in texts}
+        title = (await documents.world.brief(motion.decision, LEAD)).decision.title
+        line, details = find_result(note, motion, title, f" ({ref})")
+        assert find_result(minutes, motion, title) == find_result(slack, motion, title) == (line, details)
         assert line.startswith(MINUTED[motion.result])
         assert ("on the Lead’s casting vote" in line) is motion.casting
         assert register[ref]["Result"] == REGISTERED.get(motion.result, "Carried")
@@ -192,7 +195,7 @@ async def check_results(documents, *texts):
         if motion.votes is not None:
             assert describe_figures(motion) in line or ("unanimously" in line and motion.votes[1:] == (0, 0))
             assert tuple(register[ref][side] for side in ("For", "Against", "Abstained")) == motion.votes
-        await check_notices(documents, motion, texts[0])
+        await check_notices(documents, motion, minutes)
 
 
 async def check_notices(documents, motion, minutes):

@@ -129,6 +129,8 @@ def test_a_ratification_claims_no_vote_and_says_if_a_signature_is_awaited(is_sig
     assert read_screens(life, meeting) == (status.lower(), status)
     assert ("It still awaited a signature." in text) is not is_signed
     assert "RESOLVED: to ratify" in text
+    (vote,) = (item.answer.vote for item in load(life, Document.MINUTES, meeting).about.items if item.answer)
+    assert (vote.voted, vote.against) == (False, ())
 
 
 @pytest.mark.parametrize(("one_leaves", "when"), [(False, ""), (True, " when it closed")])

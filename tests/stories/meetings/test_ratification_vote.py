@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from bot.services.participants.decision_roles import is_agreed
 from tests.support.storage.looking import list_open_decisions
 from tests.support.stories.forms import read_store
 from tests.support.stories.meetings.console import at_start
@@ -33,6 +34,11 @@ async def open_ratification(workspace, *present):
 
 async def read_answer(workspace):
     return await read_store(workspace, lambda tx: tx.ratification(workspace.decision.id))
+
+
+def was_motion_agreed(tx, meeting):
+    (tabled,) = tx.tabled_at(meeting)
+    return is_agreed(tx, tx.decision(tabled.decision), tabled)
 
 
 async def test_a_contested_ratification_names_each_side_and_sends_receipts(workspace, chair):
@@ -98,6 +104,9 @@ async def test_the_same_hands_give_a_ratification_and_a_motion_the_same_result(w
     minutes = await chair.close_meeting(confirmed="yes")
     assert ratification in minutes
     assert motion in minutes
+    answer, is_consensus = await read_answer(workspace), reply == "Yes"
+    assert (answer.vote.voted, answer.vote.against) == (not is_consensus, ())
+    assert await read_store(workspace, lambda tx: was_motion_agreed(tx, answer.meeting)) is is_consensus
 
 
 @pytest.mark.parametrize("is_written_up", [False, True])

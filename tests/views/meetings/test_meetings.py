@@ -14,6 +14,7 @@ from bot.views.meetings import guests as inviting
 from bot.views.messages import AT_MEETINGS
 from bot.views.minutes import minutes
 from bot.views.minutes.corrections import note_fields
+from bot.views.papers.minutes import note
 from bot.views.votes import forms
 from storage.facts import ItemState, MinutesState
 from tests.support.views import briefs as b
@@ -28,6 +29,7 @@ from tests.support.views.meetings.meeting_briefs import (
     reader,
 )
 from tests.support.views.meetings.meetings import messages, views
+from tests.support.views.papers.reading import lines
 from tests.support.views.reading import buttons, read
 from tests.support.views.safe import HOSTILE, _no_harm
 
@@ -85,6 +87,7 @@ def test_the_minutes_hold_items_decisions_money_actions_and_corrections():
     assert "First draft, subject to approval" in said
     resolved = said.index("RESOLVED: Winter pressures")
     assert said[resolved + 1] == "Total cost: £500."
+    assert "RESOLVED: Winter pressures (cluster-2026-3)" in lines(note(closed(), SAY))
     assert "- Winter pressures – @U0DENTAL – 5\u00a0Dec\u00a02026 – Open" in said
     assert "- @U0DENTAL: Winter pressures. Not yet answered." in said
     assert "Not reached at this meeting." in said

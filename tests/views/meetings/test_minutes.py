@@ -17,11 +17,13 @@ from bot.views.meetings.confidentiality import redact_for_notification
 from bot.views.messages import AT_MEETINGS
 from bot.views.minutes import corrections as minutes_acts
 from bot.views.minutes import minutes
+from bot.views.papers.minutes import note
 from storage.facts import ItemKind, MinutesState
 from tests.support.views import briefs as b
 from tests.support.views.duty_briefs import REVIEW
 from tests.support.views.meetings import meeting_briefs as at
 from tests.support.views.meetings.consoles import motion_step
+from tests.support.views.papers.reading import lines
 from tests.support.views.reading import buttons, read
 from tests.support.views.safe import HOSTILE, _no_harm
 
@@ -72,6 +74,7 @@ def test_what_was_ratified_stands_in_the_minutes_with_its_words_and_sum_and_in_t
     said = read(minutes.minutes_blocks(ratified(), SAY))
     (answer,) = (line for line in said if line.startswith("RESOLVED"))
     assert answer.endswith(": to ratify the decision of 3\u00a0December\u00a02026, namely “Wound clinic”")
+    assert f"{answer} (cluster-2026-3)" in lines(note(ratified(), SAY))
     assert said[said.index(answer) + 1].startswith(
         "Total cost: £12,500. 9 of 11 members were present, not counting 1 who could not vote because of an interest."
     )

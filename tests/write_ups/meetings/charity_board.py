@@ -16,7 +16,7 @@ from tests.write_ups.meetings.committees import (
     NAMES,
     fill_seats,
 )
-from tests.write_ups.meetings.events import Event, has_row, in_order, lists, says, says_only, write_notes
+from tests.write_ups.meetings.events import Event, by_consensus, has_row, in_order, lists, says, says_only, write_notes
 from tests.write_ups.meetings.playing import ZONE, Committee, Story, identify
 from tests.write_ups.meetings.record import HEAD
 from tests.write_ups.meetings.secretary import Secretary
@@ -74,13 +74,14 @@ async def enter(secretary: Secretary) -> None:
 
 def _was_agreed(what: str, title: str) -> Event:
     resolved = says(f". {title}", f"RESOLVED: {AGREED[title]}")
-    return Event(what, resolved, has_row("decisions", title, DAY, "Carried"))
+    return Event(what, resolved, has_row("decisions", title, DAY, "Carried"), by_consensus(title))
 
 
 EVENTS = (
     Event(
         "Officers are elected in closed session, and announced first",
         says("Election of officers", f"RESOLVED: {ELECTION}"),
+        by_consensus("Election of officers"),
         says("Welcome", ANNOUNCEMENT),
         in_order("Declarations", "Confidential item", "Minutes"),
         lambda record: ELECTION not in record.part_one,
@@ -97,13 +98,22 @@ EVENTS = (
     _was_agreed("Four policies are adopted", "Policies"),
     _was_agreed("The year's dates are adopted", "Dates for the year"),
     Event("Reports are noted", says_only("Reports", "NOTED.")),
-    Event("Two recommendations on suppliers are agreed", says("Suppliers", f"RESOLVED: {SUPPLIERS}")),
+    Event(
+        "Two recommendations on suppliers are agreed",
+        says("Suppliers", f"RESOLVED: {SUPPLIERS}"),
+        by_consensus("Suppliers"),
+    ),
     Event("The Vice Chair proposes them", says("Suppliers", f"Proposed by {BEN}.")),
     Event("A discussion takes 2,700 characters", says_only("Strategy", DISCUSSION)),
-    Event("A plan goes to a committee", says("Estates plan", "RESOLVED: That the estates plan go to the Finance")),
+    Event(
+        "A plan goes to a committee",
+        says("Estates plan", "RESOLVED: That the estates plan go to the Finance"),
+        by_consensus("Estates plan"),
+    ),
     Event(
         "Under other business, a tender with up to £90,000 of funding is accepted",
         says("Roof tender", f"RESOLVED: {TENDER}"),
+        by_consensus("Roof tender"),
         says("Any other business", "was raised as other business"),
         has_row("log", DAY, 90_000_00),
     ),

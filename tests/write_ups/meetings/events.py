@@ -65,6 +65,11 @@ def has_row(sheet: str, *cells: Any) -> Check:
     return lambda record: any(all(cell in row.values() for cell in cells) for row in record.sheets[sheet])
 
 
+def by_consensus(title: str) -> Check:
+    """Check the stored route, because documents word a consensus like any other agreement without a count."""
+    return lambda record: title in record.by_consensus
+
+
 def write_notes(subject: str, length: int) -> str:
     """Return exactly `length` characters of discussion, in numbered sentences so that a lost piece would show."""
     sentences = (f"Members discussed point {number} of {subject}." for number in range(1, length))

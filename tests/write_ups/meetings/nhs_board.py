@@ -16,7 +16,7 @@ from tests.write_ups.meetings.committees import (
     NAMES,
     fill_seats,
 )
-from tests.write_ups.meetings.events import Event, has_row, in_order, lists, says, says_only, write_notes
+from tests.write_ups.meetings.events import Event, by_consensus, has_row, in_order, lists, says, says_only, write_notes
 from tests.write_ups.meetings.playing import SECRETARY, ZONE, Committee, Story, identify
 from tests.write_ups.meetings.record import HEAD
 from tests.write_ups.meetings.secretary import Secretary
@@ -60,6 +60,7 @@ def _was_agreed(what: str, title: str) -> Event:
         what,
         says(title, f"RESOLVED: {AGREED[title]}"),
         has_row("decisions", title, DAY, "Carried"),
+        by_consensus(title),
     )
 
 

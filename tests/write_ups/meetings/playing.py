@@ -28,6 +28,7 @@ from bot.services.decisions.confirming import AnswerEntries
 from bot.services.decisions.signature import Sign, sign
 from bot.services.meetings.agenda_editing import EditItem, edit_item
 from bot.services.meetings.calling import CallMeeting, call_meeting
+from bot.services.participants.decision_roles import is_agreed
 from bot.services.participants.meeting_facts import MeetingQuery
 from bot.services.participants.presiding import presider
 from bot.services.results.signatories import to_be_signed
@@ -231,12 +232,17 @@ class Committee:
             business = ([item for item in items if is_listed(item) and not item.standing] for items in later)
             return ["\n".join(item.title or item.kind for item in items) for items in business]
 
+        def list_agreed(tx) -> set[str]:
+            agreed = {row.item for row in tx.tabled_at(self.meeting) if is_agreed(tx, tx.decision(row.decision), row)}
+            return {item.title for item in tx.items(self.meeting) if item.id in agreed}
+
         books = [await self.download(kind) for kind in (Document.REGISTERS, Document.LOG)]
         return Record(
             minutes=read_sections(minutes),
             part_one=said_in(await self.download(Document.MINUTES, about=self.meeting)),
             sheets={name: rows for book in books for name, rows in read_sheets(book).items()},
             agendas=await self.read(list_agendas),
+            by_consensus=await self.read(list_agreed),
         )
 
 

@@ -29,6 +29,8 @@ class Record:
     """The rows of each register and of the financial log, by the sheet's key."""
     agendas: list[str]
     """The business on the agenda of each later meeting."""
+    by_consensus: set[str]
+    """The titles of the items with a motion that is stored as agreed by consensus."""
 
     def find(self, heading: str) -> str:
         """Return the lines under the only heading that contains these words, or "" if there isn't exactly one."""

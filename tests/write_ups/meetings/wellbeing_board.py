@@ -19,7 +19,7 @@ from tests.write_ups.meetings.committees import (
     PCPG_SEATS,
     fill_seats,
 )
-from tests.write_ups.meetings.events import Event, has_row, in_order, lists, says
+from tests.write_ups.meetings.events import Event, by_consensus, has_row, in_order, lists, says
 from tests.write_ups.meetings.playing import SECRETARY, ZONE, Committee, Story, identify
 from tests.write_ups.meetings.secretary import Secretary
 
@@ -65,11 +65,13 @@ EVENTS = (
         "The Chair is re-elected unopposed",
         says("of the Chair", f"RESOLVED: That {ANN} be re-elected Chair."),
         has_row("decisions", "Election of the Chair", DAY, "Carried"),
+        by_consensus("Election of the Chair"),
     ),
     Event(
         "So is the Vice Chair",
         says("of the Vice Chair", f"RESOLVED: That {BEN} be re-elected Vice Chair."),
         has_row("decisions", "Election of the Vice Chair", DAY, "Carried"),
+        by_consensus("Election of the Vice Chair"),
     ),
     Event(
         "Each is nominated and seconded",
@@ -82,7 +84,11 @@ EVENTS = (
         says("Declarations", f"{FAY} declared a personal interest in item 6 (Her son works for the service)"),
         says("Carers", f"{FAY} had an interest, on which no ruling was recorded"),
     ),
-    Event("The terms of reference are agreed, subject to a new quorum", says("Terms", f"RESOLVED: {TERMS}")),
+    Event(
+        "The terms of reference are agreed, subject to a new quorum",
+        says("Terms", f"RESOLVED: {TERMS}"),
+        by_consensus("Terms of reference"),
+    ),
     Event(
         "The report is an appendix",
         says("Terms", "RESOLVED"),
