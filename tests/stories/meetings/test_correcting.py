@@ -71,7 +71,8 @@ async def test_the_minutes_gain_an_interest_and_lose_it_again(workspace):
     interest = {"member": GP, "item": "Winter", "ruling": "Took part"}
     await secretary.press_row("An interest")
     await secretary.submit(**interest, kind="Personal", nature="His stepson is a nurse")
-    assert "His stepson is a nurse), and took part in the item." in await secretary.submit(reason="It was missed.")
+    minutes = await secretary.submit(reason="It was missed.")
+    assert re.search(rf"@{GP} declared [^.]+His stepson is a nurse\), and took part in the item\.", minutes)
     await secretary.press("correct.open")
     await secretary.press_row("An interest")
     await secretary.submit(**interest | {"ruling": "No interest"})
