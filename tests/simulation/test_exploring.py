@@ -10,12 +10,13 @@ import pytest
 from tests.simulation.explore import COMMITTEES, parse_options, run
 from tests.support.tiers import in_long_tier
 
-STEPS = 200
+STEPS, LONG_STEPS = 200, 400
 
 
 @pytest.mark.parametrize("committee", [COMMITTEES[0], *in_long_tier(COMMITTEES[1:])])
 def test_exploring_a_committee_finds_no_fault(committee):
-    arguments = f"--committee {committee} --seed {COMMITTEES.index(committee)} --sequences 1 --steps {STEPS}"
+    seed = COMMITTEES.index(committee)
+    arguments = f"--committee {committee} --seed {seed} --sequences 1 --steps {LONG_STEPS if seed else STEPS}"
     report = run(parse_options(arguments.split()))
     assert not report.faults, "\n".join([f"python -m tests.simulation.explore {arguments}", *report.faults.values()])
     assert len(report.actions) >= 40
