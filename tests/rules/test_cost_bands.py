@@ -7,12 +7,13 @@ import pytest
 
 from bot.evidence.verifier.doubts import decided
 from bot.evidence.verifier.terms import Terms as AuditedTerms
+from bot.rules.conduct.meetings import seconders
 from bot.rules.decision.money import find_money_class, reclassify_as_money
 from bot.rules.engine.decide import decide
 from bot.rules.facts.record import Ballot, Channel, Choice, MeetingVote, Record, UnnamedCount
 from bot.rules.forecast.ratification import ratified_there
 from bot.rules.parsing.money import read_cost_line
-from bot.rules.terms.bands import find_class_for_cost
+from bot.rules.terms.bands import at_cost, find_class_for_cost, list_classes_to_meet, require_both
 from bot.rules.terms.reading import TermsError, read_terms
 from bot.terms.cases.answers import outcome_of, record_of
 from bot.terms.cases.form import DecisionCase
@@ -135,3 +136,24 @@ def test_terms_that_leave_a_cost_without_one_rule_are_refused(index, change, mes
 )
 def test_a_threshold_is_read_only_if_it_says_nothing_else(text, cost):
     assert read_cost_line(text) == cost
+
+
+def need_supporters(number):
+    return {"seconded": {"clause": "7", "rule": {"count": "for", "at_least": number}}} if number else {}
+
+
+@pytest.mark.parametrize(("own", "for_spending"), [(0, 3), (2, 3), (2, 0)])
+def test_special_business_at_a_cost_also_meets_the_conditions_of_that_spending(own, for_spending):
+    data = terms_data()
+    classes = {kind["id"]: kind for kind in data["classes"]}
+    classes["financial"] |= need_supporters(for_spending)
+    data["classes"].append({**classes["ordinary"], "id": "lease", "special": True, **need_supporters(own)})
+    terms = read_terms(data, FILL)
+    priced = at_cost(terms, 100_000)
+
+    assert [kind.id for kind in list_classes_to_meet(terms, "lease")] == ["lease"]
+    assert [kind.id for kind in list_classes_to_meet(priced, "lease")] == ["lease", "financial"]
+    alone, spending = (seconders(terms, name, Channel.MEETING) for name in ("lease", "financial"))
+    expected = require_both(alone, spending) if own and for_spending else alone or spending
+    assert expected is not None
+    assert seconders(priced, "lease", Channel.MEETING) == expected

@@ -1,5 +1,6 @@
 """Duties as terms name them, and the ladder by which people are reminded of them."""
 
+from dataclasses import replace
 from datetime import date, timedelta
 
 import pytest
@@ -8,6 +9,7 @@ from bot.rules.calendar import duties
 from bot.rules.calendar.duties import clause_on, duty_of
 from bot.rules.days import dates
 from bot.rules.days.reminders import Ladder, RungKind, rungs, said_again
+from bot.rules.schema.calendar import DutyForm
 from bot.rules.terms.interests import Confirms
 from tests.rules.written.helpers.terms import problems, text_of
 from tests.support.rules.bodies import cluster, pcpg, pmg
@@ -121,3 +123,18 @@ class TestForm:
     @pytest.mark.parametrize("other", ["pooled-fund-reports", "report-before-meeting"])
     def test_a_duty_is_met_by_another_of_the_same_terms(self, other):
         assert "is not another task in this file" in problems("pmg", "met_by: pooled-fund-report", f"met_by: {other}")
+
+
+def test_each_date_of_a_duty_is_a_task_of_its_own():
+    due = duties.Due(name="annual-plan", on=DUE, clause="1", reading="", owner="chair", to="members")
+    assert (due.key, replace(due, on=date(2027, 3, 12)).key) == ("annual-plan:2026-03-12", "annual-plan:2027-03-12")
+
+
+@pytest.mark.parametrize(
+    ("name", "due"), [("annual-plan", {"days_before": 3}), ("declarations-refresh", {"each_year": "06-30"})]
+)
+def test_only_business_that_is_due_by_date_and_agreed_together_goes_on_an_agenda(name, due):
+    duty = {"clause": "1", "words": "It is agreed.", "agenda": "Yearly business"}
+    assert DutyForm.model_validate(duty | {"name": "annual-plan", "due": {"each_year": "06-30"}}).agenda
+    with pytest.raises(ValueError, match="agenda is only for a task that is due by date"):
+        DutyForm.model_validate(duty | {"name": name, "due": due})

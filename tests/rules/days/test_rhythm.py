@@ -9,9 +9,10 @@ from pathlib import Path
 import pytest
 
 import bot.terms
-from bot.rules.calendar.frequency import Diary, last_for_notice, latest_next, proposals, usual_day
+from bot.rules.calendar.frequency import Diary, expect_meetings, last_for_notice, latest_next, proposals, usual_day
 from bot.rules.calendar.notice import earliest
 from bot.rules.parsing.days import LAST, UsualDay, read_usual
+from bot.rules.schema.calendar import RhythmForm
 from bot.rules.terms.reading import TermsError, read_terms
 from bot.terms.countries import bank_holidays
 from bot.terms.strict_yaml import read_yaml
@@ -195,3 +196,20 @@ def test_the_last_day_for_notice_is_the_last_from_which_the_meeting_is_lawful(ru
 def test_without_a_notice_in_the_terms_there_is_no_last_day_for_it():
     assert last_for_notice(terms("pcpg"), kind="ordinary", held=on("2026-12-24")) is None
     assert last_for_notice(terms("cluster"), kind="no-such", held=on("2026-12-24")) is None
+
+
+@pytest.mark.parametrize(
+    ("rhythm", "booked", "expected"),
+    [
+        (None, [(1, 12)], [(4, 18), (7, 18)]),
+        (None, [(1, 12), (3, 9), (4, 13)], [(6, 19)]),
+        ({"every_months": 2}, [(1, 12), (4, 6)], [(6, 12)]),
+        ({"every_months": 2}, [(1, 12), (7, 13)], [(3, 18), (5, 18)]),
+        ({"times_a_year": 4}, [(1, 12)], [(4, 18), (7, 18)]),
+        ({"every_weeks": 12}, [(1, 12)], [(4, 6), (6, 29)]),
+    ],
+)
+def test_a_meeting_is_expected_by_the_end_of_the_usual_gap(rhythm, booked, expected):
+    form = rhythm and RhythmForm(kind="ordinary", clause="1", words="It meets.", **rhythm)
+    days = expect_meetings(form, [date(2027, *day) for day in booked], date(2027, 1, 1), date(2027, 7, 31))
+    assert [(day.month, day.day) for day in days] == expected

@@ -359,3 +359,11 @@ def test_notice_without_sundays_is_not_called_working_days():
     given, held = (datetime(2027, 3, day, 10, tzinfo=UTC) for day in (8, 11))
     error = words().field_error(check_notice(terms, kind="ordinary", given=given, held=held), terms)
     assert "need 3 clear days’ notice, without Sundays or public holidays" in error
+
+
+def test_a_signatory_can_be_taken_away_again():
+    signed = change(start_own(), "spending", larger="always", share="three-quarters", base="members", signatory="own")
+    unsigned = change(signed, "spending", signatory="no")
+    assert any(kind.needs_signature for kind in read(signed).classes.values())
+    assert not any(kind.needs_signature for kind in read(unsigned).classes.values())
+    assert "signature" not in unsigned.data

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.rules.editing.history import load_history
+from bot.rules.editing.history import Step, load_history, replay
 from bot.rules.editing.questions import UnfitAnswerError
 from bot.text import body_words, words
 from bot.views.bodies.rule_changes import describe_topics
@@ -145,3 +145,20 @@ def test_a_quorum_that_needs_a_member_without_a_vote_rules_out_votes_between_mee
 def test_a_role_that_is_removed_cannot_be_made_chair_on_the_same_form():
     board = start_own(voters="Chair\nTreasurer\n3 x Member")
     assert refuse(board, "members", voters="Chair\n4 x Member", chair="treasurer") == ("chair", "officer-removed")
+
+
+def test_a_change_to_an_entry_is_not_replayed_over_a_different_answer():
+    added = submit(start("company"), "confirmed", {"words": "The auditor is told."})
+    topic = f"confirmed:{read(added.current).unchecked[-1].id}"
+    step = Step(topic=topic, answers={"words": "The bank is told."}, replaced={"words": "The auditor is told."})
+    assert read(replay(added.current, [step])).unchecked[-1].words == "The bank is told."
+    with pytest.raises(UnfitAnswerError):
+        replay(added.current, [replace(step, replaced={"words": "The insurer is told."})])
+
+
+@pytest.mark.parametrize("gone", [{"signatory": "parent"}, {"second_signatory": "own"}], ids=["option", "question"])
+def test_an_answer_is_not_replayed_if_its_option_or_question_has_gone(gone):
+    written = start("company").current
+    assert read(replay(written, [Step(topic="spending", answers={"signatory": "own"})])).signature is not None
+    with pytest.raises(UnfitAnswerError):
+        replay(written, [Step(topic="spending", answers=gone)])

@@ -178,3 +178,14 @@ def test_a_line_may_be_stored_without_a_figure_that_was_once_its_number():
 def test_numbers_start_again_after_the_row_that_starts_part_two():
     lines = read_agenda("1. Roof\n2. Hall\n\nIn private\n1. Pay\n2. Lease", restart=2)
     assert [line.label for line in lines] == ["1.", "2.", "", "1.", "2."]
+
+
+def test_a_number_that_is_repeated_in_another_shape_only_refers_to_its_part():
+    assert_numbers("[1.] Barn|[1.1.] Roof|1.1 is deferred|[2.] Shed")
+
+
+def test_a_numbered_list_inside_a_bulleted_agenda_is_not_its_numbering():
+    lines = read_agenda("• Apologies\n• Finance\n1. Budget\n2. Audit\n• Planning")
+    assert [(line.has_number, line.title) for line in lines] == [
+        (False, title) for title in ("Apologies", "Finance", "1. Budget", "2. Audit", "Planning")
+    ]

@@ -130,3 +130,8 @@ def test_a_chair_who_counts_in_another_role_still_makes_the_quorum(chair, result
 def test_set_up_asks_only_if_it_must_choose_between_two_organisations_votes(changes, seats, is_asked):
     rivals = map_rival_seats(build_terms(*changes), dict.fromkeys(seats, "Ann"))
     assert rivals == ({"Ann": seats} if is_asked else {})
+
+
+def test_no_role_is_second_if_everyone_holds_one():
+    holders = {"chair": "U1", "vice": "U2", "observer": None, "north-member": None}
+    assert map_second_seats(parse_terms(TEXT), holders) == {}

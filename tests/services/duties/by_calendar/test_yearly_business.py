@@ -6,9 +6,7 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from bot.rules.calendar.frequency import expect_meetings
 from bot.rules.facts.record import Choice
-from bot.rules.schema.calendar import RhythmForm
 from bot.rules.terms.reading import TermsError, read_terms
 from bot.services.agenda.automatic_items import has_outdated_agendas
 from bot.services.bodies.terms import NewVersion, add_version
@@ -305,20 +303,3 @@ def test_only_a_task_that_is_due_by_date_can_have_an_agenda_item():
     terms["duties"][0]["agenda"] = "Papers"
     with pytest.raises(TermsError, match="due by date"):
         read_terms(terms, FILL)
-
-
-@pytest.mark.parametrize(
-    ("rhythm", "booked", "expected"),
-    [
-        (None, [(1, 12)], [(4, 18), (7, 18)]),
-        (None, [(1, 12), (3, 9), (4, 13)], [(6, 19)]),
-        ({"every_months": 2}, [(1, 12), (4, 6)], [(6, 12)]),
-        ({"every_months": 2}, [(1, 12), (7, 13)], [(3, 18), (5, 18)]),
-        ({"times_a_year": 4}, [(1, 12)], [(4, 18), (7, 18)]),
-        ({"every_weeks": 12}, [(1, 12)], [(4, 6), (6, 29)]),
-    ],
-)
-def test_a_meeting_is_expected_by_the_end_of_the_usual_gap(rhythm, booked, expected):
-    form = rhythm and RhythmForm(kind="ordinary", clause="1", words="It meets.", **rhythm)
-    days = expect_meetings(form, [date(2027, *day) for day in booked], date(2027, 1, 1), date(2027, 7, 31))
-    assert [(day.month, day.day) for day in days] == expected
