@@ -53,6 +53,7 @@ if TYPE_CHECKING:
     from bot.services.imports.record_imports import Preview
 
 Entry = Annotated[str, Field(min_length=1, max_length=80)]
+FilePath = Annotated[str, Field(min_length=1, max_length=4096)]
 
 TEAM = re.compile(r"[TE][A-Z0-9]+")
 EXAMPLE = "{name: Ann Lee, email: ann@example.org}"
@@ -115,11 +116,11 @@ class BodyEntry(_Strict):
     key: Entry
     name: Entry
     channel: Entry
-    terms: Entry
+    terms: FilePath
     fill: dict[str, int | str] = {}
-    people: Entry | None = None
+    people: FilePath | None = None
     """The path of a list of people (.xlsx or .csv), relative to this file. Roles named here override it."""
-    earlier: Entry | None = None
+    earlier: FilePath | None = None
     """The path of a workbook of the committee's records from before Quorate, relative to this file."""
     seats: dict[str, Holder | None] = {}
     attendees: dict[str, Holder | None] = {}

@@ -6,7 +6,8 @@ import pytest
 
 from tests.imports.helpers.earlier_given import known
 from tests.support.commands import run
-from tests.support.terminal import own_file
+from tests.support.imports.workbooks import save
+from tests.support.terminal import OWN, own_file
 
 __all__ = ["known"]
 
@@ -48,3 +49,21 @@ def test_a_list_that_cannot_be_relied_on_is_refused(tmp_path, known, listed, sta
     ended, out, err = adopt(tmp_path, known, listed)
     assert (ended, "adopted" in out) == (status, False)
     assert reason in err
+
+
+@pytest.mark.parametrize("key", ["terms", "people", "earlier"])
+def test_a_file_may_be_in_a_folder_with_a_long_name(tmp_path, known, key):
+    folder = tmp_path / "Shared documents" / "Governance and committees of the allotment society" / "Papers for 2026-27"
+    folder.mkdir(parents=True)
+    terms = OWN.with_name("allotments.yaml")
+    name, content = {
+        "terms": ("terms.yaml", terms.read_bytes()),
+        "people": ("members.csv", b"Name,Role\nMair Hopkin,Secretariat\n"),
+        "earlier": ("earlier.xlsx", save({"Decisions": [["Decision", "Date"], ["Buy a mower", "11 March 2020"]]})),
+    }[key]
+    (folder / name).write_bytes(content)
+    path = str((folder / name).relative_to(tmp_path))
+    change = {str(terms): path} if key == "terms" else {"    seats:": f"    {key}: {path}\n    seats:"}
+    status, out, err = run(tmp_path, "adopt", own_file(tmp_path, **change), "--team", "T1", DATABASE_URL=known)
+    assert (status, err) == (0, "")
+    assert "allotments: adopted" in out.splitlines()
