@@ -52,7 +52,7 @@ async def test_a_return_to_the_room_is_minuted_if_later_business_shows_it(write_
         await agree(screen, "Rota")
     await close(screen, untouched="Dealt with", confirmed="yes")
     record = await read_record(cluster)
-    declared = f"{DAN} declared a personal interest in item 3 (Works there), and left the room for the item."
+    declared = f"{DAN} declared a personal interest in item 3 (“Works there”), and left the room for the item."
     assert declared in record.find("Declarations")
     assert record.find("Rooms").endswith(f"{DAN} then returned to the room.") is has_later_business
 

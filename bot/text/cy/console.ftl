@@ -138,6 +138,7 @@ console-next-agreed = Cofnodi bod cytundeb
     .gloss = Roedd pawb o blaid, heb gyfrif pleidleisiau
 console-next-hands = Cofnodi pleidlais codi dwylo
 console-next-note = Nodi’r eitem a symud ymlaen
+    .gloss = Bydd eich nodiadau’n disodli “Nodwyd” yn y cofnodion
 console-next-deferred = Gohirio’r eitem
 console-until = Dod â hi’n ôl o
     .hint = Gadewch hwn yn wag ar gyfer y cyfarfod nesaf.

@@ -141,6 +141,7 @@ console-next-agreed = Record as agreed
     .gloss = Everyone was in favour, without a count
 console-next-hands = Record a show of hands
 console-next-note = Note the item and move on
+    .gloss = Your notes replace “Noted” in the minutes
 console-next-deferred = Defer the item
 console-until = Bring back from
     .hint = Leave this empty for the next meeting.

@@ -301,13 +301,19 @@ def describe_nature(nature: str, words: Words) -> str:
     return own(nature, NATURE).removesuffix(".") or words.say("minute-details-withheld")
 
 
+def _quote_nature(nature: str, words: Words) -> str:
+    """Someone's own words may be a whole sentence, or in the first person, so a sentence of ours quotes them."""
+    described = describe_nature(nature, words)
+    return described if nature in ("", NOT_DESCRIBED) else words.say("quoted", text=described)
+
+
 def _describe(
     number: int, shared: Sequence[Sequence[Entry]], item: ItemBrief, brief: MeetingBrief, words: Words
 ) -> str:
     """`shared` has the entries of each member who had this interest."""
     entries, first = shared[0], shared[0][0]
     who = _list_people((each[0] for each in shared), brief, words)
-    facts = {"who": who, "nature": describe_nature(first.nature, words)}
+    facts = {"who": who, "nature": _quote_nature(first.nature, words)}
     facts["item"] = cite_positions([number], brief, words)
     if first.raised_by:
         by = _name_ruler(first.raised_by, brief, words)

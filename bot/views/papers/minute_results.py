@@ -14,6 +14,7 @@ from bot.rules.decision.rights import ORGANISATION_SPLIT
 from bot.rules.facts.findings import Finding, Outcome, Result
 from bot.rules.facts.record import Channel, Choice, MeetingVote
 from bot.rules.forecast.ratification import count_present, count_proxy_votes, count_votes
+from bot.rules.parsing.agendas import names_next_meeting
 from bot.rules.terms.parts import Terms, as_for
 from bot.services.briefs.items import ItemBrief, PutBrief
 from bot.services.briefs.meeting import MeetingBrief
@@ -784,7 +785,8 @@ def _choose_ending(item: ItemBrief, brief: MeetingBrief) -> str:
         key = ""  # A write-up was closed with nothing entered for it, so it may have been more than noted.
     elif state is ItemState.DONE:
         # A note may record the outcome itself, which NOTED could contradict.
-        key = "" if item.put or item.about is not None or item.item.standing or item.item.note else "minute-noted"
+        is_answered = item.item.note or (brief.minuted.next is not None and names_next_meeting(item.item.title))
+        key = "" if item.put or item.about is not None or item.item.standing or is_answered else "minute-noted"
     elif is_closed and item.answer is None and not (item.decided or item.has_entry or item.item.standing):
         key = "minute-deferred" if item.put else "item-became-not-taken"
     else:

@@ -33,6 +33,8 @@ from bot.views.papers.minute_results import describe_standing
 from bot.views.papers.minutes import add_awaited, build_note, list_refusals, quote_record
 from storage.facts import Checkpoint
 
+_QUOTED_NATURE = re.compile(f"(“?){NATURE_PLACEHOLDER.pattern}(”?)")
+
 
 def get_words_of(paper: Paper) -> Words:
     """Return the translator for the language that a document is written in."""
@@ -127,10 +129,12 @@ def current_minutes(brief: MeetingBrief, words: Words) -> Paper:
 
 def _fill_natures(copy: Copy) -> Paper:
     def get_nature(match: re.Match[str]) -> str:
-        nature = copy.natures.get(match[1])
-        return copy.withheld if nature is None else " ".join(clean(nature.words).split()).removesuffix(".")
+        opening, number, closing = match.groups()
+        if (nature := copy.natures.get(number)) is None:
+            return copy.withheld
+        return f"{opening}{' '.join(clean(nature.words).split()).removesuffix('.')}{closing}"
 
-    return map_runs(copy.unpack(), lambda text: substitute(text, NATURE_PLACEHOLDER, get_nature))
+    return map_runs(copy.unpack(), lambda text: substitute(text, _QUOTED_NATURE, get_nature))
 
 
 def _without_mentions(text: Runs) -> Runs:

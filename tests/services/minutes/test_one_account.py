@@ -135,7 +135,7 @@ async def check_interests(documents, *texts):
     played = documents.played
     sentences = [
         f"{name(interest.seat)} declared {'an' if interest.kind == 'indirect' else 'a'} {interest.kind} interest in item "
-        f"{interest.number} ({interest.nature}). The Lead ruled that {name(interest.seat)} {RULED[interest.ruling][0]}."
+        f"{interest.number} (“{interest.nature}”). The Lead ruled that {name(interest.seat)} {RULED[interest.ruling][0]}."
         for interest in played.interests
     ]
     for text in texts:

@@ -137,3 +137,12 @@ def test_guests_who_left_together_are_given_once_in_the_order_typed(language, gr
 @pytest.mark.parametrize(("language", "hint"), [(EN, "type [result]"), (CY, "teipiwch [canlyniad]")])
 def test_the_form_for_notes_says_where_they_are_printed(language, hint):
     assert hint in "\n".join(read(notes(at.closed(), language)["blocks"]))
+
+
+@pytest.mark.parametrize(
+    ("title", "is_called", "is_noted"),
+    [("Next meeting", True, False), ("Next meeting", False, True), ("Roof", True, True)],
+)
+def test_the_date_of_the_next_meeting_takes_the_place_of_noted(title, is_called, is_noted):
+    brief = close_with(done(1, title=title, settled_at=ENTERED), next=at.closed().meeting if is_called else None)
+    assert ("NOTED." in said_in(minutes(brief, EN))) is is_noted

@@ -101,7 +101,7 @@ EVENTS = (
     ),
     Event(
         "A member declares an interest in the insurance",
-        says("Declarations", f"{GUS} declared a personal interest in item 14 (Works for the broker)"),
+        says("Declarations", f"{GUS} declared a personal interest in item 14 (“Works for the broker”)"),
         says("Insurance", f"{GUS} had an interest and took part"),
         has_row("interests", GUS, "Works for the broker", DAY),
     ),

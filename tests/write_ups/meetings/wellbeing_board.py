@@ -81,7 +81,7 @@ EVENTS = (
     Event("Declarations come after the elections", in_order("of the Chair", "of the Vice Chair", "Declarations")),
     Event(
         "A member declares a family interest in a later item, with no ruling",
-        says("Declarations", f"{FAY} declared a personal interest in item 6 (Her son works for the service)"),
+        says("Declarations", f"{FAY} declared a personal interest in item 6 (“Her son works for the service”)"),
         says("Carers", f"{FAY} had an interest, on which no ruling was recorded"),
     ),
     Event(
