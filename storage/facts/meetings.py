@@ -155,6 +155,10 @@ class Sitting(Fact):
     """What the meeting is called in place of its type, such as "Annual meeting"."""
     opening_words: str | None = column(Text(), default=None)
     """Text for the top of its agenda and minutes, such as a summons."""
+    void_approvals: str | None = None
+    """The IDs of the meetings that proved to have had no quorum to approve its minutes, separated by spaces."""
+    valid_approvals: str | None = None
+    """Like `void_approvals`, the meetings whose approval stands. It is only kept once an approval has been void."""
 
     id_field = "meeting"
 
@@ -170,8 +174,20 @@ class Sitting(Fact):
 
     @property
     def has_approved_minutes(self) -> bool:
-        """Whether its minutes need no more approval, whether they are Quorate's or were kept outside it."""
+        """Whether an approval has fixed its minutes, whether they are Quorate's or were kept outside it."""
         return self.minutes is MinutesState.APPROVED or self.approved_outside_at is not None
+
+    @property
+    def needs_new_approval(self) -> bool:
+        """Whether its minutes are fixed, but only by meetings that proved to have had no quorum."""
+        return self.has_approved_minutes and bool(self.void_approvals) and not self.valid_approvals
+
+    @property
+    def awaits_approval(self) -> bool:
+        return not self.has_approved_minutes or self.needs_new_approval
+
+    def is_approval_void(self, meeting: str) -> bool:
+        return meeting in (self.void_approvals or "").split()
 
 
 class Sittings(Sitting, table=True):

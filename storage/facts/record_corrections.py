@@ -250,6 +250,15 @@ class Effect:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class ApprovalEffect:
+    """A set of corrections takes away, or gives back, the quorum for an approval of minutes."""
+
+    minutes: str
+    """The ID of the meeting that the minutes record."""
+    is_quorate: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class MissingVote:
     """Someone who can vote because of a correction, and whose vote has not been given."""
 
@@ -280,6 +289,7 @@ class Preview:
     """The corrections that would lift a bar on which their author may not rule. Someone who may has to agree."""
     put_back: tuple[tuple[str, str], ...] = ()
     """Each seat, with a person who has it again because the entry that displaced them is corrected."""
+    approvals: tuple[ApprovalEffect, ...] = ()
 
 
 class RecordCorrection(Fact):

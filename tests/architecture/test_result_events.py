@@ -39,8 +39,8 @@ NOT_FOLLOWED = {
     " invitation-taken-back invited list-chosen moved nobody-declares nomination-withdrawn nothing-declared order-recorded"
     " presence presence-corrected presiding presiding-corrected reopened requested stand-down-agreed stand-in-named"
     " stood-down times-recorded venue-changed view-shared",
-    "minutes": "approved approved-outside copied copy-refused correction correction-answered draft-erased file-kept"
-    " file-uploaded listed note-amended public-copy-added public-copy-removed released sent stored unlisted",
+    "minutes": "approval-voided approved approved-outside copied copy-refused correction correction-answered draft-erased"
+    " file-kept file-uploaded listed note-amended public-copy-added public-copy-removed released sent stored unlisted",
     "money": "asked committed moved said taken-back",
     "nomination": "at-the-meeting",
     "objection": "overruled",

@@ -364,6 +364,14 @@ def drop_minutes_items(tx: Transaction, body: Body, earlier: str) -> None:
                 _remove_item(tx, meeting, item)
 
 
+def return_minutes_to_agenda(tx: Transaction, approving: MeetingFacts) -> None:
+    """Put minutes whose approval was void on the agenda of the meeting after it, if one has been called."""
+    later = (entry.meeting for entry in Schedule(tx, approving.body).list_receiving())
+    following = next((meeting for meeting in later if meeting.held_at > approving.meeting.held_at), None)
+    if following is not None and (meeting := load_meeting(tx, following.id)) is not None:
+        _enter_standing_items(tx, meeting, tx.now())
+
+
 def _enter_standing_items(tx: Transaction, meeting: MeetingFacts, now: datetime) -> MeetingFacts:
     """Start a new agenda with the standing items and, unless the notice limits it, add the minutes to approve."""
     if not meeting.stored:
@@ -408,7 +416,7 @@ def _list_unapproved(tx: Transaction, meeting: MeetingFacts) -> list[Meeting]:
         *(
             tx.meeting(sitting.meeting)
             for sitting in tx.sittings(meeting.body.id)
-            if sitting.state is SittingState.CLOSED and not sitting.has_approved_minutes
+            if sitting.state is SittingState.CLOSED and sitting.awaits_approval
         ),
     )
     unapproved = [earlier for earlier in waiting if earlier is not None and earlier.held_at < meeting.meeting.held_at]
@@ -419,7 +427,9 @@ def waiting_from_before(tx: Transaction, body: Body) -> tuple[Meeting, ...]:
     """Return the meetings from before the body used Quorate whose minutes still await approval."""
     sittings = ((meeting, tx.sitting(meeting.id)) for meeting in tx.earlier_meetings(body.id))
     return tuple(
-        meeting for meeting, sitting in sittings if sitting is not None and sitting.minutes is MinutesState.DRAFT
+        meeting
+        for meeting, sitting in sittings
+        if sitting is not None and (sitting.minutes is MinutesState.DRAFT or sitting.needs_new_approval)
     )
 
 

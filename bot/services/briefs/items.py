@@ -41,7 +41,14 @@ from bot.services.results.how_reached import (
     map_corrected_support,
     read_how_reached,
 )
-from bot.services.results.meeting_records import Settlement, find_entry, is_waiting, list_settlements, was_reached
+from bot.services.results.meeting_records import (
+    Settlement,
+    find_approval,
+    find_entry,
+    is_waiting,
+    list_settlements,
+    was_reached,
+)
 from bot.services.results.outcomes import ended, find_recorded_outcome, find_rescinded, opened_again, settled_by
 from bot.services.results.ratification_meetings import answer_at
 from bot.services.results.referrals import (
@@ -89,7 +96,7 @@ from storage.facts import (
     Tabled,
 )
 from storage.facts.between import SentUp
-from storage.facts.meeting_entries import EntryKind, MeetingEntry
+from storage.facts.meeting_entries import MeetingEntry
 from storage.facts.record_corrections import CorrectionState, InterestChange, RecordCorrection
 from storage.facts.stating import RuleAnswer
 from storage.transaction import Transaction
@@ -181,6 +188,9 @@ class ItemBrief:
     about: Decision | None = None
     minutes_of: Meeting | None = None
     minutes_approved: bool = False
+    is_approval_void: bool = False
+    """A correction has shown that the meeting had no quorum when it approved them."""
+    minutes_fixed: bool = False
     """Those minutes were approved by the time that this item's meeting closed."""
     open_corrections: int = 0
     """How many corrections of those minutes were not answered."""
@@ -636,20 +646,18 @@ def _find_status(tx: Transaction, decision: Decision, meeting: str) -> SpendingS
 
 def _describe_minutes_item(tx: Transaction, item: AgendaItem, put: tuple[PutBrief, ...]) -> ItemBrief:
     """Describe an item that approves earlier minutes."""
-    earlier, sitting = tx.sitting(item.decision), tx.sitting(item.meeting)
-    approved = earlier.minutes_approved_at if earlier is not None else None
-    closed = sitting.closed_at if sitting is not None else None
+    earlier, approval = tx.sitting(item.decision), find_approval(tx, item)
     corrections, meeting = tx.corrections(item.decision), tx.meeting(item.meeting)
     entry = find_entry(tx, meeting, item.decision)
-    is_outside = earlier is not None and meeting is not None and earlier.approved_outside_at == meeting.held_at
-    was_approved = is_outside or (approved is not None and (closed is None or approved <= closed))
     return ItemBrief(
         item=item,
         put=put,
         minutes_of=tx.meeting(item.decision),
         minutes_sent=earlier is None or earlier.minutes is not MinutesState.NONE,
-        minutes_approved=was_approved if entry is None else bool(entry.is_correct),
-        minutes_outside=is_outside if entry is None else entry.kind is EntryKind.OUTSIDE_MINUTES,
+        minutes_approved=approval is not None and not approval.is_waiting,
+        minutes_outside=approval is not None and approval.is_outside,
+        minutes_fixed=earlier is not None and earlier.minutes is MinutesState.APPROVED,
+        is_approval_void=earlier is not None and earlier.is_approval_void(item.meeting),
         unconfirmed_entry=_find_unconfirmed_entry(tx, item),
         has_entry=entry is not None and entry.is_correct is False,
         settlements=list_settlements(tx, meeting.body, item.decision, by_meeting=meeting.id) if meeting else (),

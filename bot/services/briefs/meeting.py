@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from functools import cache, partial
 
 from bot.rules.calendar.notice import check_notice
@@ -370,12 +370,6 @@ class MeetingBrief:
         return self.minuted.attendance or build_attendance(self.presences, Business())
 
     @property
-    def was_never_quorate(self) -> bool:
-        """The quorum is counted at the close, so it may have been met earlier if a member left."""
-        has_leaver = any(stay.until is not None for stay in self.attendance.stays if stay.seat in self.terms.seat_ids)
-        return self.quorum.met is False and not has_leaver
-
-    @property
     def open_votes(self) -> tuple[PutBrief, ...]:
         return tuple(put for entry in self.items for put in entry.put if put.is_open)
 
@@ -418,26 +412,8 @@ def with_stored_minutes(
     reader = Reader(person=person, readers=readers, sees_interests=sees_interests)
     stored = find_last_stored(tx, brief.sitting)
     copy = find_readers_copy(tx, brief.sitting, reader, stored) if stored else None
-    copy = copy and replace(copy, was_approval_inquorate=_was_approval_inquorate(tx, brief.sitting))
     is_outdated = stored is not None and copy is None
     return replace(brief, stored=copy, has_outdated_draft=is_outdated, file=describe_file(tx, stored, reader))
-
-
-def _was_approval_inquorate(tx: Transaction, sitting: Sitting) -> bool:
-    """Return whether the meeting that approved these minutes has since proved to have had no quorum."""
-    held_at = sitting.approving_meeting_at
-    if held_at is None:
-        return False
-    for meeting in tx.meetings(sitting.body, after=held_at - timedelta.resolution):
-        if meeting.held_at == held_at and any(item.decision == sitting.meeting for item in tx.items(meeting.id)):
-            facts = load_meeting(tx, meeting.id, lock=False)
-            if facts is not None and _count_quorum(tx, as_held(tx, facts)).met is False:
-                return unredacted_brief(tx, facts).was_never_quorate
-    return False
-
-
-def _count_quorum(tx: Transaction, meeting: MeetingFacts) -> Quorum:
-    return quorum_at(meeting.terms, meeting, record=take_roll(tx, meeting).to_record())
 
 
 def told_to(tx: Transaction, brief: MeetingBrief, person: str) -> MeetingBrief:
@@ -507,7 +483,7 @@ def _load_common(tx: Transaction, house: MeetingFacts, *, has_reader: bool, with
         presences=presences,
         holders=then.holders,
         attendees=tx.attendees(house.body.id),
-        quorum=_count_quorum(tx, then),
+        quorum=quorum_at(then.terms, then, record=take_roll(tx, then).to_record()),
         notice=_check_meeting_notice(then),
         agenda_waits=waits,
         stand_down_waits=tuple(seat for seat in stands_down(house.terms) if seat not in agreed),

@@ -25,7 +25,7 @@ from bot.services.results.disputes import Dispute, is_disputed
 from bot.services.results.meeting_records import MinutesFile, is_waiting, list_entries
 from bot.services.results.outcomes import ended
 from bot.services.results.status import Conditions
-from storage.facts import Act, Decision, MinutesState, Sitting, StepKind
+from storage.facts import Act, Decision, Meeting, MinutesState, Sitting, StepKind
 from storage.facts.meeting_entries import MeetingEntry
 from storage.facts.uploads import Upload
 from storage.transaction import Transaction
@@ -45,7 +45,8 @@ class ReadersCopy:
     """See `StoredMinutes.results`. This has only the decisions that the reader's edition describes."""
     corrections: tuple[str, ...] = ()
     awaited: tuple[str, ...] = ()
-    was_approval_inquorate: bool = False
+    approved_again_by: Meeting | None = None
+    """The meeting whose approval stands, if another one's proved to have had no quorum."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -75,7 +76,7 @@ def find_readers_copy(
     edition = next((edition for edition in editions if _can_read_edition(tx, edition, reader.person)), None)
     if edition is None:
         return ReadersCopy(problem=NOW_CONFIDENTIAL)
-    copies = {}
+    copies, valid = {}, (sitting.valid_approvals or "").split()
     for language, commitment in edition.hashes.items():
         copy = load_copy(tx, commitment)
         if copy is None:
@@ -88,6 +89,7 @@ def find_readers_copy(
         results={decision: result for decision, result in stored.results.items() if decision in edition.decisions},
         corrections=stored.corrections,
         awaited=stored.awaited,
+        approved_again_by=tx.meeting(valid[0]) if sitting.void_approvals and valid else None,
     )
 
 

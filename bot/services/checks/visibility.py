@@ -76,7 +76,7 @@ _PUBLIC_FIELDS = {
         disputed_at invited declared recused quorum asks out_of_reach in_dispute unnamed chair possible_chairs
         needs_hand_over minutes_amended is_delegated unconfirmed unconfirmed_entry minutes_outside settlements
         rule_answers terms outcome conditions is_declined awaits_signature lost_quorum referrals returning
-        dealt_with_under former_members has_entry undecided recorded_outcome
+        dealt_with_under former_members has_entry undecided recorded_outcome is_approval_void minutes_fixed
     """,
     "PutBrief": """
         decision item agreed voted quorum outcome conflicts nominations dispute disputed_at too_few rescinds terms

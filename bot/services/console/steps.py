@@ -213,7 +213,7 @@ def _find_business(tx: Transaction, meeting: MeetingFacts, item: AgendaItem) -> 
         return Stage.NOTING
     if item.kind is ItemKind.MINUTES:
         earlier = tx.sitting(item.decision)
-        return Stage.MINUTES if earlier and not earlier.has_approved_minutes else Stage.NOTING
+        return Stage.MINUTES if earlier and earlier.awaits_approval else Stage.NOTING
     if item.kind is ItemKind.RATIFICATION:
         decision = tx.decision(item.decision)
         return (

@@ -16,6 +16,7 @@ from bot.services.alternates.at_meetings import is_replaced
 from bot.services.checks.fields import REASON_LIMIT, check_words, get_currency
 from bot.services.checks.permissions import not_met
 from bot.services.conflicts.recording import check_recorded_ruling
+from bot.services.corrections.approvals import list_changed_approvals
 from bot.services.corrections.attendance import (
     correct_attendance,
     correct_members,
@@ -161,6 +162,8 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
     )
     givers = {person for effect in effects for person in effect.givers}
     has_new_confirmer = not _list_usual_confirmers(tx, held, authors) <= confirmers
+    approvals = list_changed_approvals(tx, held)
+    is_checked = has_new_confirmer or bool(approvals)
     return Preview(
         effects=effects,
         missing=tuple(vote for recount in recounts.values() for vote in recount.missing),
@@ -168,9 +171,10 @@ def apply_corrections(tx: Transaction, held: Meeting, corrections: Sequence[Reco
         set_aside=tuple(sorted(givers.union(*(recount.set_aside for recount in recounts.values())))),
         givers=tuple(sorted(givers)),
         later=_list_later(tx, changed, effects, before.keys()),
-        needs_second_person=has_new_confirmer or any(_needs_second_person(tx, effect, authors) for effect in effects),
+        needs_second_person=is_checked or any(_needs_second_person(tx, effect, authors) for effect in effects),
         lifting=tuple(row.id for row in corrections if row.id in rulers and row.author not in rulers[row.id]),
         put_back=_list_put_back(put_back, corrections),
+        approvals=approvals,
     )
 
 

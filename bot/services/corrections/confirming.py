@@ -12,6 +12,7 @@ from hashlib import sha256
 from bot.rules.facts.findings import Refusal, Result, Waiting
 from bot.services.checks.permissions import not_met
 from bot.services.corrections.applying import apply_corrections, preview_corrections
+from bot.services.corrections.approvals import follow_approval
 from bot.services.corrections.interests import map_rulers
 from bot.services.corrections.meeting_record import list_history
 from bot.services.corrections.motions import leaves_wrong_hold
@@ -236,6 +237,8 @@ def announce_applied(
             tell_result(tx, decision, "stands")
     for ident in preview.later:
         _stop_later(tx, ident)
+    for approval in preview.approvals:
+        follow_approval(tx, meeting, approval, store_copies)
     _send_receipts(tx, meeting.meeting, corrections)
     _tell_named(tx, meeting, corrections, preview)
     tell_authors(tx, meeting, corrections, "confirmed")
@@ -405,7 +408,7 @@ def fingerprint(corrections: Sequence[RecordCorrection], preview: Preview) -> st
     ]
     secret = [correction.at.isoformat() for correction in corrections]  # A salt that no reader has.
     shown = [correction.id for correction in corrections], secret, results, preview.set_aside, preview.later
-    return sha256(repr((*shown, *preview.lifting)).encode()).hexdigest()[:16]
+    return sha256(repr((*shown, *preview.lifting, *preview.approvals)).encode()).hexdigest()[:16]
 
 
 def enter_corrections(

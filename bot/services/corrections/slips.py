@@ -296,7 +296,7 @@ def is_slip(tx: Transaction, meeting: MeetingFacts, changes: Sequence[Change], p
     """Return whether the actor's changes, with these effects, are a slip. The answer holds until the commit."""
     if meeting.sitting.state is not SittingState.SITTING or meeting.sitting.reopened_at is not None:
         return False
-    if preview.set_aside or preview.later or preview.unchaired:
+    if preview.set_aside or preview.later or preview.unchaired or preview.approvals:
         return False
     if not all(_is_own_change(tx, meeting, change) for change in changes):
         return False

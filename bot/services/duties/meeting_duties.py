@@ -147,14 +147,18 @@ def list_confirmation_duties(here: BodyThatDay, meeting: Meeting) -> Iterator[Du
         fields: DutyFields = {"key": f"{CONFIRM}:{meeting.id}:{person}", "subject": first.id, "since": first.at}
         yield here.about(meeting, CONFIRM, here.within(first.at), (person,), "confirm-write-up", **fields)
     if not here.sittings[meeting.id].has_approved_minutes:
-        yield from _list_lifting_duties(here, meeting)
+        yield from _list_correction_duties(here, meeting)
 
 
-def _list_lifting_duties(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
-    """Yield the task to answer corrections that would lift a bar. If they hold a result, the task belongs to that."""
+def _list_correction_duties(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
+    """Yield the task to answer corrections that would lift a bar or change an approval of minutes.
+
+    If they hold a result, the task belongs to that.
+    """
     waiting = list_waiting(here.tx, meeting.id)
     preview = get_preview(waiting)
-    if preview.lifting and not list_held(preview) and (people := list_unanswered(here.tx, meeting, waiting, preview)):
+    is_own_task = (preview.lifting or preview.approvals) and not list_held(preview)
+    if is_own_task and (people := list_unanswered(here.tx, meeting, waiting, preview)):
         last = waiting[-1]
         fields: DutyFields = {"key": f"{CONFIRM}:{last.id}", "subject": meeting.id, "since": last.at}
         yield here.about(meeting, CONFIRM, here.within(last.at), people, "confirm-correction", **fields)
@@ -198,8 +202,7 @@ def after(here: BodyThatDay, meeting: Meeting, following: Meeting | None) -> Ite
             fields: DutyFields = {"clause": clause, "due": following.held_at}
             yield here.about(meeting, ACCURACY, on, silent, DUTY_DONE, **fields)
     release = here.form(RELEASE)
-    if release is not None and sitting.minutes_approved_at is not None and sitting.released_at is None:
-        approved = sitting.minutes_approved_at
+    if release is not None and (approved := _find_unreleased_approval(sitting)) is not None:
         on = count_forwards(release.due, here.day(approved), days_off(here.terms, approved))
         yield here.about(meeting, RELEASE, on, here.who(release.owner), RELEASE, clause=release.clause)
     elif release is None:
@@ -210,14 +213,17 @@ def after(here: BodyThatDay, meeting: Meeting, following: Meeting | None) -> Ite
         yield here.about(meeting, "minutes-copies", copying.due, here.secretariat, "minutes-copies", **fields)
 
 
+def _find_unreleased_approval(sitting: Sitting) -> datetime | None:
+    return None if sitting.released_at or sitting.needs_new_approval else sitting.minutes_approved_at
+
+
 def release_for_site(here: BodyThatDay, meeting: Meeting) -> Iterator[Duty]:
     """Yield the duty to release approved minutes to the body's public site.
 
     The site shows only released minutes, even if the terms require no release.
     """
-    sitting = here.sittings[meeting.id]
-    if here.body.public and not meeting.earlier and sitting.minutes_approved_at and sitting.released_at is None:
-        fields: DutyFields = {"name": "minutes-release-site", "since": sitting.minutes_approved_at}
+    if here.body.public and not meeting.earlier and (approved := _find_unreleased_approval(here.sittings[meeting.id])):
+        fields: DutyFields = {"name": "minutes-release-site", "since": approved}
         yield here.about(meeting, RELEASE, date.max, here.secretariat, RELEASE, **fields)
 
 

@@ -108,7 +108,8 @@ def copying_of(tx: Transaction, house: MeetingFacts) -> Copying | None:
     if duty is None:
         return None
     zone = ZoneInfo(house.terms.time_zone)
-    begins = house.sitting.minutes_approved_at if duty.name == COPIES else house.meeting.held_at
+    approved_at = None if house.sitting.needs_new_approval else house.sitting.minutes_approved_at
+    begins = approved_at if duty.name == COPIES else house.meeting.held_at
     due = None if begins is None else _due(house, duty, begins.astimezone(zone).date())
     recipients = _list_recipients(tx, house, duty.to)
     waiting = not recipients or any(recipient.copied_at is None for recipient in recipients)
@@ -225,7 +226,7 @@ def release_minutes(tx: Transaction, command: ReleaseMinutes) -> MinutesReleased
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
     finding = unfit_at(tx, "minutes-release", meeting, command.act.person)
-    if finding is None and meeting.sitting.minutes is not MinutesState.APPROVED:
+    if finding is None and (meeting.sitting.minutes is not MinutesState.APPROVED or meeting.sitting.needs_new_approval):
         finding = not_met(meeting.terms, "minutes-not-approved", "minutes")
     if finding is None and meeting.sitting.released_at is not None:
         finding = not_met(meeting.terms, "minutes-released-already", "minutes")

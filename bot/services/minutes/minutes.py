@@ -206,7 +206,10 @@ def approve_minutes(
     meeting = load_meeting(tx, command.meeting)
     if meeting is None:
         return refuse_unknown("no-such-meeting-here")
-    finding = _check_approver(tx, meeting) or approved_already(meeting)
+    is_fixed = command.is_outside and meeting.sitting.minutes is MinutesState.APPROVED
+    finding = _check_approver(tx, meeting)
+    if finding is None and (is_fixed or not meeting.sitting.awaits_approval):
+        finding = APPROVED_ALREADY
     if finding is None and meeting.sitting.minutes is MinutesState.NONE and not command.is_outside:
         finding = not_met(meeting.terms, "minutes-not-sent", "meeting")
     approving_id = tx.sitting_now(meeting.body.id)
@@ -219,7 +222,8 @@ def approve_minutes(
     nominee = _find_awaited_nominee(tx, approving)
     deputies = list_deputies_for_quorum(tx, approving if nominee else without_unconfirmed_nominee(tx, approving))
     is_unconfirmed = will_approval_wait(tx, approving, tx.act.person)
-    save_meeting_drafts(tx, meeting)  # Minutes that were read outside Quorate have never been sent.
+    if not meeting.sitting.has_approved_minutes:
+        save_meeting_drafts(tx, meeting)  # Minutes that were read outside Quorate have never been sent.
     tick(tx, approving.meeting.id, ItemKind.MINUTES, meeting.meeting.id, tx.now())
     _tell_approvers(tx, approving, meeting)
     if is_unconfirmed:
@@ -282,7 +286,8 @@ def is_approval_unchecked(tx: Transaction, meeting: MeetingFacts, author: str) -
 
 
 def _check_can_approve(tx: Transaction, approving: MeetingFacts, meeting: MeetingFacts) -> Finding | None:
-    if not takes_other_business(approving) or approving.meeting.held_at <= meeting.meeting.held_at:
+    is_later = approving.meeting.held_at > meeting.meeting.held_at
+    if not (takes_other_business(approving) and is_later) or meeting.sitting.is_approval_void(approving.meeting.id):
         return not_met(meeting.terms, "minutes-next-meeting", "meeting")
     entry = find_entry(tx, approving.meeting, meeting.meeting.id)
     if entry is not None and entry.is_correct is None:
@@ -306,14 +311,16 @@ def record_approval(
 ) -> None:
     """Fix a meeting's minutes as approved or, if those that were approved are outside Quorate, only note that."""
     now, data = tx.now(), {"meeting": meeting.meeting.id, "by_meeting": approving.meeting.id}
-    if is_outside:
+    if meeting.sitting.void_approvals or meeting.sitting.valid_approvals:
+        meeting = mark_approval(tx, meeting, approving.meeting.id, is_valid=True)
+    if meeting.sitting.minutes is MinutesState.APPROVED:  # An approval without a quorum has already fixed the text.
+        tx.log(meeting.body.id, "slack:minutes:approved", data)
+    elif is_outside:
         meeting = change(tx, meeting, approved_outside_at=approving.meeting.held_at)
         tx.log(meeting.body.id, "slack:minutes:approved-outside", data)
     else:
-        dated_at = approving.meeting.held_at
-        meeting = change(
-            tx, meeting, minutes=MinutesState.APPROVED, minutes_approved_at=now, approving_meeting_at=dated_at
-        )
+        dates = {"minutes_approved_at": now, "approving_meeting_at": approving.meeting.held_at}
+        meeting = change(tx, meeting, minutes=MinutesState.APPROVED, approved_outside_at=None, **dates)
         tx.log(meeting.body.id, "slack:minutes:approved", data)
         if store_copies is not None:
             store_copies(tx, meeting.meeting.id)
@@ -322,6 +329,18 @@ def record_approval(
     for decision in list_business_ids(tx, meeting.meeting.id):  # Their messages can no longer offer to object.
         tx.changed(decision=decision)
     drop_minutes_items(tx, meeting.body, meeting.meeting.id)
+
+
+def mark_approval(tx: Transaction, meeting: MeetingFacts, approving: str, *, is_valid: bool | None) -> MeetingFacts:
+    """List a meeting's approval of these minutes as valid or void, or with None as neither."""
+
+    def update(listed: str | None, *, is_listed: bool) -> str | None:
+        others = [ident for ident in (listed or "").split() if ident != approving]
+        return " ".join([*others, approving] if is_listed else others) or None
+
+    void = update(meeting.sitting.void_approvals, is_listed=is_valid is False)
+    valid = update(meeting.sitting.valid_approvals, is_listed=is_valid is True)
+    return change(tx, meeting, void_approvals=void, valid_approvals=valid)
 
 
 def _list_recipients(tx: Transaction, meeting: MeetingFacts) -> tuple[str, ...]:

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, Literal
 
-from storage.facts import Decision, Meeting, Ratification, Sitting
+from storage.facts import AgendaItem, Decision, Meeting, Ratification, Sitting
 from storage.facts.meeting_entries import EntryKind, MeetingEntry
 from storage.facts.record_corrections import CorrectionState, ResultChange
 from storage.transaction import Transaction
@@ -51,7 +51,32 @@ def is_waiting(tx: Transaction, entry: MeetingEntry) -> bool:
     if entry.is_ratification:
         return all(answer.at < entry.at for answer in tx.meeting_answers(entry.about))
     earlier = tx.sitting(entry.about) if entry.is_approval else None
-    return earlier is None or not earlier.has_approved_minutes
+    return earlier is None or earlier.awaits_approval
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Approval:
+    """A meeting's approval of earlier minutes, as it was recorded."""
+
+    is_outside: bool
+    is_waiting: bool = False
+
+
+def find_approval(tx: Transaction, item: AgendaItem) -> Approval | None:
+    """Return the approval under an item for earlier minutes, even if it proved to have had no quorum."""
+    earlier, sitting, meeting = tx.sitting(item.decision), tx.sitting(item.meeting), tx.meeting(item.meeting)
+    if earlier is None or meeting is None:
+        return None
+    entry = find_entry(tx, meeting, item.decision)
+    if entry is not None and entry.is_correct is not False:
+        approval = Approval(is_outside=entry.kind is EntryKind.OUTSIDE_MINUTES, is_waiting=is_waiting(tx, entry))
+        return approval if entry.is_correct or approval.is_waiting else None
+    is_outside = earlier.approved_outside_at == meeting.held_at
+    if approvers := f"{earlier.void_approvals or ''} {earlier.valid_approvals or ''}".split():
+        return Approval(is_outside=is_outside) if meeting.id in approvers else None
+    approved, closed = earlier.minutes_approved_at, sitting.closed_at if sitting else None
+    was_in_time = approved is not None and (closed is None or approved <= closed)
+    return Approval(is_outside=is_outside) if is_outside or was_in_time else None
 
 
 def find_waiting_answer(tx: Transaction, decision: Decision) -> MeetingEntry | None:

@@ -112,6 +112,7 @@ console-minutes-corrected = { $count ->
    *[other] Gwnaed { $count } o gywiriadau i’r drafft.
  }
 console-minutes-unsent = Nid yw’r drafft wedi’i anfon at yr aelodau, felly ni ellir ei gymeradwyo eto.
+console-minutes-again = Nid oedd cworwm yn y cyfarfod a gymeradwyodd y cofnodion hyn. Ni ellir newid eu testun bellach.
 console-minutes-approved = Cymeradwywyd fel cofnod cywir
     .gloss = Ni allwch ddadwneud hyn
 console-minutes-send = Anfon y drafft at yr aelodau nawr
@@ -235,6 +236,7 @@ write-up-state-done = Wedi’i thrafod
 write-up-deferred-until = Gohiriwyd tan { $day }
 write-up-lacks-authority = Gohiriwyd, am nad oes gan { $who } awdurdod
 write-up-approval-waits = Cymeradwywyd, i’w gadarnhau
+write-up-approval-void = Heb eu cymeradwyo: nid oedd cworwm
 console-parts = Is-eitemau heb ddim wedi’i nodi
     .finish = Gorffen y rhain gyda’u pennawd
     .leave = Trafod pob un ar wahân

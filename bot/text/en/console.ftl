@@ -115,6 +115,7 @@ console-minutes-corrected = { $count ->
    *[other] { $count } corrections have been made to the draft.
  }
 console-minutes-unsent = The draft has not been sent to the members, so it can’t be approved yet.
+console-minutes-again = The meeting that approved these minutes had no quorum. Their text can no longer change.
 console-minutes-approved = Approved as an accurate record
     .gloss = You can’t undo this
 console-minutes-send = Send the draft to the members now
@@ -238,6 +239,7 @@ write-up-state-done = Dealt with
 write-up-deferred-until = Deferred until { $day }
 write-up-lacks-authority = Deferred, because { $who } lacks authority
 write-up-approval-waits = Approved, to be confirmed
+write-up-approval-void = Not approved: there was no quorum
 console-parts = Sub-items with nothing entered
     .finish = Finish these with their heading
     .leave = Take each one separately

@@ -180,6 +180,8 @@ correct-taken = { $count ->
 ## What it would do
 
 correct-no-result-changes = No result changes.
+correct-approval-void = There was no quorum to approve the minutes of { $day }, so they go to the next meeting.
+correct-approval-stands = There was a quorum to approve the minutes of { $day }, so that approval stands.
 correct-recounted = { $count ->
     [one] The figures change for 1 decision, with the same result.
    *[other] The figures change for { $count } decisions, with the same results.

@@ -428,11 +428,14 @@ def render_minutes(console: Console, _entered: Entered, words: Words) -> Middle:
     corrected = words.say("console-minutes-corrected", count=console.corrections_made)
     lines = [corrected if item.minutes_sent else words.say("console-minutes-unsent")]
     lines = [words.say("minutes-before")] if item.minutes_of is not None and item.minutes_of.earlier else lines
+    lines = [words.say("console-minutes-again")] if item.minutes_fixed else lines
     lines += [words.say("approve-minutes-open", count=item.open_corrections)] if item.open_corrections else []
     if console.doubts:
         key = "console-doubts" if console.can_settle else "console-doubts-other-officer"
         lines.append(strong(words.say(key, count=console.doubts)))
-    is_own = item.minutes_of is not None and not item.minutes_of.earlier and not console.has_minutes_file
+    is_own = item.minutes_of is not None and not (
+        item.minutes_of.earlier or item.minutes_fixed or console.has_minutes_file
+    )
     answers = ("approved" if item.minutes_sent else "send", *(["outside"] if is_own else []), "deferred")
     choices = list_choices("console-minutes", answers, words)
     if item.minutes_sent and console.approval_waits:

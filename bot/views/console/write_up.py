@@ -275,6 +275,8 @@ def _describe_state(entry: ItemBrief, brief: MeetingBrief, words: Words) -> str:
     if item.state is ItemState.DEFERRED and item.deferred_until:
         return words.say("write-up-deferred-until", day=words.plain_day(date.fromisoformat(item.deferred_until)))
     if item.state is ItemState.DONE and entry.answer is None:
+        if entry.is_approval_void:
+            return words.say("write-up-approval-void")
         if item.kind is ItemKind.MINUTES and (entry.minutes_approved or entry.unconfirmed_entry):
             return words.say("write-up-approval-waits" if entry.unconfirmed_entry else "minutes-approval-final")
         return "" if entry.put else words.say("write-up-state-done")

@@ -275,9 +275,19 @@ def describe_effects(brief: MeetingBrief, corrections: CorrectionSet, words: Wor
     preview = corrections.preview
     changed = [effect for effect in preview.effects if effect.changes_result or effect.earlier_text is not None]
     recounted = sum(effect.before != effect.after for effect in preview.effects if effect not in changed)
+    earlier = {item.minutes_of.id: item.minutes_of for item in brief.items if item.minutes_of}
+    approvals = [
+        words.say(
+            "correct-approval-stands" if effect.is_quorate else "correct-approval-void",
+            day=words.date(earlier[effect.minutes].held_at, earlier[effect.minutes].zone),
+        )
+        for effect in preview.approvals
+        if effect.minutes in earlier
+    ]
     rest = [
         *(_describe_put_back(brief, seat, person, words) for seat, person in preview.put_back),
-        "" if changed else words.say("correct-no-result-changes"),
+        *approvals,
+        "" if changed or approvals else words.say("correct-no-result-changes"),
         words.say("correct-others-recounted" if changed else "correct-recounted", count=recounted) if recounted else "",
         words.say("correct-later", count=len(preview.later), refs=words.listing(preview.later))
         if preview.later

@@ -151,7 +151,8 @@ def minutes(brief: MeetingBrief, words: Words, said: str = "") -> Block:
             row.append(button("minutes.correct", words.say("title-correct"), brief.meeting.id))
     if closed:
         row.append(file_button("minutes", brief.meeting.id, words))
-    if reader is not None and reader.may_run and state == "approved" and brief.sitting.released_at is None:
+    is_approved = state == "approved" and not brief.sitting.needs_new_approval
+    if reader is not None and reader.may_run and is_approved and brief.sitting.released_at is None:
         row.append(minutes_button("release", brief.meeting.id, words))
         blocks += [context(words.say("minutes-release-publishes"))] if brief.body.public else []
     if brief.sitting.released_at is not None:
@@ -262,8 +263,14 @@ def render_summary(brief: MeetingBrief, words: Words, headline: str, *rows: Bloc
         summary = in_short(brief, words, is_abridged=not is_in_full, is_current=True, most=most)
         if len(" ".join(lines_of(summary)).encode()) <= MAX_SUMMARY_BYTES:
             break
-    approved = (item.minutes_of for item in brief.items if item.minutes_approved and item.minutes_of)
-    approvals = [words.say("summary-approved", date=words.past(held.held_at, held.zone)) for held in approved]
+    approvals = [
+        words.say(
+            "summary-approved.void" if item.is_approval_void else "summary-approved",
+            date=words.past(held.held_at, held.zone),
+        )
+        for item in brief.items
+        if item.minutes_approved and (held := item.minutes_of)
+    ]
     text = [words.say("colon", label=headline, said=heading(brief, words)), *lines_of(summary), *approvals]
     blocks = [*render_message(brief, words, headline, approvals).blocks, block_of(summary)]
     return Message(top_text(text), [*blocks, *_render_cost_answers(brief, words), *rows])

@@ -294,7 +294,7 @@ def _describe_reopening(brief: MeetingBrief, words: Words) -> list[str]:
 
 def describe_outside_approval(brief: MeetingBrief, words: Words) -> str:
     """Say that Quorate's draft is not the approved text, or return "" if no other text was approved."""
-    approved = brief.sitting.approved_outside_at
+    approved = None if brief.sitting.needs_new_approval else brief.sitting.approved_outside_at
     return words.say("minute-approved-outside", day=words.date(approved, brief.meeting.zone)) if approved else ""
 
 

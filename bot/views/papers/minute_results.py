@@ -708,7 +708,7 @@ def _describe_ending(item: ItemBrief, brief: MeetingBrief, words: Words) -> list
     """Return the line that says how an item ended, unless the line for one of its motions has said so."""
     state = item.item.state
     if item.minutes_of is not None and item.minutes_approved:
-        if brief.was_never_quorate:  # A correction to the attendance showed this after the approval.
+        if item.is_approval_void:
             day = _format_day(item.minutes_of.held_at, brief, words)
             return _make_paragraph([words.say("minute-approved-inquorate", day=day)], words)
         label = words.say("paper-result", result=words.say("minute-result-resolved"))

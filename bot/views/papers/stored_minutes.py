@@ -123,8 +123,19 @@ def current_minutes(brief: MeetingBrief, words: Words) -> Paper:
     paper = _fill_natures(copy)
     if brief.sitting.minutes_approved_at is not None:
         paper = map_runs(paper if stored.is_approved else mark_approved(paper, brief, None), _without_mentions)
-    paper = add_awaited(paper, brief, stored.awaited, words)
+    paper = _add_void_approval(add_awaited(paper, brief, stored.awaited, words), brief, stored, words)
     return _add_postscript(paper, _list_later_events(brief, stored, copy, by_name(brief, words)), words)
+
+
+def _add_void_approval(paper: Paper, brief: MeetingBrief, stored: ReadersCopy, words: Words) -> Paper:
+    """The stored status gives the day of the first approval, so say at once if that one had no quorum."""
+    if brief.sitting.needs_new_approval:
+        note = words.say("stored-minutes-inquorate")
+    elif (again := stored.approved_again_by) is not None:
+        note = words.say("stored-minutes-inquorate.approved", day=words.date(again.held_at, again.zone))
+    else:
+        return paper
+    return replace(paper, parts=(Para(runs=runs(note, words), look="note"), *paper.parts))
 
 
 def _fill_natures(copy: Copy) -> Paper:
@@ -157,7 +168,6 @@ def _list_later_events(brief: MeetingBrief, stored: ReadersCopy, copy: Copy, wor
     lines = [line for item in brief.items for line in _describe_changes(item, changed, text, brief, words)]
     lines += list_refusals(brief, stored.awaited, words)
     lines += filter(None, [describe_outside_approval(brief, words)])
-    lines += [words.say("stored-minutes-inquorate")] if stored.was_approval_inquorate else []
     sent_at = brief.sitting.minutes_sent_at
     if sent_at is not None and any(at >= sent_at for at in brief.minuted.denying.values()):
         lines += describe_disputed_attendance(brief, words)

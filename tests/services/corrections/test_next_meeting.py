@@ -116,22 +116,6 @@ async def test_an_inquorate_meeting_settles_nothing(world):
     refused(await settle(world, meeting, accepts=False, votes=4), "inquorate")
 
 
-@pytest.mark.parametrize(("others", "is_quorate"), [(6, True), (5, False)], ids=["six remain", "five remain"])
-async def test_an_approval_is_minuted_as_a_resolution_only_if_the_meeting_proves_to_have_been_quorate(
-    world, others, is_quorate
-):
-    meeting, _ = await hold_meeting(world)
-    following = await start_next(world, meeting, TEN[:others])
-    accepted(await approve(world, meeting))
-    await close_and_read(world, following)
-    if await correct(world, following, never_there("gp")):
-        accepted(await confirm(world, following))
-    minutes = await read_minutes(world, following)
-    assert ("to approve the minutes" in minutes, "they were not a quorum" in minutes) == (is_quorate, not is_quorate)
-    approved, _, since = (await read_minutes(world, meeting)).partition("Recorded since")
-    assert ("no quorum" in approved, "its approval was not valid" in since) == (False, not is_quorate)
-
-
 @pytest.mark.parametrize(("accepts", "result"), [(True, "lost"), (False, "carried")])
 async def test_minutes_are_approved_only_once_waiting_corrections_are_settled_and_then_never_change(
     world, tmp_path, accepts, result

@@ -1,0 +1,241 @@
+"""A correction can show that minutes were approved without a quorum, which in a cluster is 6 of its 12 members."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.handlers.core.meeting_answers import approve_and_store, send_and_store
+from bot.services.bodies.appointments import EndAppointment, end_appointment
+from bot.services.briefs.corrections import CorrectingQuery, read_correcting
+from bot.services.console.screen import read_console
+from bot.services.meetings.chairing import Begin, begin
+from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
+from bot.services.minutes.copies import ReleaseMinutes, release_minutes
+from bot.services.minutes.minutes import ApproveMinutes
+from bot.services.participants.meeting_facts import MeetingQuery
+from bot.text import words
+from bot.views.console.screen import render_console
+from bot.views.corrections.wording import describe_effects
+from bot.views.minutes.minutes import render_summary
+from storage.facts import ItemKind, ItemState, MinutesState, PresenceState
+from tests.services.corrections.helpers.next_meeting import approve, start_next
+from tests.support.services import past_meeting_world as past
+from tests.support.services.corrections.correcting import (
+    LEAD,
+    TEN,
+    confirm,
+    correct,
+    draft,
+    hold_meeting,
+    never_there,
+    was_there,
+)
+from tests.support.services.meeting_world import HELD, attended, called, here, look
+from tests.support.services.past_meeting_world import read_minutes
+from tests.support.services.secrecy.months import accepted
+from tests.support.services.world import PEOPLE, SECRETARY, refused
+from tests.support.services.write_up_world import audit
+
+RESOLVED, NO_QUORUM, AGAIN = "to approve the minutes", "they were not a quorum", "they must be approved again"
+
+
+async def hold_two(world, others=5, by=LEAD, **answer):
+    """Return a meeting, and the next, at which the Lead and `others` approved its minutes. That one is still open."""
+    first, _ = await hold_meeting(world)
+    second = await start_next(world, first, TEN[:others], send=send_and_store)
+    accepted(await world.do(approve_and_store, ApproveMinutes, by, meeting=first, **answer))
+    world.now += timedelta(minutes=5)
+    return first, second
+
+
+async def close(world, meeting):
+    world.now += timedelta(minutes=5)
+    accepted(await world.do(close_meeting, CloseMeeting, LEAD, meeting=meeting, confirmed=True))
+
+
+async def put_right(world, meeting, *changes):
+    assert await correct(world, meeting, *changes), "it must wait for a second person"
+    accepted(await confirm(world, meeting))
+
+
+async def call_third(world):
+    return await called(world, date="2027-03-11", kind="ordinary")
+
+
+async def start_third(world, meeting, others=9):
+    world.now = HELD + timedelta(days=98)
+    accepted(await world.do(begin, Begin, LEAD, meeting=meeting))
+    await attended(world, meeting, TEN[:others])
+
+
+async def find_item(world, meeting, minutes):
+    items = await world.look(lambda tx: tx.items(meeting))
+    listed = (item for item in items if item.state is not ItemState.NOT_TAKEN)
+    return next((item.id for item in listed if (item.kind, item.decision) == (ItemKind.MINUTES, minutes)), None)
+
+
+async def release(world, meeting):
+    return await world.do(release_minutes, ReleaseMinutes, SECRETARY, meeting=meeting)
+
+
+async def read_verdicts(world, first, second):
+    minutes = await read_minutes(world, second)
+    return RESOLVED in minutes, NO_QUORUM in minutes, AGAIN in await read_minutes(world, first)
+
+
+STANDS, VOID = (True, False, False), (False, True, True)
+
+
+@pytest.mark.parametrize("has_leaver", [False, True])
+@pytest.mark.parametrize("missed", ["the meeting", "the item"])
+@pytest.mark.parametrize(("others", "expected"), [(7, STANDS), (6, STANDS), (5, VOID)])
+async def test_the_quorum_is_counted_among_those_who_were_there_for_the_approval(
+    world, others, expected, missed, has_leaver
+):
+    first, second = await hold_two(world, others)
+    if has_leaver:
+        await here(world, second, TEN[1], PresenceState.LEFT)
+    await close(world, second)
+    item = await find_item(world, second, first)
+    change = never_there("gp") if missed == "the meeting" else was_there("gp", item)
+    assert await correct(world, second, change) is (expected == VOID)
+    assert await read_verdicts(world, first, second) == STANDS
+    if expected == VOID:
+        accepted(await confirm(world, second))
+    assert await read_verdicts(world, first, second) == expected
+
+
+async def test_the_preview_and_the_summary_say_that_there_was_no_quorum(world):
+    _, second = await hold_two(world)
+    await close(world, second)
+    accepted(await draft(world, second, never_there("gp")))
+    brief = await world.ask(read_correcting, CorrectingQuery, SECRETARY, meeting=second, reader=SECRETARY)
+    assert describe_effects(brief, brief.correcting.drafts, words()) == [
+        ["There was no quorum to approve the minutes of Thursday 3 December 2026, so they go to the next meeting."]
+    ]
+    await put_right(world, second)
+    summary = str(render_summary(await look(world, second), words(), "Summary"))
+    assert ("no quorum to approve the minutes of 3 Dec" in summary, "were approved" in summary) == (True, False)
+
+
+@pytest.mark.parametrize("third_is", ["not called", "called", "started"])
+async def test_the_next_meeting_approves_the_same_text_again(world, tmp_path, third_is):
+    first, second = await hold_two(world)
+    await close(world, second)
+    text = await read_minutes(world, first)
+    third = None if third_is == "not called" else await call_third(world)
+    if third_is == "started":
+        await start_third(world, third)
+    await put_right(world, second, never_there("gp"))
+    refused(await release(world, first), "minutes-not-approved")
+    refused(await draft(world, first, never_there("gp")), "minutes-not-due")
+    third = third or await call_third(world)
+    item = await find_item(world, third, first)
+    if third_is != "started":
+        await start_third(world, third)
+    accepted(await world.do(take_item, TakeItem, LEAD, item=item))
+    screen = str(render_console(await world.ask(read_console, MeetingQuery, LEAD, meeting=third, reader=LEAD), words()))
+    assert ("had no quorum" in screen, "not Quorate’s draft" in screen) == (True, False)
+    refused(await world.do(approve_and_store, ApproveMinutes, LEAD, meeting=first, is_outside=True), "minutes-not-due")
+    accepted(await approve(world, first))
+    refused(await approve(world, first), "minutes-not-due")
+    await close(world, third)
+
+    note = (
+        "A meeting that approved these minutes proved to have had no quorum. "
+        "They were validly approved on Thursday 11 March 2027."
+    )
+    again = await read_minutes(world, first)
+    assert (note in again, again.replace(f"{note}\nnote", "").split()) == (True, text.split())
+    assert f"{RESOLVED} of the meeting on 3 December 2026" in await read_minutes(world, third)
+    assert NO_QUORUM in await read_minutes(world, second)
+    accepted(await release(world, first))
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_a_meeting_that_does_not_reach_them_has_not_approved_them(world):
+    first, second = await hold_two(world)
+    await close(world, second)
+    await put_right(world, second, never_there("gp"))
+    third = await call_third(world)
+    await start_third(world, third)
+    await close(world, third)
+    assert await read_verdicts(world, first, third) == (False, False, True)
+    assert await find_item(world, await called(world, date="2027-05-13", kind="ordinary"), first)
+
+
+async def test_correcting_the_attendance_back_restores_the_approval(world, tmp_path):
+    first, second = await hold_two(world)
+    await close(world, second)
+    text, third = await read_minutes(world, first), await call_third(world)
+    await put_right(world, second, never_there("gp"))
+    assert await find_item(world, third, first)
+    await put_right(world, second, was_there("gp"))
+    assert (await read_verdicts(world, first, second), await read_minutes(world, first)) == (STANDS, text)
+    assert await find_item(world, third, first) is None
+    accepted(await release(world, first))
+    assert await audit(world, tmp_path) == ""
+
+
+async def test_it_is_no_slip_while_the_meeting_is_open_and_that_meeting_cannot_approve_them_again(world):
+    first, second = await hold_two(world)
+    await put_right(world, second, never_there("gp"))
+    await attended(world, second, TEN[5:])
+    refused(await approve(world, first), "minutes-next-meeting")
+    await close(world, second)
+    assert await read_verdicts(world, first, second) == VOID
+
+
+@pytest.mark.parametrize("is_corrected_back", [False, True])
+async def test_confirming_an_approval_that_had_no_quorum_fixes_nothing(world, is_corrected_back):
+    first, second = await hold_two(world, by=SECRETARY)
+    await close(world, second)
+    await put_right(world, second, never_there("gp"))
+    accepted(await past.answer(world, "lead", *await past.list_entry_ids(world, second)))
+    if is_corrected_back:
+        await put_right(world, second, was_there("gp"))
+    state = (await world.look(lambda tx: tx.sitting(first))).minutes
+    assert state is (MinutesState.APPROVED if is_corrected_back else MinutesState.DRAFT)
+    assert await read_verdicts(world, first, second) == (is_corrected_back, not is_corrected_back, False)
+
+
+async def test_a_waiting_approval_that_is_corrected_back_still_waits(world):
+    first, second = await hold_two(world, by=SECRETARY)
+    await close(world, second)
+    await put_right(world, second, never_there("gp"))
+    await put_right(world, second, was_there("gp"))
+    assert (await world.look(lambda tx: tx.sitting(first))).minutes is MinutesState.DRAFT
+    accepted(await past.answer(world, "lead", *await past.list_entry_ids(world, second)))
+    assert await read_verdicts(world, first, second) == STANDS
+    accepted(await release(world, first))
+
+
+async def test_the_chair_can_record_an_approval_after_refusing_someone_elses_entry(world):
+    first, second = await hold_two(world, by=SECRETARY)
+    accepted(await past.answer(world, "lead", *await past.list_entry_ids(world, second), is_correct=False))
+    accepted(await approve(world, first))
+    await close(world, second)
+    assert await read_verdicts(world, first, second) == STANDS
+
+
+async def test_minutes_that_were_kept_outside_quorate_return_too(world):
+    first, second = await hold_two(world, is_outside=True)
+    await close(world, second)
+    assert "were approved on" in await read_minutes(world, first)
+    await put_right(world, second, never_there("gp"))
+    assert "were approved on" not in await read_minutes(world, first)
+    third = await call_third(world)
+    await start_third(world, third)
+    accepted(await world.do(approve_and_store, ApproveMinutes, LEAD, meeting=first, is_outside=True))
+    assert "outside Quorate were approved on Thursday 11 March 2027" in await read_minutes(world, first)
+
+
+async def test_a_departure_that_is_entered_late_can_take_the_quorum_away(world):
+    first, second = await hold_two(world)
+    facts = {"body": world.body, "place": "seat:gp", "person": PEOPLE["gp"], "agreed": "Resigned"}
+    accepted(await world.do(end_appointment, EndAppointment, SECRETARY, until="2027-01-10", **facts))
+    accepted(await confirm(world, second))
+    await close(world, second)
+    assert await read_verdicts(world, first, second) == VOID
