@@ -10,7 +10,7 @@ minute-status-outdated = Drafft diwygiedig, sy’n disodli drafft { $day }
 minute-awaited = Mae cofnod { $items } yn aros am gadarnhad gan ail berson.
     .barred = Nes iddo gael ei gadarnhau, ni chaiff neb weithredu na gwario ar ei sail.
     .barred-items = Nes iddo gael ei gadarnhau, ni chaiff neb weithredu na gwario ar sail { $items }.
-    .unratified = Tan hynny, nid oes dim wedi’i gadarnhau o dan { $items }.
+    .unratified = Tan hynny, mae’r hyn a benderfynwyd cyn y cyfarfod yn aros fel yr oedd o dan { $items }.
 minute-awaited-deputy = Mae canlyniad { $items } yn dibynnu ar gyfrif { $names }, ac nid yw’r { $count ->
         [one] aelod hwnnw
        *[other] aelodau hynny
