@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import asyncio
+import json
+import shlex
 from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from pathlib import Path
@@ -151,15 +153,17 @@ def _report(
         for place, finding in answer.errors.items() if not import_errors else ():
             has_errors = True
             line = document.line_of(("bodies", number, *_to_yaml_path(place)))
-            print(f"{body.key}: {path}:{line}: {place}: {_explain(finding, path.parent / body.terms)}", file=err)
+            print(f"{body.key}: {path}:{line}: {place}: {_explain(finding, body, path.parent)}", file=err)
     if has_errors:
         print(words().say("adopt-none"), file=err)
     return int(has_errors)
 
 
-def _explain(finding: Finding, terms: Path) -> str:
+def _explain(finding: Finding, body: BodyEntry, beside: Path) -> str:
     if finding.code == "terms-faults-unreadable":
-        return words().say("adopt-lint", problem=words().finding(finding, None).removesuffix("."), file=str(terms))
+        fill = (f"--fill={name}={json.dumps(value, ensure_ascii=False)}" for name, value in body.fill.items())
+        command = shlex.join(("quorate", "lint", str(beside / body.terms), *fill))
+        return words().say("adopt-lint", problem=words().finding(finding, None).removesuffix("."), command=command)
     return describe_no_members(words()) if finding is NAMES_NOBODY else words().finding(finding, None)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import shlex
 
 import pytest
 
@@ -106,6 +107,20 @@ def test_terms_with_a_lint_error_are_refused_unless_the_committee_already_exists
     assert f"Correct 2 errors in the terms of reference first. For details, run: quorate lint {faulty}\n" in err
     assert adopt(sound) == (0, "allotments: adopted\n", "")
     assert adopt(faulty) == (0, "allotments: already exists, not changed\n", "")
+
+
+def test_the_command_that_is_suggested_shows_the_errors_that_stopped_the_terms(tmp_path):
+    terms = tmp_path / "Clerk's office" / "terms.yaml"
+    terms.parent.mkdir()
+    text = OWN.with_name("allotments.yaml").read_text(encoding="utf-8")
+    blank = "blanks: [{name: quorum, question: How many make a quorum, kind: number}]"
+    terms.write_text(f"{text.replace('at_least: 4', 'at_least: {blank: quorum}', 1)}\n{blank}\n", encoding="utf-8")
+    file = own_file(tmp_path, **{str(OWN.with_name("allotments.yaml")): f"{terms}\n    fill: {{quorum: 99}}"})
+    status, _, err = run(tmp_path, "adopt", file, "--team", "T1", DATABASE_URL=sqlite_url(tmp_path))
+    assert status == 1
+    _, *command = shlex.split(err.splitlines()[0].partition("run: ")[2])
+    status, out, _ = run(tmp_path, *command)
+    assert (status, "The quorum can never be met" in out) == (1, True)
 
 
 def test_a_workspace_is_named_by_its_id(tmp_path):
