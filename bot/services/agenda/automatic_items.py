@@ -376,11 +376,12 @@ def _enter_standing_items(tx: Transaction, meeting: MeetingFacts, now: datetime)
     """Start a new agenda with the standing items and, unless the notice limits it, add the minutes to approve."""
     if not meeting.stored:
         meeting = change(tx, meeting, called_at=now)
-    existing = {(item.kind, item.decision) for item in tx.items(meeting.meeting.id)}
-    if (ItemKind.DECLARATIONS, "") not in existing:
+    items = tx.items(meeting.meeting.id)
+    listed = {item.decision for item in items if item.kind is ItemKind.MINUTES and not is_withdrawn(item)}
+    if all(item.kind is not ItemKind.DECLARATIONS for item in items):
         _start_agenda(tx, meeting, now)
     for earlier in _list_unapproved(tx, meeting) if takes_other_business(meeting) else ():
-        if (ItemKind.MINUTES, earlier.id) not in existing:
+        if earlier.id not in listed:
             _enter_minutes(tx, meeting, earlier, now)
     return meeting
 

@@ -6,6 +6,7 @@ from collections.abc import Collection
 from dataclasses import dataclass, replace
 
 from bot.rules.facts.findings import Finding, Refusal
+from bot.services.agenda.items import is_withdrawn
 from bot.services.checks.fields import FieldErrors, check_words, clean_text
 from bot.services.checks.permissions import not_met
 from bot.services.corrections import confirming
@@ -174,7 +175,7 @@ def settle_doubt(
     _carry_out_answer(tx, earlier, doubt, replace(command, note=note), by_meeting, store_copies)
     update_draft(tx, command.meeting, store_copies)
     for item in tx.items(by_meeting):
-        if (item.kind, item.decision) == (ItemKind.MINUTES, command.meeting):
+        if (item.kind, item.decision) == (ItemKind.MINUTES, command.meeting) and not is_withdrawn(item):
             amended(tx, current, {item.id: f"{item.note}\n{note}"}, {})
     return DoubtSettled(meeting=command.meeting, by_meeting=by_meeting)
 

@@ -20,6 +20,7 @@ from bot.services.shared_writes.refusals import refuse_at, refuse_unknown
 from bot.services.shared_writes.sittings import change
 from storage.facts import Act, MinutesState, OutboxMessage
 from storage.facts.around_meetings import CopyWay, MinutesCopy
+from storage.facts.record_corrections import ApprovalEffect, CorrectionState
 from storage.message_keys import make_key
 from storage.queries.inbox import service_result
 from storage.transaction import Transaction
@@ -220,6 +221,14 @@ def _format_recipient(recipient: Recipient) -> str:
     return recipient.person or f"{recipient.name} <{recipient.email}>"
 
 
+def _is_approval_in_doubt(tx: Transaction, meeting: MeetingFacts) -> bool:
+    """Return whether a correction that waits would show that these minutes were approved without a quorum."""
+    others = tx.meetings_with_waiting_corrections(meeting.body.id)
+    waiting = (row for other in others for row in tx.record_corrections(other, CorrectionState.WAITING))
+    effect = ApprovalEffect(minutes=meeting.meeting.id, is_quorate=False)
+    return any(row.preview is not None and effect in row.preview.approvals for row in waiting)
+
+
 def release_minutes(tx: Transaction, command: ReleaseMinutes) -> MinutesReleased | Refusal:
     """Release the approved minutes to the members by posting them in the channel."""
     meeting = load_meeting(tx, command.meeting)
@@ -230,6 +239,8 @@ def release_minutes(tx: Transaction, command: ReleaseMinutes) -> MinutesReleased
         finding = not_met(meeting.terms, "minutes-not-approved", "minutes")
     if finding is None and meeting.sitting.released_at is not None:
         finding = not_met(meeting.terms, "minutes-released-already", "minutes")
+    if finding is None and _is_approval_in_doubt(tx, meeting):
+        finding = not_met(meeting.terms, "approval-in-doubt", "minutes")
     if finding is not None:
         return refuse_at(tx, "minutes-release", finding, meeting)
 

@@ -11,6 +11,7 @@ from datetime import timedelta
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.services.agenda.automatic_items import drop_minutes_items, takes_other_business
+from bot.services.agenda.items import is_withdrawn
 from bot.services.agenda.notes import save_meeting_drafts
 from bot.services.checks.permissions import Phase, not_met
 from bot.services.decisions.recorded_attendance import list_business_ids
@@ -295,7 +296,7 @@ def _check_can_approve(tx: Transaction, approving: MeetingFacts, meeting: Meetin
     if tx.record_corrections(meeting.meeting.id, CorrectionState.WAITING):
         return not_met(meeting.terms, "corrections-waiting", "minutes")
     items = (item for item in tx.items(approving.meeting.id) if item.kind is ItemKind.MINUTES)
-    item = next((item for item in items if item.decision == meeting.meeting.id), None)
+    item = next((item for item in items if item.decision == meeting.meeting.id and not is_withdrawn(item)), None)
     return (
         before_its_time(approving, tx.now()) or check_list_is_known(tx, approving, item) or inquorate_there(approving)
     )

@@ -438,7 +438,7 @@ def render_minutes(console: Console, _entered: Entered, words: Words) -> Middle:
     )
     answers = ("approved" if item.minutes_sent else "send", *(["outside"] if is_own else []), "deferred")
     choices = list_choices("console-minutes", answers, words)
-    if item.minutes_sent and console.approval_waits:
+    if item.minutes_sent and console.approval_waits and not item.minutes_fixed:
         choices[0] = ("approved", words.say("console-minutes-approved"), words.say("minutes-approval-waits"))
     if is_own:
         choices[1] = (*choices[1][:2], words.say("console-minutes-outside-only"))

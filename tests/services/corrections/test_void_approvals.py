@@ -10,6 +10,7 @@ from bot.handlers.core.meeting_answers import approve_and_store, send_and_store
 from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.briefs.corrections import CorrectingQuery, read_correcting
 from bot.services.console.screen import read_console
+from bot.services.corrections.confirming import DropCorrection, drop_correction, list_waiting
 from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.minutes.copies import ReleaseMinutes, release_minutes
@@ -155,6 +156,32 @@ async def test_the_next_meeting_approves_the_same_text_again(world, tmp_path, th
     assert await audit(world, tmp_path) == ""
 
 
+async def test_they_return_to_an_agenda_that_had_them_while_their_approval_waited(world):
+    first, second = await hold_two(world, by=SECRETARY)
+    third = await call_third(world)
+    await close(world, second)
+    assert await find_item(world, third, first)
+    accepted(await past.answer(world, "lead", *await past.list_entry_ids(world, second)))
+    assert await find_item(world, third, first) is None
+    await put_right(world, second, never_there("gp"))
+    assert await find_item(world, third, first)
+    await start_third(world, third)
+    accepted(await approve(world, first))
+    await close(world, third)
+    assert (await read_minutes(world, third)).count(f"{RESOLVED} of the meeting on 3 December 2026") == 1
+    accepted(await release(world, first))
+
+
+async def test_they_cannot_be_released_while_the_correction_waits(world):
+    first, second = await hold_two(world)
+    await close(world, second)
+    assert await correct(world, second, never_there("gp"))
+    refused(await release(world, first), "approval-in-doubt")
+    (waiting,) = await world.look(lambda tx: list_waiting(tx, second))
+    accepted(await world.do(drop_correction, DropCorrection, LEAD, correction=waiting.id))
+    accepted(await release(world, first))
+
+
 async def test_a_meeting_that_does_not_reach_them_has_not_approved_them(world):
     first, second = await hold_two(world)
     await close(world, second)
@@ -176,6 +203,8 @@ async def test_correcting_the_attendance_back_restores_the_approval(world, tmp_p
     assert (await read_verdicts(world, first, second), await read_minutes(world, first)) == (STANDS, text)
     assert await find_item(world, third, first) is None
     accepted(await release(world, first))
+    await put_right(world, second, never_there("gp"))
+    assert await find_item(world, third, first)
     assert await audit(world, tmp_path) == ""
 
 

@@ -574,6 +574,7 @@ CODES: Mapping[str, str] = {
     "settling-second-person": "Whoever writes up a meeting can't also settle an earlier record there. Facts: none.",
     "record-unsettled": "The meeting has yet to settle a doubt about these minutes. Facts: none.",
     "correction-nature": "A new interest has no description. Facts: none.",
+    "approval-in-doubt": "A waiting correction would take away the quorum for approving the minutes. Facts: none.",
     "corrections-waiting": "Corrections to the meeting's record are still to be confirmed. Facts: none.",
     "reopening-overtaken": "A meeting cannot be reopened once another has started. Facts: held_at.",
     "settling-votes": "The answer lacks a majority of the other voters present. Facts: needed, voters.",
