@@ -180,8 +180,8 @@ correct-taken = { $count ->
 ## What it would do
 
 correct-no-result-changes = No result changes.
-correct-approval-void = There was no quorum to approve the minutes of { $day }, so they go to the next meeting.
-correct-approval-stands = There was a quorum to approve the minutes of { $day }, so that approval stands.
+correct-approval-void = The meeting was not quorate when it approved the minutes of { $day }, so they go to the next meeting.
+correct-approval-stands = The meeting was quorate when it approved the minutes of { $day }, so that approval stands.
 correct-recounted = { $count ->
     [one] The figures change for 1 decision, with the same result.
    *[other] The figures change for { $count } decisions, with the same results.
@@ -310,7 +310,7 @@ finding-corrections-too-many = Too many changes are drafted or waiting
     .next = Save these and have them confirmed, then add the rest.
 finding-corrections-changed = The corrections have changed since you saw them
     .next = Answer the newest request instead.
-finding-approval-in-doubt = A correction says that there was no quorum to approve these minutes
+finding-approval-in-doubt = A correction says that the meeting which approved these minutes was not quorate
     .next = Have it confirmed, settled or withdrawn first.
 finding-corrections-waiting = Corrections to these minutes are waiting to be confirmed
     .next = Have them confirmed, settled or withdrawn first.

@@ -114,11 +114,14 @@ async def test_the_preview_and_the_summary_say_that_there_was_no_quorum(world):
     accepted(await draft(world, second, never_there("gp")))
     brief = await world.ask(read_correcting, CorrectingQuery, SECRETARY, meeting=second, reader=SECRETARY)
     assert describe_effects(brief, brief.correcting.drafts, words()) == [
-        ["There was no quorum to approve the minutes of Thursday 3 December 2026, so they go to the next meeting."]
+        [
+            "The meeting was not quorate when it approved the minutes of Thursday 3 December 2026, "
+            "so they go to the next meeting."
+        ]
     ]
     await put_right(world, second)
     summary = str(render_summary(await look(world, second), words(), "Summary"))
-    assert ("no quorum to approve the minutes of 3 Dec" in summary, "were approved" in summary) == (True, False)
+    assert ("could not approve the minutes of 3 Dec" in summary, "were approved" in summary) == (True, False)
 
 
 @pytest.mark.parametrize("third_is", ["not called", "called", "started"])
