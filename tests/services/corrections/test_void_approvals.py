@@ -11,10 +11,11 @@ from bot.services.bodies.appointments import EndAppointment, end_appointment
 from bot.services.briefs.corrections import CorrectingQuery, read_correcting
 from bot.services.console.screen import read_console
 from bot.services.corrections.confirming import DropCorrection, drop_correction, list_waiting
+from bot.services.duties.tasks import to_do
 from bot.services.meetings.chairing import Begin, begin
 from bot.services.meetings.running import CloseMeeting, TakeItem, close_meeting, take_item
 from bot.services.minutes.copies import ReleaseMinutes, release_minutes
-from bot.services.minutes.minutes import ApproveMinutes
+from bot.services.minutes.minutes import ApproveMinutes, SendMinutes
 from bot.services.participants.meeting_facts import MeetingQuery
 from bot.text import words
 from bot.views.console.screen import render_console
@@ -22,6 +23,7 @@ from bot.views.corrections.wording import describe_effects
 from bot.views.minutes.minutes import render_summary
 from storage.facts import ItemKind, ItemState, MinutesState, PresenceState
 from tests.services.corrections.helpers.next_meeting import approve, start_next
+from tests.services.registers.helpers.publication import start as start_publishing
 from tests.support.services import past_meeting_world as past
 from tests.support.services.corrections.correcting import (
     LEAD,
@@ -34,6 +36,7 @@ from tests.support.services.corrections.correcting import (
     was_there,
 )
 from tests.support.services.meeting_world import HELD, attended, called, here, look
+from tests.support.services.meetings import recorded_nominations as nominations
 from tests.support.services.past_meeting_world import read_minutes
 from tests.support.services.secrecy.months import accepted
 from tests.support.services.world import PEOPLE, SECRETARY, refused
@@ -113,12 +116,11 @@ async def test_the_preview_and_the_summary_say_that_there_was_no_quorum(world):
     await close(world, second)
     accepted(await draft(world, second, never_there("gp")))
     brief = await world.ask(read_correcting, CorrectingQuery, SECRETARY, meeting=second, reader=SECRETARY)
-    assert describe_effects(brief, brief.correcting.drafts, words()) == [
-        [
-            "The meeting was not quorate when it approved the minutes of Thursday 3 December 2026, "
-            "so they go to the next meeting."
-        ]
-    ]
+    ((line,),) = describe_effects(brief, brief.correcting.drafts, words())
+    assert line == (
+        "The meeting was not quorate when it approved the minutes of Thursday 3 December 2026, "
+        "so they go to the next meeting."
+    )
     await put_right(world, second)
     summary = str(render_summary(await look(world, second), words(), "Summary"))
     assert ("could not approve the minutes of 3 Dec" in summary, "were approved" in summary) == (True, False)
@@ -271,3 +273,54 @@ async def test_a_departure_that_is_entered_late_can_take_the_quorum_away(world):
     accepted(await confirm(world, second))
     await close(world, second)
     assert await read_verdicts(world, first, second) == VOID
+
+
+async def list_owners(world, act):
+    tasks = await world.look(lambda tx: to_do(tx, tx.body(world.body), world.now, world.now + timedelta(days=30)))
+    return [task.owners for task in tasks if task.act == act]
+
+
+async def test_the_chair_has_a_task_to_confirm_it_and_no_one_has_one_to_release_the_minutes(world):
+    _, second = await hold_two(world)
+    await close(world, second)
+    await start_publishing(world)
+    assert await list_owners(world, "minutes-release") == [(SECRETARY,)]
+    assert await correct(world, second, never_there("gp"))
+    assert await list_owners(world, "confirm-correction") == [(LEAD,)]
+    accepted(await confirm(world, second))
+    assert await list_owners(world, "minutes-release") == []
+
+
+@pytest.mark.parametrize(("others", "is_slip"), [(6, True), (5, False)])
+async def test_the_chairs_own_tick_is_a_slip_only_if_the_quorum_holds(world, others, is_slip):
+    first, _ = await hold_meeting(world)
+    second = await start_next(world, first, TEN[:others], send=send_and_store)
+    accepted(await approve(world, first))
+    accepted(await draft(world, second, never_there("gp"), by=LEAD))
+    (correction,) = await world.look(lambda tx: tx.record_corrections(second))
+    assert bool(correction.is_slip) is is_slip
+
+
+async def test_a_meeting_can_take_the_item_again_if_its_void_entry_is_refused(world):
+    first, second = await hold_two(world, by=SECRETARY)
+    await put_right(world, second, never_there("gp"))
+    accepted(await past.answer(world, "lead", *await past.list_entry_ids(world, second), is_correct=False))
+    world.now += timedelta(minutes=5)
+    await attended(world, second, TEN[5:])
+    accepted(await approve(world, first))
+    await close(world, second)
+    assert await read_verdicts(world, first, second) == STANDS
+
+
+async def test_a_nominee_whom_the_lead_has_yet_to_confirm_does_not_make_an_approval_void(world):
+    first, _ = await hold_meeting(world)
+    accepted(await world.do(send_and_store, SendMinutes, SECRETARY, meeting=first))
+    second = await called(world, date="2027-01-14", kind="ordinary")
+    world.now = HELD + timedelta(days=42)
+    await nominations.chaired_by_the_gp(world, second, TEN)
+    await nominations.record(world, second)
+    assert (await world.do(approve_and_store, ApproveMinutes, PEOPLE["gp"], meeting=first)).awaits_nomination
+    accepted(await world.do(close_meeting, CloseMeeting, SECRETARY, meeting=second, confirmed=True))
+    assert not await correct(world, second, never_there(TEN[-1]))
+    await nominations.answer(world, second, sent=True)
+    assert (await world.look(lambda tx: tx.sitting(first))).minutes is MinutesState.APPROVED
