@@ -252,8 +252,8 @@ def ratified_how(
     """Summarise the attendance and votes on a ratification, or return "". With `count`, give its figures in full."""
     if answer.vote is None:
         return ""
-    has_votes = count is None and (answer.ratified or answer.vote.voted)
-    summary = describe_turnout(answer.vote, terms, words, has_votes=has_votes, mentions_bars=not is_first_layout)
+    key = "ratified-vote" if count is None and (answer.ratified or answer.vote.voted) else "refused-vote"
+    summary = describe_turnout(key, answer.vote, terms, words, mentions_bars=not is_first_layout)
     if count is not None:
         figures = words.say(
             "figures-votes", **{"for": count.votes_for, "against": count.votes_against, "abstain": count.abstentions}
@@ -271,11 +271,9 @@ def ratified_how(
     return f"{summary} {words.say('ratified-proxies', **counts)}"
 
 
-def describe_turnout(
-    vote: MeetingVote, terms: Terms, words: Words, *, has_votes: bool = False, mentions_bars: bool = True
-) -> str:
+def describe_turnout(key: str, vote: MeetingVote, terms: Terms, words: Words, *, mentions_bars: bool = True) -> str:
     """Say how many members were present for a ratification, and how many those figures leave out for an interest."""
-    key, counts = "ratified-vote" if has_votes else "refused-vote", heads(vote, terms)
+    counts = heads(vote, terms)
     members = terms.seat_ids.difference(vote.vacant)
     if not mentions_bars or not (barred := members.intersection(vote.barred)):
         return words.say(key, **counts)

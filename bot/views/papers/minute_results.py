@@ -642,7 +642,7 @@ def _describe_ratification(
         # A refusal can be recorded without a count, and then no one is listed as against.
         has_abstention = vote.abstained or (abstained and terms.consensus is None)  # A proxy's prevents no consensus.
         voted = bool(vote.voted or vote.against or (answer.ratified and (against or has_abstention)))
-        attendance = "" if _had_everyone(vote, brief) else describe_turnout(vote, terms, words)
+        attendance = "" if _had_everyone(vote, brief) else describe_turnout("minute-turnout", vote, terms, words)
         if against and answer.ratified and not vote.is_counted:
             voted = False
             figures = words.say("uncounted-figures", present=count_present(terms, vote), against=against)

@@ -76,11 +76,20 @@ def test_what_was_ratified_stands_in_the_minutes_with_its_words_and_sum_and_in_t
     assert answer.endswith(": to ratify the decision of 3\u00a0December\u00a02026, namely “Wound clinic”")
     assert f"{answer} (cluster-2026-3)" in lines(note(ratified(), SAY))
     assert said[said.index(answer) + 1].startswith(
-        "Total cost: £12,500. 9 of 11 members were present, not counting 1 who could not vote because of an interest."
+        "Total cost: £12,500. 9 of 11 members were present for this item, "
+        "not counting 1 who could not vote because of an interest."
     )
     assert "Not voting on this item because of an interest: @U0DENTAL." in said
     (logged,) = (line for line in said[said.index("Financial log") :] if "£12,500" in line)
     assert "Ratified" in logged
+
+
+def test_a_ratification_that_some_members_missed_gives_its_own_attendance():
+    brief = ratified()
+    vote = dataclasses.replace(b.MEETING_VOTE, recused=())
+    item = dataclasses.replace(brief.items[0], ratification=b.ratification(vote=vote))
+    said = read(minutes.minutes_blocks(dataclasses.replace(brief, items=(item,)), SAY))
+    assert any("10 of 12 members were present for this item." in line for line in said)
 
 
 @pytest.mark.parametrize("own", HOSTILE, ids=lambda own: ascii(own[:20]))
