@@ -1,5 +1,5 @@
 # The commands that the documentation refers to. The test targets are described in docs/contributing/testing.md.
-PYTHON ?= python3
+PYTHON ?= python3.15
 VENV := .venv
 BIN := $(VENV)/bin
 # Cache bytecode even if the environment turns that off. Packages are compiled on first import, not when installed.
@@ -15,7 +15,7 @@ WORKERS = 4
 # reject the lock as soon as a package that is required with an extra has a newer release.
 INSTALL = $(BIN)/python -m pip install --quiet --disable-pip-version-check --no-deps --no-compile
 INSTALL_QUORATE = echo "Installing Quorate ..." && $(INSTALL) --no-build-isolation -e .
-LOCK = $(BIN)/uv pip compile pyproject.toml --quiet --universal --python-version 3.11 --generate-hashes \
+LOCK = $(BIN)/uv pip compile pyproject.toml --quiet --universal --python-version 3.15 --generate-hashes \
 	--no-emit-index-url --no-emit-find-links --custom-compile-command "make lock" --extra build
 
 .PHONY: gallery screenshots demo test test-e2e test-long test-ci test-all coverage check bench lock clean

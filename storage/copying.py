@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import ExitStack, closing, contextmanager
 from datetime import UTC, date, datetime
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import psycopg
 from alembic.migration import MigrationContext
@@ -27,7 +27,6 @@ from storage.facts.base import METADATA
 from storage.migrations import migrate_uncommitted
 from storage.transaction import Transaction
 
-R = TypeVar("R")
 Advance = Callable[[int], None]
 """Called with the number of rows that have just been processed."""
 
@@ -111,10 +110,10 @@ class DatabaseCopy:
             if copied != original:
                 raise CopyError("rows-differ", table=table.name)
 
-    def read_source(self, act: Act, query: Callable[[Transaction], R]) -> R:
+    def read_source[R](self, act: Act, query: Callable[[Transaction], R]) -> R:
         return _read(BatchReadConnection(self._source, pysqlite.dialect(), {}), act, query)
 
-    def read_target(self, act: Act, query: Callable[[Transaction], R]) -> R:
+    def read_target[R](self, act: Act, query: Callable[[Transaction], R]) -> R:
         """Run a query on the copy as it will be once committed."""
         return _read(BatchReadConnection(self._server, self._target.dialect, {}), act, query)
 
@@ -185,7 +184,7 @@ def _lock_source(source: sqlite3.Connection) -> None:
     require_current([revision for (revision,) in rows])
 
 
-def _read(link: DbConnection, act: Act, query: Callable[[Transaction], R]) -> R:
+def _read[R](link: DbConnection, act: Act, query: Callable[[Transaction], R]) -> R:
     return query(Transaction(link, act, lambda _link: datetime.now(UTC), writing=False))
 
 

@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable, Sequence
 from datetime import UTC, datetime, timedelta
 from functools import partial
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from storage.cleanup import Cleanup
 from storage.database.connection import DbConnection, Sql
@@ -45,10 +45,6 @@ class Command(Protocol):
 
     @property
     def act(self) -> Act: ...
-
-
-R = TypeVar("R")
-C = TypeVar("C", bound=Command)
 
 
 def create_engine(url: str) -> Engine:
@@ -109,7 +105,7 @@ class Store:
         self._running = False
         await self._engine.stop()
 
-    async def run(self, service: Callable[[Transaction, C], R], command: C) -> R:
+    async def run[C: Command, R](self, service: Callable[[Transaction, C], R], command: C) -> R:
         """Run a service in a transaction, and return its result after the commit.
 
         A duplicate request returns the stored result of the first. If the service raises, the transaction is rolled
@@ -130,11 +126,11 @@ class Store:
         """Run several services in order, in any tenants, and commit all or none. Each sees the earlier ones' events."""
         return await self._write(lambda link: [self._run_idempotently(*step, link) for step in steps], repeatable=False)
 
-    async def read(self, query: Callable[[Transaction, C], R], command: C) -> R:
+    async def read[C: Command, R](self, query: Callable[[Transaction, C], R], command: C) -> R:
         """Run a read-only query on a snapshot of committed data, without blocking writers."""
         return await self._read(lambda link: query(self._transaction(link, command.act, writing=False), command))
 
-    async def read_together(
+    async def read_together[R](
         self, team: str, queries: Sequence[tuple[Callable[[Transaction, Any], R], Command]]
     ) -> list[R]:
         """Run several people's queries on one snapshot. They share its rows, and whatever they `derive_once`."""
@@ -288,7 +284,7 @@ class Store:
             raise limits.NoTokensError
         return claimed
 
-    async def change_edits(self, team: str, change: Callable[[RecentEdits, float], tuple[RecentEdits, R]]) -> R:
+    async def change_edits[R](self, team: str, change: Callable[[RecentEdits, float], tuple[RecentEdits, R]]) -> R:
         """Pass a workspace's recent edits and the time to `change`, and store the first thing that it returns."""
         work = partial(limits.change_edits, team=team, clock=self._delivery_clock, change=change)
         return await self._write(work, repeatable=True)  # At worst, one edit is counted twice.
@@ -399,7 +395,9 @@ class Store:
         """Wake the delivery loop if it is waiting for messages."""
         self._messages_queued.set()
 
-    def _run_idempotently(self, service: Callable[[Transaction, C], R], command: C, link: DbConnection) -> R:
+    def _run_idempotently[C: Command, R](
+        self, service: Callable[[Transaction, C], R], command: C, link: DbConnection
+    ) -> R:
         previous = None if link.hopeful else inbox.find_result(link, command.act)
         if previous is not None:
             first_answer: R = previous.value
@@ -423,11 +421,11 @@ class Store:
     async def _decisions(self, statement: Sql, **values: datetime) -> tuple[Decision, ...]:
         return await self._read(lambda link: link.facts(Decision, statement, **values))
 
-    async def _write(self, work: Work[R], *, repeatable: bool) -> R:
+    async def _write[R](self, work: Work[R], *, repeatable: bool) -> R:
         self._require_running()
         return await self._engine.write(work, repeatable=repeatable)
 
-    async def _read(self, work: Work[R]) -> R:
+    async def _read[R](self, work: Work[R]) -> R:
         self._require_running()
         return await self._engine.read(work)
 

@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any
 
 from storage.facts import OutboxMessage
 from storage.message_keys import make_retired_key
@@ -37,9 +37,6 @@ from storage.queries.unsent import UnsentQueries
 from storage.queries.upgrades import UpgradeQueries
 from storage.queries.uploads import UploadQueries
 from storage.queue_order import map_card_channels
-
-C = TypeVar("C")
-R = TypeVar("R")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -325,7 +322,7 @@ class Transaction(
         stored = inbox.find_result(self._link, replace(self.act, request=request))
         return None if stored is None else stored.value
 
-    def perform(self, service: Callable[[Transaction, C], R], command: C) -> R:
+    def perform[C, R](self, service: Callable[[Transaction, C], R], command: C) -> R:
         """Run a service and its consequences, and write everything out. Only the store calls this."""
         answer = service(self, command)
         self.settle_consequences()

@@ -10,7 +10,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).parent.parent
 OPTIONS = [
-    "--quiet", "--universal", "--python-version", "3.11", "--generate-hashes", "--no-emit-index-url",
+    "--quiet", "--universal", "--python-version", "3.15", "--generate-hashes", "--no-emit-index-url",
     "--no-emit-find-links", "--custom-compile-command", "make lock", "--extra", "build",
 ]  # fmt: skip
 LOCKS = {"requirements.lock": [], "requirements-dev.lock": ["--extra", "dev", "-c", "requirements.lock"]}

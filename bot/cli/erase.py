@@ -90,7 +90,7 @@ def _confirm(preview: ErasurePreview, ask: Ask, out: TextIO) -> bool:
     handler = signal.signal(signal.SIGINT, signal.default_int_handler) if current_thread() is main_thread() else None
     try:
         return ask(f"{words.say('erase-confirm')} ").strip().lower() in ("y", "yes")
-    except (EOFError, KeyboardInterrupt):
+    except EOFError, KeyboardInterrupt:
         return False
     finally:
         if handler is not None:

@@ -11,16 +11,14 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from functools import wraps
 from pathlib import Path
-from typing import Any, ParamSpec
-
-P = ParamSpec("P")
+from typing import Any
 
 
 class CommandError(Exception):
     """A command cannot run, and has changed nothing. The message is printed as one line, and the exit status is 2."""
 
 
-def prints_command_errors(command: Callable[P, int]) -> Callable[P, int]:
+def prints_command_errors[**P](command: Callable[P, int]) -> Callable[P, int]:
     """Make a command print a CommandError to its `err` argument and return 2, so that it works outside `main` too."""
 
     @wraps(command)

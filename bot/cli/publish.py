@@ -138,7 +138,7 @@ def _link_or_copy(source: Path, target: Path) -> None:
     """A hard link keeps the file's owner and takes no space, but is not allowed everywhere."""
     try:
         os.link(source, target, follow_symlinks=False)
-    except (OSError, NotImplementedError):
+    except OSError, NotImplementedError:
         shutil.copy2(source, target, follow_symlinks=False)
 
 

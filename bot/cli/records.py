@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
-from typing import TextIO, TypeVar
+from typing import TextIO
 
 from bot.cli.database import find_bodies, find_body, open_existing_store, require_one_team, run_with_store
 from bot.cli.options import CommandError, prints_command_errors, stage_files
@@ -19,11 +19,8 @@ from storage.facts import Act
 from storage.store import Command, Store
 from storage.transaction import Transaction
 
-Q = TypeVar("Q", bound=Command)
-R = TypeVar("R")
 
-
-def ask(
+def ask[Q: Command, R](
     database: str,
     query: Callable[[Transaction, Q], R],
     question: Callable[[Act], Q],
@@ -41,7 +38,7 @@ def ask(
     return asyncio.run(run())
 
 
-def ask_one(
+def ask_one[Q: Command, R](
     database: str,
     query: Callable[[Transaction, Q], R | None],
     question: Callable[[Act], Q],

@@ -15,7 +15,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from email.message import EmailMessage
 from http import HTTPStatus
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 from urllib.parse import unquote, urlsplit
 
 import aiohttp
@@ -81,7 +81,6 @@ WAIT_SECONDS = 20.0
 """The timeout for each reply from the server."""
 PERMANENT_FAILURE, LOGIN_REQUIRED = 500, 530
 PORTS = {"smtps": 465, "smtp+starttls": 587, "smtp": 25}
-T = TypeVar("T")
 
 
 # The one policy for email that fails: whom a failure affects, when to try again, and when to tell the secretary.
@@ -392,7 +391,7 @@ class MailServer:
         self._pauses.note_success(recipient)
         return reply
 
-    async def _run_session(self, work: Callable[[SMTP], Awaitable[T]]) -> T:
+    async def _run_session[T](self, work: Callable[[SMTP], Awaitable[T]]) -> T:
         """Log in and do the work. A cached token may have been revoked, so its rejection earns one more try."""
         was_cached = self.tokens is not None and self.tokens.is_cached
         try:
@@ -409,7 +408,7 @@ class MailServer:
                 raise
             return await self._run_session(work)
 
-    async def _connect(self, work: Callable[[SMTP], Awaitable[T]], token: str) -> T:
+    async def _connect[T](self, work: Callable[[SMTP], Awaitable[T]], token: str) -> T:
         parts = urlsplit(self.url)
         user, password = unquote(parts.username or ""), unquote(parts.password or "")
         smtp = SMTP(

@@ -183,7 +183,7 @@ class CountingClient(AsyncWebClient):
                 self._refused_tokens.add(token_name)
             self._failed(api_method, code_of(error) or f"http_{status_of(error)}")
             raise
-        except (SlackClientError, aiohttp.ClientError, TimeoutError):
+        except SlackClientError, aiohttp.ClientError, TimeoutError:
             self._failed(api_method, "no_answer")
             raise
         self._refused_tokens.discard(token_name)

@@ -6,7 +6,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, time, timedelta
-from typing import Any, TypeVar
+from typing import Any
 from zoneinfo import ZoneInfo
 
 from bot.handlers.core.meeting_answers import send_and_store
@@ -48,7 +48,6 @@ from storage.facts import Act, ItemKind, ItemState, SittingState
 from storage.store import Store
 from storage.transaction import Transaction
 
-T = TypeVar("T")
 ZONE = ZoneInfo("Europe/London")
 SECRETARY = "U0SECRETARY"
 
@@ -88,7 +87,7 @@ class Cast:
         method: Callable[..., Awaitable[None]] = getattr(self, arguments.pop("do"))
         await method(**arguments)
 
-    async def read(self, query: Callable[[Transaction], T]) -> T:
+    async def read[T](self, query: Callable[[Transaction], T]) -> T:
         return await self.store.read(lambda tx, _query: query(tx), _Query(self._make_act("")))
 
     async def choose_committee(self, key: str) -> None:

@@ -6,7 +6,6 @@ import re
 from dataclasses import dataclass, field
 from email import message_from_bytes, policy
 from email.message import EmailMessage, MIMEPart
-from typing import TypeVar
 from urllib.parse import quote
 
 import htpy as h
@@ -15,8 +14,6 @@ from markupsafe import Markup
 
 from bot.delivery.mail_server import MailServer
 from bot.documents.writers.page import NOTHING_ELSE, STYLE
-
-T = TypeVar("T")
 
 PATH = "/rehearsal/mailbox"
 _LINK = re.compile(r"(https?://[^\s<>]*[^\s<>.,;:)])")
@@ -75,7 +72,7 @@ class Mailbox(MailServer):
         return web.Response(body=part.get_payload(decode=True), content_type=part.get_content_type(), headers=headers)
 
 
-def _pick(items: list[T], index: str) -> T:
+def _pick[T](items: list[T], index: str) -> T:
     if int(index) >= len(items):
         raise web.HTTPNotFound(text="That isn’t in the mailbox, which is emptied when the demo restarts.")
     return items[int(index)]

@@ -16,7 +16,6 @@ from collections import Counter
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
-from typing import TypeVar
 
 import structlog
 
@@ -50,8 +49,6 @@ from storage.database.failures import FrozenError, NotStoredError
 from storage.facts import Act
 from storage.store import Command, Store
 from storage.transaction import Transaction
-
-C = TypeVar("C", bound=Command)
 
 log = structlog.get_logger(__name__)
 
@@ -229,7 +226,7 @@ def _system_act(team: str) -> Act:
     return Act(team=team, person="", request="", via="sweep")
 
 
-async def _run_step(store: Store, service: Callable[[Transaction, C], object], command: C) -> bool:
+async def _run_step[C: Command](store: Store, service: Callable[[Transaction, C], object], command: C) -> bool:
     """Run one step, and return False if it failed. A failed step must not hold up the others.
 
     If the database is unavailable no step can succeed, so that error is raised and ends the run.

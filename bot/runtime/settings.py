@@ -144,7 +144,7 @@ def _validate_host(value: str) -> str:
         family, kind, protocol, _, address = socket.getaddrinfo(value, 0, type=socket.SOCK_STREAM)[0]
         with socket.socket(family, kind, protocol) as probe:
             probe.bind(address)
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         raise ValueError("is not an address of this machine") from None
     return value
 

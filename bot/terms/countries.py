@@ -259,6 +259,6 @@ def _list_patterns(country: str) -> Iterable[str]:
     for language in ("en", *get_official_languages(country, de_facto=True)):
         try:
             locale = Locale.parse(f"{language}_{country}", resolve_likely_subtags=False)
-        except (UnknownLocaleError, ValueError):
+        except UnknownLocaleError, ValueError:
             continue
         yield locale.date_formats["short"].pattern

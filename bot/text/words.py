@@ -314,7 +314,7 @@ def words(language: str = ENGLISH) -> Words:
     """Return the cached `Words` for a language. An unknown language falls back to English."""
     try:
         locale = ENGLAND if language == ENGLISH else Locale.parse(language)
-    except (UnknownLocaleError, ValueError):
+    except UnknownLocaleError, ValueError:
         locale = ENGLAND
     return Words(language, locale)
 

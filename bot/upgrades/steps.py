@@ -123,7 +123,7 @@ async def store_minutes(store: Store, pending: PendingUpgrade) -> None:
     for meeting in await store.read(list_unstored, UnstoredQuery(act=pending.act, body=pending.subject)):
         try:
             await store.run(service, StoreEarlierMinutes(act=pending.act, meeting=meeting))
-        except (FrozenError, NotStoredError):
+        except FrozenError, NotStoredError:
             raise
         except Exception as error:  # noqa: BLE001  it is raised after the other meetings
             error.add_note(f"meeting {meeting}")

@@ -65,7 +65,7 @@ class SlackRoutes:
             return _refuse_and_close(413)
         try:
             raw = await _read_body(request.content)
-        except (web.RequestPayloadError, web.HTTPException, HttpProcessingError, OSError, ValueError):
+        except web.RequestPayloadError, web.HTTPException, HttpProcessingError, OSError, ValueError:
             return _refuse_and_close(401)
         if len(raw) > MAX_BYTES:
             return _refuse_and_close(413)

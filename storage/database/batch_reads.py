@@ -11,7 +11,7 @@ import json
 from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cache
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlalchemy import (
     BinaryExpression,
@@ -34,7 +34,6 @@ from sqlalchemy.sql.visitors import iterate, replacement_traverse
 from storage.database.connection import DbConnection, Driver, Sql, compile_sql
 from storage.facts.base import Fact
 
-F = TypeVar("F", bound=Fact)
 _CacheKey = tuple[object, ...]
 ALIKE = "alike"
 """The bind parameter that holds a batch's IDs."""
@@ -122,7 +121,7 @@ class BatchReadConnection(DbConnection):
         rows = self.rows(statement, **values)
         return rows[0] if rows else None
 
-    def facts(self, model: type[F], statement: Sql, /, **values: Any) -> tuple[F, ...]:
+    def facts[F: Fact](self, model: type[F], statement: Sql, /, **values: Any) -> tuple[F, ...]:
         if not self._batches:
             return super().facts(model, statement, **values)
         key = (statement, model, *values.items())

@@ -10,7 +10,7 @@ from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from operator import itemgetter
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 from weakref import WeakKeyDictionary
 
 from sqlalchemy import ClauseElement, ColumnClause, Dialect, Table, UpdateBase
@@ -22,7 +22,6 @@ from sqlalchemy.types import TypeEngine
 from storage.columns import Instant, Words
 from storage.facts.base import Fact
 
-F = TypeVar("F", bound=Fact)
 Converter = Callable[[Any], Any]
 Place = tuple[str, ...]
 """Identifies a row that many transactions write, such as `("log", team, origin)`."""
@@ -262,11 +261,11 @@ class DbConnection:
         rows, ready = cursor.fetchall(), compile_sql(statement, self.dialect)
         return ready.read_all(rows) if ready.results else rows
 
-    def facts(self, model: type[F], statement: Sql, /, **values: Any) -> tuple[F, ...]:
+    def facts[F: Fact](self, model: type[F], statement: Sql, /, **values: Any) -> tuple[F, ...]:
         """Run a query and build a fact from each row."""
         return tuple(map(model.from_row, self.rows(statement, **values)))
 
-    def fact(self, model: type[F], statement: Sql, /, **values: Any) -> F | None:
+    def fact[F: Fact](self, model: type[F], statement: Sql, /, **values: Any) -> F | None:
         """Return the first fact that a query finds, or None."""
         facts = self.facts(model, statement, **values)
         return facts[0] if facts else None

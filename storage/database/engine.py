@@ -5,14 +5,13 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable
 from datetime import datetime
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from sqlalchemy import Engine as Database
 
 from storage.database.connection import DbConnection
 
-R = TypeVar("R")
-Work = Callable[[DbConnection], R]
+type Work[R] = Callable[[DbConnection], R]
 STOP_TIMEOUT_SECONDS = 10
 """Seconds to wait at shutdown for transactions in flight."""
 
@@ -28,13 +27,13 @@ class Engine(Protocol):
     async def stop(self) -> None:
         """Finish the work in flight and close the connections."""
 
-    async def write(self, work: Work[R], *, repeatable: bool) -> R:
+    async def write[R](self, work: Work[R], *, repeatable: bool) -> R:
         """Run the work and return after its commit.
 
         `repeatable` means that the work is idempotent, so it can be retried if the outcome of a commit is unknown.
         """
 
-    async def read(self, work: Work[R]) -> R:
+    async def read[R](self, work: Work[R]) -> R:
         """Run the work on a snapshot of committed data, without blocking writers."""
 
     def clock(self, link: DbConnection) -> datetime:

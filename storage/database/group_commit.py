@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlalchemy import Dialect
 
 from storage.database.connection import DbConnection, Driver, Place, Sql, compile_sql
 from storage.facts.base import Fact
 
-F = TypeVar("F", bound=Fact)
 _DeferredWrite = tuple[Sql, dict[str, Any]]
 _CacheKey = tuple[Sql, object, tuple[tuple[str, Any], ...]]
 MAX_CACHED = 4_096
@@ -88,7 +87,7 @@ class GroupCommitConnection(DbConnection):
             rows = cache[key] = super().rows(statement, **values)
         return rows
 
-    def facts(self, model: type[F], statement: Sql, /, **values: Any) -> tuple[F, ...]:
+    def facts[F: Fact](self, model: type[F], statement: Sql, /, **values: Any) -> tuple[F, ...]:
         ready = compile_sql(statement, self.dialect)
         if ready.reads is None:
             return super().facts(model, statement, **values)

@@ -18,7 +18,7 @@ from sqlalchemy import PoolProxiedConnection, String, func, select
 from storage.columns import Instant
 from storage.database.connection import DbConnection
 from storage.database.deferred_writes import DeferredWriteConnection
-from storage.database.engine import STOP_TIMEOUT_SECONDS, R, Work
+from storage.database.engine import STOP_TIMEOUT_SECONDS, Work
 from storage.database.failures import ForgetfulError, NotStoredError
 from storage.database.pipelined_reads import PipelinedConnection
 from storage.database.pooler import shares_sessions
@@ -75,7 +75,7 @@ class PostgresEngine:
                 threads.shutdown(wait=False, cancel_futures=True)
             self.database.dispose()
 
-    async def write(self, work: Work[R], *, repeatable: bool) -> R:
+    async def write[R](self, work: Work[R], *, repeatable: bool) -> R:
         value, posted = await _run_in_thread(
             self._writers, lambda: self._write_with_retries(work, repeatable=repeatable)
         )
@@ -83,7 +83,7 @@ class PostgresEngine:
             self._on_messages_queued()
         return value
 
-    async def read(self, work: Work[R]) -> R:
+    async def read[R](self, work: Work[R]) -> R:
         return await _run_in_thread(self._readers, lambda: self._read(work))
 
     def clock(self, link: DbConnection) -> datetime:
@@ -96,7 +96,7 @@ class PostgresEngine:
     def pace(self, link: DbConnection) -> datetime:
         return self.clock(link)
 
-    def _write_with_retries(self, work: Work[R], *, repeatable: bool) -> tuple[R, bool]:
+    def _write_with_retries[R](self, work: Work[R], *, repeatable: bool) -> tuple[R, bool]:
         """Retry with backoff until the work commits. A commit in doubt is retried only if the work is idempotent."""
         deadline = time.monotonic() + TRY_SECONDS
         for attempt in range(1, ATTEMPTS + 1):
@@ -114,7 +114,7 @@ class PostgresEngine:
             time.sleep(random.uniform(0, 0.004 * 2**attempt))  # noqa: S311 - jitter, not cryptography
         raise AssertionError("an act ends")
 
-    def _write(self, work: Work[R]) -> tuple[R, bool]:
+    def _write[R](self, work: Work[R]) -> tuple[R, bool]:
         pooled = self.database.raw_connection()
         connection: Any = pooled.driver_connection
         link = DeferredWriteConnection(connection, self.database.dialect, self._known)
@@ -129,7 +129,7 @@ class PostgresEngine:
             pooled.close()
         return value, link.posted
 
-    def _read(self, work: Work[R]) -> R:
+    def _read[R](self, work: Work[R]) -> R:
         for attempt in (1, 2):
             pooled = self.database.raw_connection()
             connection: Any = pooled.driver_connection
@@ -160,7 +160,7 @@ class PostgresEngine:
         return True
 
 
-async def _run_in_thread(threads: ThreadPoolExecutor | None, work: Callable[[], R]) -> R:
+async def _run_in_thread[R](threads: ThreadPoolExecutor | None, work: Callable[[], R]) -> R:
     assert threads is not None  # noqa: S101 - the store starts before it takes work
     return await asyncio.get_running_loop().run_in_executor(threads, work)
 

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import time
 from collections.abc import Generator
-from typing import Any, TypeVar
+from typing import Any
 
 import psycopg
 from psycopg import sql
 from sqlalchemy import Engine as Database
 from sqlalchemy import create_engine, event, make_url
 
-R = TypeVar("R")
 THREADS, READERS = 6, 2
 """The sizes of the write and read pools.
 
@@ -47,7 +46,7 @@ class ServerConnection(psycopg.Connection[Any]):
 
     patient = False
 
-    def wait(self, gen: Generator[Any, Any, R], *given: Any, **named: Any) -> R:
+    def wait[R](self, gen: Generator[Any, Any, R], *given: Any, **named: Any) -> R:
         """Wait as psycopg does, but on a timeout close the connection and raise OperationalError."""
         if self.patient:
             return super().wait(gen, *given, **named)
@@ -62,7 +61,7 @@ class _ServerTimeoutError(Exception):
     """The server has sent nothing for `SILENT_SECONDS`."""
 
 
-def _with_timeout(gen: Generator[Any, Any, R]) -> Generator[Any, Any, R]:
+def _with_timeout[R](gen: Generator[Any, Any, R]) -> Generator[Any, Any, R]:
     """Wrap a psycopg I/O generator with a timeout. psycopg resumes it ten times a second, even if nothing arrived."""
     silent_since, ready = 0.0, None
     while True:

@@ -21,7 +21,7 @@ from sqlalchemy import PoolProxiedConnection, bindparam, select, update
 from storage import tables as t
 from storage.database.batch_reads import BatchReadConnection
 from storage.database.connection import PURGE, DbConnection
-from storage.database.engine import STOP_TIMEOUT_SECONDS, R, Work, resolve
+from storage.database.engine import STOP_TIMEOUT_SECONDS, Work, resolve
 from storage.database.failures import NotStoredError
 from storage.database.group_commit import GroupCommitConnection, QueryCache
 from storage.database.journal import WalCheckpointer
@@ -86,13 +86,13 @@ class SqliteEngine:
         self.read_only.dispose()
         self.database.dispose()
 
-    async def write(self, work: Work[R], *, repeatable: bool) -> R:  # noqa: ARG002 - a SQLite commit is never in doubt
+    async def write[R](self, work: Work[R], *, repeatable: bool) -> R:  # noqa: ARG002 - a SQLite commit is never in doubt
         future: asyncio.Future[R] = asyncio.get_running_loop().create_future()
         self._queue.append(_Job(work, future))
         self._start_writer()
         return await future
 
-    async def read(self, work: Work[R]) -> R:
+    async def read[R](self, work: Work[R]) -> R:
         assert self._readers is not None  # noqa: S101 - the store starts before it reads
         return await asyncio.get_running_loop().run_in_executor(self._readers, self._read, work)
 
@@ -119,7 +119,7 @@ class SqliteEngine:
             self._latest = max(self._latest, moment)
             return self._latest
 
-    def _read(self, work: Work[R]) -> R:
+    def _read[R](self, work: Work[R]) -> R:
         pooled = self.read_only.raw_connection()
         connection: Any = pooled.driver_connection
         try:

@@ -91,7 +91,7 @@ class ComparisonQueries(BodyQueries, LogExportQueries):
         for table in FINGERPRINTED:
             try:
                 differences, unknown = self._compare_table(table, logged.balance[table], body)
-            except (ValueError, TypeError):
+            except ValueError, TypeError:
                 differences, unknown = [f"{table}: a row cannot be read"], []
             waiting += len(unknown) if may_wait else 0
             problems += differences + [f"{table}: row {key} is not in the log" for key in unknown if not may_wait]
@@ -150,7 +150,7 @@ class ComparisonQueries(BodyQueries, LogExportQueries):
                     event = json.loads(entry)
                     logged.add(event)
                     commitments.update(_find_commitments(event["data"]))
-                except (ValueError, KeyError, TypeError, AttributeError):
+                except ValueError, KeyError, TypeError, AttributeError:
                     continue  # The check of the hash chain reports this event.
                 if len(commitments) >= PAGE_SIZE:
                     logged.missing_texts |= self._missing_texts(commitments)

@@ -49,5 +49,5 @@ def _parse_event(event: AuditEvent) -> Mapping[str, Any] | None:
     try:
         parsed = json.loads(event.bytes)
         return parsed if isinstance(parsed["data"], dict) else None
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return None

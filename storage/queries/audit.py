@@ -75,6 +75,6 @@ def _read(written: bytes) -> dict[str, Any] | None:
     try:
         parsed = json.loads(written)
         canonical = rfc8785.dumps(parsed)
-    except (ValueError, rfc8785.CanonicalizationError):
+    except ValueError, rfc8785.CanonicalizationError:
         return None
     return parsed if isinstance(parsed, dict) and canonical == written else None

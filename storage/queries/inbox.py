@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from dataclasses import dataclass
 from functools import cache
-from typing import Any, TypeVar
+from typing import Any
 
 from pydantic import TypeAdapter
 from sqlalchemy import bindparam, delete, insert, select
@@ -15,7 +15,6 @@ from storage import tables as t
 from storage.database.connection import DbConnection
 from storage.facts import Act
 
-C = TypeVar("C")
 REJECTIONS = ("Refusal", "FieldErrors")
 """The result classes which mean that the request was rejected and had no effect."""
 _table = t.table_of(t.Inbox)
@@ -36,7 +35,7 @@ class StoredResult:
     recorded: bool = True
 
 
-def service_result(cls: type[C]) -> type[C]:
+def service_result[C](cls: type[C]) -> type[C]:
     """Register a frozen dataclass as a service result that the inbox can store.
 
     The class name is stored with each result, so never rename the class. The types that its annotations name

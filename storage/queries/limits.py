@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from datetime import datetime, timedelta
-from typing import TypeVar
 
 from sqlalchemy import bindparam, insert, select, update
 
@@ -16,7 +15,6 @@ from storage import tables as t
 from storage.database.connection import DbConnection
 from storage.facts.limits import RecentEdits, TokenBucket
 
-R = TypeVar("R")
 _MAX_BUCKETS_USED = 4
 """Overlapping claims never leave so large a debt. It was counted before the clock went back, and is ignored."""
 _counts, _rate = t.table_of(t.EditCounts), t.table_of(t.SendRate)
@@ -34,7 +32,7 @@ class NoTokensError(Exception):
     """Nothing could be claimed, because the token bucket is empty."""
 
 
-def change_edits(
+def change_edits[R](
     link: DbConnection,
     team: str,
     clock: Callable[[DbConnection], datetime],

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable
 from datetime import datetime
 from functools import cache, lru_cache, partial
 from hashlib import sha256
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from sqlalchemy import bindparam, insert, select, update
 
@@ -18,9 +18,6 @@ from storage.database.connection import DbConnection, Sql, Upsert
 from storage.facts import Act
 from storage.facts.base import Fact, table_of
 
-F = TypeVar("F")
-R = TypeVar("R", bound=Fact)
-S = TypeVar("S")
 _CROCKFORD = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ" * 8
 """Maps a byte to Crockford's base 32, which has no look-alike characters. Each character is equally likely."""
 
@@ -72,7 +69,7 @@ def _check_names(model: type[Fact], names: Iterable[str]) -> None:
         raise AttributeError(f"{model.__name__} has no {', '.join(sorted(unknown))}")
 
 
-def _check_is_plain(model: type[R]) -> type[R]:
+def _check_is_plain[R: Fact](model: type[R]) -> type[R]:
     if model.has_own_methods:
         raise TypeError(f"{model.__name__} has its own methods on Transaction")
     return model
@@ -126,11 +123,11 @@ class TransactionScope:
             self._asked = self._clock(self._link)
         return self._asked
 
-    def get(self, model: type[R], ident: str) -> R | None:
+    def get[R: Fact](self, model: type[R], ident: str) -> R | None:
         """Return this workspace's row with this ID, or None."""
         return self._find(_check_is_plain(model), ident)
 
-    def all(self, model: type[R], /, **equal: object) -> tuple[R, ...]:
+    def all[R: Fact](self, model: type[R], /, **equal: object) -> tuple[R, ...]:
         """Return this workspace's rows whose fields have these values, in the model's `order_by`."""
         return self._all(model, _build_list(model, tuple(equal)), **equal)
 
@@ -158,7 +155,7 @@ class TransactionScope:
         ids = tuple(of)
         self._link.at_once(partial(_ask_each, question, ids) for question in questions)
 
-    def derive_once(self, derive: Callable[[Any, S], F], ident: str, source: S) -> F:
+    def derive_once[S, F](self, derive: Callable[[Any, S], F], ident: str, source: S) -> F:
         """Return `derive(self, source)`. While reads are batched nothing can change, so the answer is remembered.
 
         `ident` is the source's ID, or the source itself. An altered copy of the source is derived again.
@@ -182,18 +179,18 @@ class TransactionScope:
         code = _random_code(6)
         return f"{code[:4]}-{code[4:]}"
 
-    def _one(self, model: type[R], statement: Sql, **values: Any) -> R | None:
+    def _one[R: Fact](self, model: type[R], statement: Sql, **values: Any) -> R | None:
         return self._link.fact(model, statement, team=self.team, **values)
 
-    def _all(self, model: type[R], statement: Sql, **values: Any) -> tuple[R, ...]:
+    def _all[R: Fact](self, model: type[R], statement: Sql, **values: Any) -> tuple[R, ...]:
         return self._link.facts(model, statement, team=self.team, **values)
 
-    def _find(self, model: type[R], by: str) -> R | None:
+    def _find[R: Fact](self, model: type[R], by: str) -> R | None:
         if (model, by) in self._listed:
             return cast("R | None", self._listed[model, by])
         return self._one(model, build_find(model), by=by)
 
-    def _remember(self, facts: tuple[R, ...]) -> tuple[R, ...]:
+    def _remember[R: Fact](self, facts: tuple[R, ...]) -> tuple[R, ...]:
         """Return the facts. While reads are batched, `_find` then returns each of them without another query."""
         if self._link.remembers:
             for fact in facts:

@@ -13,6 +13,7 @@ import yaml
 from slack_sdk.web.async_client import AsyncWebClient
 
 from bot import handlers
+from bot.evidence.one_file import verifier
 from tests.support.architecture_helpers import CALLED
 from tests.support.syntax import parse, walk
 
@@ -212,10 +213,8 @@ def test_only_the_listed_modules_read_interests_and_rulings_directly():
     )
 
 
-def test_no_pattern_repeats_a_group_possessively():
-    """Debian 12's Python 3.11.2 can include a failed repeat in the match. An atomic group works there."""
-    possessive = re.compile(r"(?<!\\)\)[*+?]\+")
-    assert [_name(path) for path in SOURCES if possessive.search(path.read_text(encoding="utf-8"))] == []
+def test_the_auditors_verifier_has_no_syntax_that_is_newer_than_python_3_9():
+    ast.parse(verifier(), feature_version=(3, 9))
 
 
 def test_the_command_line_starts_without_the_text_the_database_or_slack():

@@ -8,7 +8,7 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from pathlib import Path
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 from unittest.mock import patch
 
 from bot.delivery import outbox, rate_limits
@@ -24,7 +24,6 @@ from tests.support.outside.phone import HUW
 from tests.support.services.world import Query
 from tests.support.stories.workspace import CHANNEL, Workspace, open_workspace
 
-R = TypeVar("R")
 POLL_SECONDS = 0.1
 BETWEEN_MEETINGS = timedelta(weeks=5)
 
@@ -62,7 +61,7 @@ class Committee(Story):
             world.people[ident] = Person(id=ident, name=ident.lower(), real_name=f"Person {ident}", team=self.team)
             world.channels[CHANNEL].members[ident] = None
 
-    async def look(self, read: Callable[[Transaction], R]) -> R:
+    async def look[R](self, read: Callable[[Transaction], R]) -> R:
         return await self.store.read(lambda tx, _: read(tx), Query(act=Act(team=self.team, person="")))
 
     async def find_open_vote(self) -> str:

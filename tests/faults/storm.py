@@ -70,7 +70,7 @@ class Storm:
                     if await connection.ask(requests[number]) == 200:
                         accepted.add(number)
                         answered.set()
-            except (ConnectionError, OSError):
+            except ConnectionError, OSError:
                 return
 
         clicking = [asyncio.create_task(person()) for _ in range(HANDS)]

@@ -3,6 +3,7 @@
 import hashlib
 import shutil
 import sysconfig
+from pathlib import Path
 
 from tests.support.commands import ROOT
 
@@ -42,7 +43,9 @@ def find_packages(environment):
 
 def share_dependencies(environment):
     """Let a new virtual environment use the packages that the tests have, so that it need not download them."""
-    (find_packages(environment) / "here.pth").write_text(sysconfig.get_path("purelib"), "utf-8")
+    packages, ours = find_packages(environment), Path(sysconfig.get_path("purelib"))
+    if packages.parent.name == ours.parent.name:  # Another version of Python can't load them.
+        (packages / "here.pth").write_text(str(ours), "utf-8")
 
 
 def hash_files(root):

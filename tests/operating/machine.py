@@ -17,6 +17,7 @@ from tests.support.postgres import programs, server_user
 from tests.support.waiting import TIMEOUT_SECONDS
 
 COMMAND_SECONDS = 600
+DEBIANS_PYTHON = Path("/usr/bin/python3")
 PASSWORD = "PASSWORD"
 """What the manual writes for a role's password, and so what the administrator types."""
 
@@ -40,7 +41,7 @@ def find_service_user():
     user = pwd.getpwnam("nobody")
     try:
         subprocess.run([sys.executable, "-c", "import psycopg"], capture_output=True, check=True, **_become(user))
-    except (OSError, subprocess.CalledProcessError):
+    except OSError, subprocess.CalledProcessError:
         return None
     return user
 
@@ -50,7 +51,7 @@ def _become(user):
 
 
 class Machine:
-    """Paths in /opt, /var, /etc and /usr/local move into `root`. This class does the work of systemd, and leaves out apt.
+    """System folders such as /opt and /etc move into `root`. This class does the work of systemd, and leaves out apt.
 
     No user is created. The units run as `user`, or as whoever runs the tests.
     """
@@ -87,6 +88,14 @@ class Machine:
         lines = (f"{name}={value}\n" for name, value in self.settings.items())
         (self.root / "etc/quorate.env").write_text("".join(lines))
 
+    def use_debians_python(self):
+        """Make `python3` the one that earlier releases' guides installed, if this machine has it."""
+        is_usable = "import ensurepip, sys; sys.exit(sys.version_info < (3, 11))"
+        if DEBIANS_PYTHON.exists() and not subprocess.run([DEBIANS_PYTHON, "-c", is_usable], check=False).returncode:
+            script = self.root / "stand-ins/python3"
+            script.write_text(f'#!/bin/sh\nexec {DEBIANS_PYTHON} "$@"\n')
+            script.chmod(0o755)
+
     def skip_pip(self):
         """Save time by using the `quorate` that the tests have, unless one is installed already."""
         self.runs_pip = False
@@ -108,7 +117,7 @@ class Machine:
         text = text.replace("runuser -u postgres -- ", f"{as_postgres}env PGUSER=postgres ")
         text = text.replace("-o quorate ", f"-o {self.user.pw_uid if self.user else os.geteuid()} ")
         text = re.sub(r"@localhost/(quorate\w*)", rf"@/\1?host={self.environment['PGHOST']}", text)
-        return re.sub(r"/(opt|var|etc|usr/local)/", rf"{self.root}/\1/", text)
+        return re.sub(r"/(opt|var|etc|usr/local|home|root)/", rf"{self.root}/\1/", text)
 
     def _install_script(self, script, target):
         target.write_text(self.relocate(script.read_text()))
@@ -152,9 +161,11 @@ class Machine:
     async def _run_installer(self):
         lines = self.relocate((self.source / "deploy/install").read_text()).splitlines()
         if not self.runs_pip:
-            lines = [line for line in lines if " venv " not in line and "/pip " not in line]
-        elif not self.venv.exists():
-            await self.run("python3", "-m", "venv", self.venv)
+            lines = [line for line in lines if str(self.venv) not in line]
+        # pip need not download a package that the tests have.
+        first_pip = next((number for number, line in enumerate(lines) if "/pip " in line), 0)
+        if first_pip:
+            await self.run("sh", "-c", "\n".join(lines[:first_pip]), "deploy/install")
             share_dependencies(self.venv)
         await self.run("sh", "-c", "\n".join(lines), "deploy/install")
         command = self.root / "usr/local/bin/quorate"

@@ -38,9 +38,14 @@ pytestmark = pytest.mark.real_date  # An installed `quorate serve` has no way to
 GUIDE = "docs/guides/administrator.md"
 RESTORING, RUNNING = "docs/administration/restoring.md", "docs/administration/running.md"
 FIRST_RELEASE = "066c955"
-"""It had no installation guide, so it is installed as `deploy/install` would do it."""
+"""It had no installation guide."""
+INSTALL_FIRST_RELEASE = (
+    "python3 -m venv /opt/quorate",
+    "/opt/quorate/bin/pip install --require-hashes --no-deps -r requirements.lock",
+    "/opt/quorate/bin/pip install --no-deps --no-build-isolation .",
+)
 INSTALL_SECTIONS = {
-    FIRST_RELEASE: (ROOT / "deploy/install", ""),
+    FIRST_RELEASE: None,
     "fab34837": ("docs/installing.md", "1. The app"),
     "f93654ed": (GUIDE, "Install"),
     "54304bfc": (GUIDE, "Install"),
@@ -138,18 +143,33 @@ async def test_a_release_upgraded_by_the_guide_finishes_its_open_vote(machine, s
 async def install_release(machine, commit):
     """Install a release by its own guide, then replace its source with today's."""
     require_commit(commit)
+    machine.use_debians_python()
     await machine.run("git", "clone", "--shared", "--no-checkout", ROOT, ".")
     await machine.run("git", "checkout", commit)
-    page, heading = INSTALL_SECTIONS[commit]
-    text = (machine.source / page).read_text("utf-8")
     if commit == FIRST_RELEASE:
-        await machine.follow(line for line in text.splitlines() if "venv" in line or "pip install" in line)
+        await machine.follow(INSTALL_FIRST_RELEASE)
     else:
-        await machine.follow(read_commands(text, heading))
+        page, heading = INSTALL_SECTIONS[commit]
+        await machine.follow(read_commands((machine.source / page).read_text("utf-8"), heading))
     # Like `git pull`, this keeps ignored files. It also brings the changes that are not committed yet.
     await machine.run("git", "rm", "-rq", ".")
     copy_source(machine.source)
     assert (machine.source / "build/lib/bot").is_dir() == (commit in LEAVE_BUILD_FOLDER)
+
+
+@pytest.mark.parametrize(
+    ("python", "reason"),
+    [("exit 127", "Quorate needs Python 3.15"), ("echo /home/ann/bin/python3.15", "is in a home folder")],
+)
+async def test_the_installer_changes_nothing_without_a_python_that_the_service_can_run(machine, python, reason):
+    machine.skip_pip()
+    stand_in = machine.root / "stand-ins/python3.15"
+    stand_in.write_text(machine.relocate(f"#!/bin/sh\n{python}\n"))
+    stand_in.chmod(0o755)
+    before = set(machine.root.rglob("*"))
+    installer = machine.relocate((ROOT / "deploy/install").read_text())
+    assert reason in await machine.run("sh", "-c", installer, "deploy/install", status=2)
+    assert set(machine.root.rglob("*")) == before
 
 
 def read_page(page, heading):

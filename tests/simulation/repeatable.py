@@ -15,7 +15,7 @@ from contextlib import ExitStack, contextmanager
 from contextvars import Context
 from datetime import datetime, tzinfo
 from types import SimpleNamespace
-from typing import Any, TypeVar
+from typing import Any
 from unittest.mock import patch
 
 from aiohttp.client_proto import ResponseHandler
@@ -24,11 +24,10 @@ from bot.demo.simulator import SlackSimulator
 from tests.support.databases import empty_template
 from tests.support.stories.years import START
 
-R = TypeVar("R")
 _HOST, _FIRST_PORT = "127.0.0.1", 4000
 
 
-def run_repeatably(seed: int, work: Coroutine[Any, Any, R]) -> R:
+def run_repeatably[R](seed: int, work: Coroutine[Any, Any, R]) -> R:
     """Run `work` from the stories' start time. The order of sets also depends on `PYTHONHASHSEED`."""
     with _seed_randomness("the installation's ID"):
         empty_template("sqlite")

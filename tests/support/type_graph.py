@@ -6,7 +6,7 @@ import sys
 from dataclasses import fields, is_dataclass
 from functools import cache
 from importlib import import_module
-from typing import get_args, get_type_hints
+from typing import TypeAliasType, get_args, get_type_hints
 
 from storage.facts.base import Fact
 
@@ -25,6 +25,8 @@ def _namespace(module_name):
 
 
 def _records_in(annotation):
+    if isinstance(annotation, TypeAliasType):
+        annotation = annotation.__value__
     if isinstance(annotation, type) and (is_dataclass(annotation) or hasattr(annotation, "_fields")):
         yield annotation
     for argument in get_args(annotation):

@@ -317,7 +317,7 @@ class Deliveries:
                 text = await response.text(errors="replace")
         except TimeoutError:
             return Answer(reason="http_timeout")
-        except (aiohttp.ClientError, OSError):
+        except aiohttp.ClientError, OSError:
             return Answer(reason="connection_failed")
         ok = 200 <= response.status < 300  # noqa: PLR2004  # the meaning of HTTP's hundreds
         final = response.headers.get("X-Slack-No-Retry") == "1"

@@ -104,7 +104,7 @@ class Sockets:
                 await socket.wire.send_json(envelope)
             async with asyncio.timeout(seconds):
                 return await answer
-        except (TimeoutError, ConnectionError):
+        except TimeoutError, ConnectionError:
             return None
         finally:
             del self.waiting[name]

@@ -8,7 +8,7 @@ from collections.abc import Callable, Container, Iterator
 from dataclasses import dataclass, fields, is_dataclass, replace
 from datetime import datetime
 from itertools import accumulate
-from typing import Any, Literal, TypeAlias, TypeVar, cast
+from typing import Any, Literal, cast
 
 Look = Literal["", "lead", "decision", "note", "quiet", "signature", "next"]
 """A paragraph's role: an opening summary, a result, quoted text, small print, a signature line or the next meeting."""
@@ -27,8 +27,7 @@ MAX_LEVEL = 3
 
 EMPTY_CELL, BETWEEN_CELLS = "–", " | "
 
-_T = TypeVar("_T")
-_Search: TypeAlias = "Callable[[str], Iterator[re.Match[str]]]"
+type _Search = Callable[[str], Iterator[re.Match[str]]]
 """Finds matches in a text. It may first replace characters that are only layout, but keeps every position."""
 _CODES = frozenset({"lang", "look", "section", "page_of"})
 """The fields that instruct a writer. Every other string is treated as text for the reader."""
@@ -51,7 +50,7 @@ class Run:
     """In a PDF, the run is followed by the page number of the heading that has this anchor."""
 
 
-Runs: TypeAlias = tuple[Run, ...]
+type Runs = tuple[Run, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -106,7 +105,7 @@ class Table:
         return not self.is_pasted or any(self.columns)
 
 
-Part: TypeAlias = Heading | Para | Bullets | Table
+type Part = Heading | Para | Bullets | Table
 
 
 def find_section(part: Part) -> str | None:
@@ -248,7 +247,7 @@ def map_runs(paper: Paper, change: Callable[[Runs], Runs]) -> Paper:
     return _map(paper, change)
 
 
-def _map(node: _T, change: Callable[[Runs], Runs]) -> _T:
+def _map[T](node: T, change: Callable[[Runs], Runs]) -> T:
     result: Any = node
     if isinstance(node, str):
         result = "".join(run.words for run in change((Run(words=node),)))
@@ -258,7 +257,7 @@ def _map(node: _T, change: Callable[[Runs], Runs]) -> _T:
     elif is_dataclass(node) and not isinstance(node, type):
         names = (field.name for field in fields(node) if field.name not in _CODES)
         result = replace(node, **{name: _map(getattr(node, name), change) for name in names})
-    return cast("_T", result)
+    return cast("T", result)
 
 
 def list_runs(paper: Paper) -> list[Run]:

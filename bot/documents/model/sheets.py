@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date, datetime
-from typing import Literal, TypeAlias
+from typing import Literal
 
 Kind = Literal["text", "plain", "date", "money", "count", "share"]
 """`text` may wrap, `plain` stays on one line, `money` and `share` are in whole hundredths."""
-Value: TypeAlias = "str | int | date | None"
-Code: TypeAlias = "str | tuple[str, ...] | None"
+type Value = str | int | date | None
+type Code = str | tuple[str, ...] | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -147,7 +147,7 @@ def long(paper: Paper, across: float = 482) -> bool:
                 total += sum(height(item) + 0.3 for item in part.items)
             case Table():
                 shares = [share / sum(part.widths) for share in part.widths]
-                total += 3 + sum(max(map(height, row, shares), default=1) + 0.5 for row in part.rows)
+                total += 3 + sum(max(map(height, row, shares, strict=False), default=1) + 0.5 for row in part.rows)
     return total > LONG
 
 

@@ -1,6 +1,6 @@
 """Build an email with plain text and HTML versions, attachments, and folded headers.
 
-Headers are folded here, because the standard library turns a long committee name with a comma into two senders.
+Headers are encoded and folded here, because the standard library decodes typed text that looks like an encoded word.
 """
 
 from __future__ import annotations
@@ -32,11 +32,6 @@ STYLE = (
     ".decision{border-left:4px solid #1d4e4a;padding-left:12px}"
     ".quiet,caption{color:#505a5f;text-align:left}.wide{overflow-x:auto}"
 )
-
-
-# Encodes and folds the email headers that hold free text.
-# The `email` package's own folding, in Python 3.11, drops the quotes around a long name and doubles spaces beside
-# encoded words. A name with commas then reads as several senders.
 
 
 def format_subject(text: str) -> str:

@@ -51,7 +51,7 @@ def unfit(file: bytes) -> list[Problem]:
     try:
         with zipfile.ZipFile(io.BytesIO(file)) as packed:
             parts = packed.infolist()
-    except (zipfile.BadZipFile, ValueError, NotImplementedError):
+    except zipfile.BadZipFile, ValueError, NotImplementedError:
         return [Problem(code="not-word")]
     if len(parts) > MAX_PARTS or any(
         part.compress_type not in {zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED} for part in parts

@@ -90,6 +90,6 @@ def _read_image(data: bytes) -> Image | None:
     try:
         image = Image.from_blob(data)
         pixels = image.px_width * image.px_height
-    except (InvalidImageStreamError, UnexpectedEndOfFileError, UnrecognizedImageError, ValueError, KeyError):
+    except InvalidImageStreamError, UnexpectedEndOfFileError, UnrecognizedImageError, ValueError, KeyError:
         return None
     return image if image.ext in ("png", "jpg") and 0 < pixels <= MAX_LOGO_PIXELS else None

@@ -32,12 +32,12 @@ def shared_out(groups: list[list[str]], hands: Counter[str]) -> Iterator[dict[st
     """Yield each way of sharing out the hands. Within a group, it does not matter who has which."""
     seats, *others = groups
     if not others:
-        yield dict(zip(seats, hands.elements()))  # noqa: B905 - the auditor's Python may be older than `strict`
+        yield dict(zip(seats, hands.elements()))
         return
     for share in combinations_with_replacement(+hands, len(seats)):
         if not Counter(share) - hands:
             for rest in shared_out(others, hands - Counter(share)):
-                yield {**dict(zip(seats, share)), **rest}  # noqa: B905 - as above
+                yield {**dict(zip(seats, share)), **rest}
 
 
 def able_to_vote(terms: Terms, record: Any) -> list[str]:

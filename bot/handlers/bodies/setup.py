@@ -283,7 +283,7 @@ async def look_at(context: HandlerContext, channel: str) -> Seen:
         return Seen(
             reachable(archived=code == "is_archived", joined=code not in {"channel_not_found", "missing_scope"})
         )
-    except (SlackClientError, aiohttp.ClientError, TimeoutError):
+    except SlackClientError, aiohttp.ClientError, TimeoutError:
         return Seen()
     info = response["channel"]
     trouble = reachable(archived=bool(info.get("is_archived")), joined=bool(info.get("is_member", True)))

@@ -8,7 +8,7 @@ import re
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from bot.handlers.core.context import Answer, Handler, HandlerContext, can_push, find_origin, get_meeting_below
 from bot.handlers.core.interactions import Interaction
@@ -40,7 +40,6 @@ FIELD_BY_REFUSAL = dict.fromkeys(
     ("already-a-member", "acts-for-another", "not-in-workspace", "person-needed"), "person"
 )
 
-R = TypeVar("R")
 
 Describe = Callable[[HandlerContext, Interaction], Awaitable[Check | None]]
 """Says what a submitted form will do. It returns None if the form needs no check, or will be refused."""
@@ -215,7 +214,7 @@ def check_first(handler: Handler, describe: Describe) -> Handler:
     return handle
 
 
-async def rehearse(context: HandlerContext, service: Callable[[Transaction, Any], R], command: Any) -> R:
+async def rehearse[R](context: HandlerContext, service: Callable[[Transaction, Any], R], command: Any) -> R:
     """Return the result that a service would give now, and record nothing."""
     return await context.store.run(make_rehearsal(service), replace(command, act=replace(command.act, request="")))
 

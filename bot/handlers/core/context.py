@@ -9,7 +9,7 @@ from collections.abc import Callable, Coroutine, Mapping, Sequence
 from contextlib import suppress
 from contextvars import ContextVar
 from dataclasses import dataclass, field
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web.async_client import AsyncWebClient
@@ -32,8 +32,6 @@ from bot.views.console.screen import read_position
 from storage.store import Command, Store
 from storage.transaction import Transaction
 
-C = TypeVar("C", bound=Command)
-R = TypeVar("R")
 Answer = Mapping[str, Any] | str | None
 """The body of the acknowledgement: nothing, the reply to a command, or a form's `response_action`."""
 
@@ -133,7 +131,7 @@ class HandlerContext:
         """Give the current task a new deadline. The task that started it keeps its own."""
         _deadline.set(asyncio.get_running_loop().time() + ANSWER_SECONDS)
 
-    async def call_with_deadline(self, call: Coroutine[Any, Any, R], most: float | None = None) -> R:
+    async def call_with_deadline[R](self, call: Coroutine[Any, Any, R], most: float | None = None) -> R:
         """Await a Slack call until the request's deadline. After that, raise TimeoutError and let the call continue.
 
         All calls in one request share the deadline. `most` limits this call, in seconds, to leave time for later ones.
@@ -143,7 +141,7 @@ class HandlerContext:
             raise TimeoutError
         return task.result()
 
-    def run_in_background(self, call: Coroutine[Any, Any, R]) -> asyncio.Task[R]:
+    def run_in_background[R](self, call: Coroutine[Any, Any, R]) -> asyncio.Task[R]:
         """Start a task that does not delay the acknowledgement."""
         task = asyncio.create_task(call)
         self._background_tasks.add(task)
@@ -206,7 +204,7 @@ class HandlerContext:
             self._forms.clear()
         return self._forms.setdefault(str(interaction.view.get("id")), _OpenForm())
 
-    async def run(self, service: Callable[[Transaction, C], R], command: C) -> R:
+    async def run[C: Command, R](self, service: Callable[[Transaction, C], R], command: C) -> R:
         """Run a service in a transaction. It has committed when this returns."""
         answer = await self.store.run(service, command)
         self.answered(answer)
@@ -216,7 +214,7 @@ class HandlerContext:
             _reply.set(answer if isinstance(answer, Refusal) else ())
         return answer
 
-    async def read(self, query: Callable[[Transaction, C], R], command: C) -> R:
+    async def read[C: Command, R](self, query: Callable[[Transaction, C], R], command: C) -> R:
         """Run a read-only query."""
         return await self.store.read(query, command)
 

@@ -336,7 +336,7 @@ async def refresh_parent_modal(
         shown = await context.call_with_deadline(
             context.client.views_update(view_id=str(parent_view_id), view=dict(page))
         )
-    except (SlackApiError, TimeoutError):
+    except SlackApiError, TimeoutError:
         return False
     context.note_shown(interaction, page, shown)
     return True

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Mapping
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 import aiohttp
 import structlog
@@ -50,8 +50,6 @@ TEMPORARY = frozenset(
     {"", "fatal_error", "internal_error", "invalid_cursor", "ratelimited", "request_timeout", "service_unavailable"}
 )
 """Slack's error codes after which listing goes on. An error page from a proxy has no code."""
-
-R = TypeVar("R")
 
 
 def read_person(team: str, profile: Mapping[str, Any]) -> Person:
@@ -164,7 +162,7 @@ async def on_user_change(context: HandlerContext, interaction: Interaction) -> A
     return None
 
 
-def read_typed_person(
+def read_typed_person[R](
     interaction: Interaction, field: str, service: Callable[[Transaction, Any], R], command: Any
 ) -> ForNewPerson[R] | None:
     """Return the command for a person who was typed in, or None if the form has a picker or was left blank."""
@@ -181,7 +179,7 @@ def describe_typed_address(interaction: Interaction, words: Words, field: str = 
     return words.say("appoint-emailed", name=name, email=own(email.lower(), 254)) if email else ""
 
 
-async def run_for_person(
+async def run_for_person[R](
     context: HandlerContext,
     interaction: Interaction,
     service: Callable[[Transaction, Any], R],

@@ -72,7 +72,7 @@ async def read_file(context: HandlerContext, file: Mapping[str, Any], most: int)
             context.client.token if context.accounts is None else (await context.accounts.of(TEAM.get())).tokens.access
         )
         data = await download_file(context.client, token, file, most)
-    except (AbsentError, aiohttp.ClientError, TimeoutError):
+    except AbsentError, aiohttp.ClientError, TimeoutError:
         raise NotHandedOverError from None
     context.restart_deadline()  # The download may have used up the time for this task's other calls to Slack.
     return data
@@ -124,7 +124,7 @@ async def answer_in_time(
         shown = restore_slack_ids(interaction, {"response_action": "update", "view": view})["view"]
         try:
             await context.client.views_update(view_id=str(interaction.view["id"]), view=shown)
-        except (SlackClientError, aiohttp.ClientError, TimeoutError):
+        except SlackClientError, aiohttp.ClientError, TimeoutError:
             if result.get("response_action") != "clear":  # A form that closes itself has sent its own confirmation.
                 await _send_outcome(context, interaction, view, errors, is_saved=is_saved)
 

@@ -241,7 +241,7 @@ def _amend(history: History, step: Step, edited: Written | None) -> History | No
             before, (written, saved) = written, _record(written, amended)
             steps += [] if written is before else [_drop_details(before, saved, written)]
         written = replay(written, later)
-    except (UnfitAnswerError, TermsError):
+    except UnfitAnswerError, TermsError:
         return None
     form = _read_form(written, step.topic)
     if is_undone or edited is None:
@@ -336,7 +336,7 @@ def _cancel_entries(history: History, topic: str) -> History | None:
         return None
     try:
         written = replay(history.start, others)
-    except (UnfitAnswerError, TermsError):
+    except UnfitAnswerError, TermsError:
         return None
     is_same = _list_entries(written) == _list_entries(history.current)
     return replace(history, steps=others, current=written) if is_same and name not in list_unset(written.data) else None
@@ -367,7 +367,7 @@ def choose_again(history: History, name: str, answer: str) -> History | None:
     start = replace(history.start, fill=fill | {name: answer} if answer else fill)
     try:
         current = replay(start, history.steps)
-    except (UnfitAnswerError, TermsError):
+    except UnfitAnswerError, TermsError:
         return None
     return replace(history, start=start, current=current) if _is_in_force(name, start, current) else None
 

@@ -11,7 +11,6 @@ from collections import Counter
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import islice, product
-from typing import TypeVar
 
 from bot.rules.conduct.actors import get_own_seat
 from bot.rules.decision.franchise import build_roll
@@ -26,8 +25,6 @@ from bot.rules.facts.findings import Fact, Finding, Outcome, Result, Waiting
 from bot.rules.facts.record import Alternate, Ballot, Channel, Choice, Record, UnnamedCount
 from bot.rules.terms.parts import Terms, as_for
 
-T = TypeVar("T")
-
 MAX_ASSIGNMENTS = 500
 """The most assignments that are tried, counting only those that a rule can tell apart. With more, names are needed."""
 
@@ -40,7 +37,7 @@ _NAMES_VOTERS = frozenset({"not-counted", "proxies-counted", "proxies-replaced"}
 # Among interchangeable seats, it matters how many answers go each way, but not which seats they belong to.
 
 
-def enumerate_distinct_subsets(items: Sequence[T], mark: Callable[[T], Hashable]) -> Iterator[tuple[T, ...]]:
+def enumerate_distinct_subsets[T](items: Sequence[T], mark: Callable[[T], Hashable]) -> Iterator[tuple[T, ...]]:
     """Yield the subsets of `items`, treating items with the same `mark` as interchangeable.
 
     The empty subset comes first and the full one second.

@@ -146,7 +146,7 @@ def _find_local_sign(currency: str) -> str:
     for name in (f"en_{currency[:2]}", f"und_{currency[:2]}"):
         try:
             locale = Locale.parse(name)
-        except (UnknownLocaleError, ValueError):
+        except UnknownLocaleError, ValueError:
             continue
         if locale.territory == currency[:2]:
             return get_currency_symbol(currency, locale)

@@ -7,7 +7,7 @@ import unicodedata
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby
-from typing import Self, TypeAlias
+from typing import Self
 
 HIDDEN = frozenset({"Cc", "Cf", "Cs", "Co"})
 _PICTURE = "[\u2190-\u21ff\u2600-\u27bf\u2b00-\u2bff\U0001f000-\U0001faff\ufe0f]"
@@ -158,7 +158,7 @@ class PastedTable:
     has_headings: bool = False
 
 
-Block: TypeAlias = str | PastedList | PastedTable
+type Block = str | PastedList | PastedTable
 
 
 def clean_notes(text: str) -> str:

@@ -218,7 +218,7 @@ def _is_known_setting(setting: str, data: Mapping[str, Any]) -> bool:
 def _check_sections(form: TermsForm) -> Iterator[Problem]:
     try:
         ZoneInfo(form.time_zone)
-    except (ZoneInfoNotFoundError, ValueError, OSError):
+    except ZoneInfoNotFoundError, ValueError, OSError:
         yield Problem(("time_zone",), "is not a time zone such as Europe/London", form.time_zone)
     if form.currency != STERLING and form.currency not in list_currencies():
         yield Problem(("currency",), "is not the code of a currency with two decimal places", form.currency)

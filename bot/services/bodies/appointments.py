@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
-from typing import Any, TypeVar
+from typing import Any
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.terms.offices import (
@@ -74,7 +74,6 @@ from storage.queries.inbox import service_result
 from storage.transaction import Transaction
 
 AGREED_LIMIT = 300
-Entry = TypeVar("Entry", "Appoint", "EndAppointment")
 _KINDS = frozenset(kind.value for kind in PlaceKind)
 _DAY = re.compile(r"\d{4}-\d{2}-\d{2}")
 
@@ -320,7 +319,7 @@ def forecast_change(tx: Transaction, body: Body, command: Appoint) -> Succession
     return succession and replace(succession, waits=is_awaited(tx, command.decision))
 
 
-def choose_election(tx: Transaction, body: Body, command: Entry) -> Entry:
+def choose_election[Entry: (Appoint, EndAppointment)](tx: Transaction, body: Body, command: Entry) -> Entry:
     """Return the command as an election that moves the office, if the member could not otherwise keep their role."""
     if isinstance(command, EndAppointment):
         return command
@@ -328,7 +327,7 @@ def choose_election(tx: Transaction, body: Body, command: Entry) -> Entry:
     return replace(command, place=place)
 
 
-def choose_place(tx: Transaction, body: Body, command: Entry) -> Entry:
+def choose_place[Entry: (Appoint, EndAppointment)](tx: Transaction, body: Body, command: Entry) -> Entry:
     """Return the command with a numbered role turned into one seat: the next free one, or that of the person leaving.
 
     It is returned unchanged if there is no such seat, or if it names a seat in order to replace its holder.

@@ -9,7 +9,7 @@ import re
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from datetime import timedelta
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.parsing.addresses import email_typed, find_unsendable, has_stray_words
@@ -45,7 +45,6 @@ from storage.transaction import Transaction
 NAME_LIMIT = 80
 ENGLISH = "en"
 
-R = TypeVar("R")
 MAX_NEW_ADDRESSES, ALLOWANCE_PERIOD = 3, timedelta(days=30)
 _TAG = re.compile(r"\+[^@]*")
 """The part of an address that mail servers ignore, as in nia+deputy@example.org."""
@@ -211,7 +210,7 @@ def language_of(tx: Transaction, query: LanguageQuery) -> str:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ForNewPerson(Generic[R]):
+class ForNewPerson[R]:
     """Command to run `service` for a person who was typed in. Errors go on `field` and on `field.email`.
 
     `command` has a `person`, which is filled in, and a `body` or a `meeting`.
@@ -233,7 +232,7 @@ class NewPersonRefusedError(Exception):
         self.result = result
 
 
-def run_for_new_person(tx: Transaction, command: ForNewPerson[R]) -> R | FieldErrors:
+def run_for_new_person[R](tx: Transaction, command: ForNewPerson[R]) -> R | FieldErrors:
     """Find or store the person, and run the service. Raises NewPersonRefusedError if it refuses a new person."""
     body = _find_own_body(tx, command)
     if body is None:  # The service refuses them, and they learn nothing about the address.

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from enum import StrEnum
-from typing import TypeAlias
 from zoneinfo import ZoneInfo
 
 from bot.rules.facts.findings import Finding, Refusal
@@ -105,7 +104,7 @@ class DocumentQuery:
     """For a meeting's document, whether to include the confidential items that the reader may read."""
 
 
-About: TypeAlias = MeetingBrief | NoticeBrief | ReportBrief | FinancialLog | Registers | EvidenceBrief | Asked
+type About = MeetingBrief | NoticeBrief | ReportBrief | FinancialLog | Registers | EvidenceBrief | Asked
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -71,7 +71,7 @@ def notice(tx: Transaction, asked: Asked, decision: Decision) -> NoticeBrief:
         return NoticeBrief(decision=brief, asked=asked, interests=not asked.reader or asked.sees(Shown.INTERESTS))
     published = _for_outsiders(tx, asked, brief)
     if _is_open_recorded_vote(tx, decision):
-        published = replace(published, seats=tuple(map(_name_voter, published.seats, brief.seats)))
+        published = replace(published, seats=tuple(map(_name_voter, published.seats, brief.seats, strict=False)))
     return NoticeBrief(decision=published, asked=asked, interests=False)
 
 

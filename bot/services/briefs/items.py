@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any
 
 from bot.rules.decision.quorum import Quorum
 from bot.rules.decision.rights import NOT_THE_LEAD, ORGANISATION_SPLIT
@@ -100,10 +100,6 @@ from storage.facts.meeting_entries import MeetingEntry
 from storage.facts.record_corrections import CorrectionState, InterestChange, RecordCorrection
 from storage.facts.stating import RuleAnswer
 from storage.transaction import Transaction
-
-_Entry = TypeVar("_Entry", "Conflict", "ItemConflict")
-
-_Interest = TypeVar("_Interest", Conflict, ItemConflict)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -326,7 +322,7 @@ class ItemBrief:
     def withhold_natures(self, may_show: Callable[[str], bool]) -> ItemBrief:
         """Return a copy without the nature of each interest, unless `may_show` accepts the interest's ID."""
 
-        def withhold(entries: tuple[_Entry, ...]) -> tuple[_Entry, ...]:
+        def withhold[Entry: (Conflict, ItemConflict)](entries: tuple[Entry, ...]) -> tuple[Entry, ...]:
             return tuple(
                 entry
                 if entry.nature == NOT_DESCRIBED or may_show(get_interest_id(entry))
@@ -724,5 +720,7 @@ def _is_kept(item: ItemBrief, put: PutBrief) -> bool:
     return not is_struck_out or (motion.confidential is not None and item.item.confidential is None)
 
 
-def _keep_declared(entries: tuple[_Interest, ...], people: Collection[str]) -> tuple[_Interest, ...]:
+def _keep_declared[Interest: (Conflict, ItemConflict)](
+    entries: tuple[Interest, ...], people: Collection[str]
+) -> tuple[Interest, ...]:
     return tuple(entry for entry in entries if entry.in_error is not InError.AGREED or entry.declared_by not in people)

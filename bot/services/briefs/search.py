@@ -14,7 +14,6 @@ from datetime import date
 from functools import cache, partial
 from itertools import dropwhile, islice, takewhile
 from operator import itemgetter
-from typing import TypeVar
 from zoneinfo import ZoneInfo
 
 from bot.rules.parsing.commands import decision_typed
@@ -77,7 +76,6 @@ _LEAP_YEAR = 2024
 _YEAR = re.compile(r"(?:19|20)\d\d")
 _TOO_MUCH = 2**63
 
-T = TypeVar("T")
 PAGE = 10
 MAX_BATCH = 200
 _OUTCOMES: Mapping[State, tuple[LogOutcome, ...]] = {
@@ -382,7 +380,7 @@ def _find_closest(
     return lines, [row for score, row in scores if score == top][: PAGE - len(lines)]
 
 
-def _sort_again(rows: Iterable[tuple[Rank, int, T]]) -> Iterator[tuple[Rank, T]]:
+def _sort_again[T](rows: Iterable[tuple[Rank, int, T]]) -> Iterator[tuple[Rank, T]]:
     """Put rows in the order of their new scores, reading only as far as is needed, and drop those that don't match.
 
     They arrive in descending order of an earlier rank, whose score is never lower than the new one.
@@ -442,7 +440,9 @@ class _DecisionScorer(_Scorer):
     def score_at_most(self, row: Candidate) -> int:
         return sum(self._check_terms(row))
 
-    def score_as_shown(self, rows: Iterable[tuple[T, Candidate]], size: int) -> Iterator[tuple[T, int, RegisterLine]]:
+    def score_as_shown[T](
+        self, rows: Iterable[tuple[T, Candidate]], size: int
+    ) -> Iterator[tuple[T, int, RegisterLine]]:
         """Yield each row's key, with its score and line. Rows are read in batches that grow from `size`."""
         tx, unread = self.tx, iter(rows)
         while batch := list(islice(unread, size)):

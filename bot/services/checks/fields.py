@@ -187,14 +187,14 @@ def read_deadline(local: str, zone: str, which: str = "") -> Deadline | Finding:
     """
     try:
         tz = ZoneInfo(zone)
-    except (ZoneInfoNotFoundError, ValueError, OSError):
+    except ZoneInfoNotFoundError, ValueError, OSError:
         return entry_error("zone-unknown")
     match = _LOCAL_TIME.fullmatch(local.strip())
     if match is None:
         return entry_error("deadline-unreadable")
     try:
         clock = meant(datetime.fromisoformat(match["wall"]), tz)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return entry_error("deadline-unreadable")
     instants = list(clock.at)
     offset = match["offset"]

@@ -8,12 +8,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import MISSING, Field, fields, is_dataclass, replace
 from enum import StrEnum
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from bot.rules.terms.titles import Title
 from bot.services.checks.permissions import Role
-
-_T = TypeVar("_T")
 
 _PUBLIC_FIELDS = {
     # Stored records.
@@ -202,17 +200,17 @@ def can_see(shown: Shown, roles: frozenset[Role]) -> bool:
 # confidential matter is decided in `bot.services.participants.confidentiality`.
 
 
-def redact(value: _T) -> _T:
+def redact[T](value: T) -> T:
     """Return a copy of a record or read model with only its public fields, at every depth.
 
     A hidden title becomes "A confidential matter". A dataclass that is not listed above has no public fields.
     """
-    return cast("_T", _redact(value))
+    return cast("T", _redact(value))
 
 
-def reveal(redacted: _T, whole: _T, *names: str) -> _T:
+def reveal[T](redacted: T, whole: T, *names: str) -> T:
     """Return a redacted record with some of its hidden fields put back."""
-    return cast("_T", replace(cast("Any", redacted), **{name: getattr(whole, name) for name in names}))
+    return cast("T", replace(cast("Any", redacted), **{name: getattr(whole, name) for name in names}))
 
 
 def _redact(value: Any) -> Any:

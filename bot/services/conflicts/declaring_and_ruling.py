@@ -20,7 +20,7 @@ from bot.services.agenda.sub_items import list_down_to, make_parts
 from bot.services.alternates.at_meetings import follow_rulings
 from bot.services.checks.fields import REASON_LIMIT, FieldErrors, check_words, clean_text, wrong_fields
 from bot.services.checks.permissions import Role, check_role, not_met
-from bot.services.conflicts.subjects import Entry, Subject, load_item, load_subject, load_vote
+from bot.services.conflicts.subjects import Subject, load_item, load_subject, load_vote
 from bot.services.decisions.interests import RulingEffect, apply_interests, record_ruling, request_rulings
 from bot.services.matters.headings import find_scope, label_items, list_governed_motions
 from bot.services.matters.interests import (
@@ -61,7 +61,7 @@ class Declaration:
     """The other directors decide, and `ruler` only records that."""
 
 
-def declare(
+def declare[Entry: (Conflict, ItemConflict)](
     tx: Transaction, subject: Subject[Entry], *, kind: str, nature: str, votes: bool
 ) -> Declaration | Refusal | FieldErrors:
     """Record the actor's interest and ask for a ruling. It bars nothing until then.
@@ -78,14 +78,16 @@ def declare(
     return store_for_ruling(tx, subject, entry)
 
 
-def _is_same(entry: Entry, earlier: Entry) -> bool:
+def _is_same[Entry: (Conflict, ItemConflict)](entry: Entry, earlier: Entry) -> bool:
     """An interest that its member has called an error can be declared again."""
     is_standing = earlier.raised_by is None and earlier.in_error in (None, InError.REFUSED)
     is_repeat = (entry.declared_by, entry.kind) == (earlier.declared_by, earlier.kind)
     return is_standing and is_repeat and entry.nature.casefold().rstrip(".") == earlier.nature.casefold().rstrip(".")
 
 
-def read_entry(subject: Subject[Entry], person: str, kind: str, nature: str) -> Entry | Refusal | FieldErrors:
+def read_entry[Entry: (Conflict, ItemConflict)](
+    subject: Subject[Entry], person: str, kind: str, nature: str
+) -> Entry | Refusal | FieldErrors:
     """Check that a person can declare this interest now, and return its entry without storing it."""
     seat = subject.find_declaring_seat(person)
     if isinstance(seat, Finding):
@@ -100,7 +102,9 @@ def read_entry(subject: Subject[Entry], person: str, kind: str, nature: str) -> 
     return subject.make_entry(seat, person, kind, nature) if errors is None else errors
 
 
-def store_for_ruling(tx: Transaction, subject: Subject[Entry], entry: Entry) -> Declaration:
+def store_for_ruling[Entry: (Conflict, ItemConflict)](
+    tx: Transaction, subject: Subject[Entry], entry: Entry
+) -> Declaration:
     """Store an interest in the subject's matter, and ask for a ruling on it."""
     ruler = choose_ruler(subject.load_occasion(), entry)
     subject.store(entry, ruler)
@@ -109,7 +113,9 @@ def store_for_ruling(tx: Transaction, subject: Subject[Entry], entry: Entry) -> 
     return Declaration(id=entry.id, seat=entry.seat, ruler=ruler, is_for_directors=is_for_directors)
 
 
-def store_with_own_ruling(tx: Transaction, subject: Subject[Entry], entry: Entry, ruling: Ruling) -> Declaration:
+def store_with_own_ruling[Entry: (Conflict, ItemConflict)](
+    tx: Transaction, subject: Subject[Entry], entry: Entry, ruling: Ruling
+) -> Declaration:
     """Store an interest with the member's own ruling, which also replaces those on their earlier ones."""
     member = Presiding(person=entry.declared_by, as_what="member")
     subject.store(entry, member)
@@ -192,7 +198,7 @@ def _is_only_bar(tx: Transaction, item: AgendaItem, entry: Conflict | ItemConfli
     return bars == {get_interest_id(entry)}
 
 
-def rule(
+def rule[Entry: (Conflict, ItemConflict)](
     tx: Transaction, subject: Subject[Entry], entry_id: str, ruling: Ruling, reason: str
 ) -> RulingEffect | Refusal:
     """Record the actor's ruling. One that bars the vote sets the member's aside, and one that lifts a bar restores it.

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from bot.rules.facts.findings import Finding, Refusal
 from bot.rules.facts.record import Ruling
@@ -65,8 +65,6 @@ DECIDED = frozenset({ItemKind.MATTER, ItemKind.RATIFICATION})
 A_DAY = timedelta(days=1)
 A_MONTH = timedelta(days=31)
 """How far back to look for meetings that are still in progress."""
-
-Entry = TypeVar("Entry", Conflict, ItemConflict)
 
 
 def tell_abstention(
@@ -185,7 +183,7 @@ def _find_number(tx: Transaction, item: AgendaItem) -> str:
 # Only what has to differ is here: where an entry is stored, who holds which seat, and when it is too late.
 
 
-class Subject(Protocol[Entry]):
+class Subject[Entry: (Conflict, ItemConflict)](Protocol):
     """The vote or agenda item in which an interest is declared."""
 
     permission: str

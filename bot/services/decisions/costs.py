@@ -12,7 +12,6 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from functools import cache
 from itertools import takewhile
-from typing import TypeVar
 
 from bot.rules.decision.money import find_money_class
 from bot.rules.facts.findings import Finding, Result
@@ -71,8 +70,6 @@ _SMALL = re.compile(r"(?<![\d,.])\d{1,3}(?:\.\d)?$")
 _SCALED_FIGURE = re.compile(rf"({_FIGURE}) ?({_SCALE})?\b", re.IGNORECASE)
 _RATE = re.compile(r"0\.\d+")
 """Matches a figure below one. With fractions of a penny, it is a tariff and can't be a mistyped number of thousands."""
-
-_New = TypeVar("_New", "Draft", "Decision")
 
 
 @cache
@@ -293,9 +290,9 @@ def at_own_cost(terms: Terms, decision: Draft | Decision) -> Terms:
     return at_cost(terms, cost, lacks_cost=bool(decision.lacks_cost))
 
 
-def apply_replaced_cost(
-    tx: Transaction, terms: Terms, draft: _New, earlier: Decision | None, withdraws: str = ""
-) -> _New:
+def apply_replaced_cost[New: (Draft, Decision)](
+    tx: Transaction, terms: Terms, draft: New, earlier: Decision | None, withdraws: str = ""
+) -> New:
     """Return a new decision with the cost that it replaces, and the class that the larger cost needs."""
     kind = terms.classes.get(draft.decision_class)
     is_spending = kind is not None and (kind.financial or (kind.special and bool(draft.amount_pence)))

@@ -6,7 +6,7 @@ import hashlib
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from bot.documents.model import Paper
 from bot.documents.model.kept import packed
@@ -54,7 +54,6 @@ from storage.facts import Act, Checkpoint, Conflict, ItemConflict, MinutesState
 from storage.transaction import Transaction
 
 LANGUAGES = ("en", "cy")
-_Declared = TypeVar("_Declared", Conflict, ItemConflict)
 
 
 class Renderer(Protocol):
@@ -321,7 +320,7 @@ def list_declarations(brief: MeetingBrief) -> Iterator[Conflict | ItemConflict]:
 
 
 def _insert_placeholders(brief: MeetingBrief, numbers: Mapping[str, int]) -> MeetingBrief:
-    def mark(entries: tuple[_Declared, ...]) -> tuple[_Declared, ...]:
+    def mark[Declared: (Conflict, ItemConflict)](entries: tuple[Declared, ...]) -> tuple[Declared, ...]:
         return tuple(
             replace(entry, nature=make_placeholder(numbers[key]))
             if (key := get_interest_id(entry)) in numbers

@@ -13,7 +13,6 @@ from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from functools import lru_cache
 from itertools import combinations, islice, pairwise
-from typing import TypeVar
 from zoneinfo import ZoneInfo
 
 from bot.imports.earlier import Line, Lines
@@ -31,7 +30,6 @@ from storage.canonical import canonical
 from storage.facts import EVERYONE, Body, Interest, InterestEnd, MinutesState
 from storage.transaction import Transaction
 
-V = TypeVar("V")
 KIND_WORDS = {
     "financial": ("financial", "money", "ariannol"),
     "professional": ("professional", "non financial professional", "proffesiynol"),
@@ -112,7 +110,7 @@ class Entry:
     def take_from(self, other: Entry, names: Collection[str]) -> Entry:
         """Return a copy with another entry's values for these fields."""
 
-        def merge(old: dict[str, V], new: dict[str, V]) -> dict[str, V]:
+        def merge[V](old: dict[str, V], new: dict[str, V]) -> dict[str, V]:
             return {name: old[name] for name in old if name not in names} | {n: new[n] for n in new if n in names}
 
         words, days = merge(self.words, other.words), merge(self.days, other.days)

@@ -9,15 +9,13 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Any, TypeAlias, TypeVar
+from typing import Any
 
 from bot.rules.facts.record import Channel, Ruling
 from bot.services.checks.visibility import WITHHELD
 from bot.services.matters.headings import find_motion_scope, find_scope, list_parts
 from storage.facts import AgendaItem, Conflict, Decision, InError, ItemConflict, MatterRuling
 from storage.transaction import Transaction
-
-_Entry = TypeVar("_Entry", Conflict, ItemConflict)
 
 _BY_STRICTNESS = (Ruling.TAKE_PART, None, Ruling.SEND_ALTERNATE, Ruling.SPEAK, Ruling.WITHDRAW)
 
@@ -165,7 +163,7 @@ def _is_declared_in_confidence(tx: Transaction, interest: MatterInterest) -> boo
     return occasion is not None and occasion.confidential is not None
 
 
-Ruled: TypeAlias = MatterInterest | Conflict | ItemConflict
+type Ruled = MatterInterest | Conflict | ItemConflict
 
 
 def find_source(tx: Transaction, entry: Ruled, matter: str = "") -> MatterRuling | None:
@@ -189,7 +187,7 @@ def is_mistaken_entry(tx: Transaction, entry: Ruled) -> bool:
     return source is not None and bool(source.is_mistake)
 
 
-def omit_corrected(tx: Transaction, entries: Iterable[_Entry]) -> tuple[_Entry, ...]:
+def omit_corrected[Entry: (Conflict, ItemConflict)](tx: Transaction, entries: Iterable[Entry]) -> tuple[Entry, ...]:
     """Leave out the interests that a correction removed, wherever they had been copied."""
     return tuple(entry for entry in entries if entry.in_error is not InError.AGREED or not find_recorder(tx, entry))
 

@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Mapping
 from dataclasses import asdict, dataclass, field, replace
 from enum import StrEnum
-from typing import Any, TypeAlias
+from typing import Any
 
 from bot.documents.model import Run
 from bot.documents.model.kept import packed, unpacked
@@ -24,7 +24,7 @@ from storage.facts.acts import MINUTES_STORED
 from storage.proof.matching import MIN_FRAGMENT, Phrase
 from storage.transaction import Transaction
 
-StoreCopies: TypeAlias = Callable[[Transaction, str], object]
+type StoreCopies = Callable[[Transaction, str], object]
 """Renders a meeting's minutes and stores them. Services cannot render, so their callers supply this."""
 
 NATURE_PLACEHOLDER = re.compile(r"NATURE([0-9]+)OFINTEREST")

@@ -181,7 +181,7 @@ def clocks_of(person: Person | None, terms: Terms) -> ZoneInfo:
     name = "" if person is None else person.zone
     try:
         return ZoneInfo(name or terms.time_zone)
-    except (KeyError, ValueError, OSError):
+    except KeyError, ValueError, OSError:
         return ZoneInfo(terms.time_zone)
 
 

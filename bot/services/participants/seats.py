@@ -7,7 +7,6 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 from itertools import groupby
-from typing import TypeVar
 from zoneinfo import ZoneInfo
 
 from bot.rules.days.dates import DAY, begins, day_of
@@ -21,7 +20,6 @@ from storage.facts.departures import Departure
 from storage.facts.record_corrections import CorrectionState, DepartureChange
 from storage.transaction import Transaction
 
-T = TypeVar("T")
 Holders = Mapping[str, str | None]
 
 _STANDING = (CorrectionState.WAITING, CorrectionState.APPLYING, CorrectionState.APPLIED)
@@ -86,7 +84,7 @@ def _build_exchange(moves: Iterable[Appointment]) -> dict[str, str]:
     return exchange
 
 
-def rekey(values: Mapping[str, T], source: Holders, target: Holders, movers: frozenset[str]) -> dict[str, T]:
+def rekey[T](values: Mapping[str, T], source: Holders, target: Holders, movers: frozenset[str]) -> dict[str, T]:
     """Return values that are keyed by the seats in `source`, with each mover's under their seat in `target`."""
     own = {source[seat]: value for seat, value in values.items() if source.get(seat) in movers}
     others = {seat: value for seat, value in values.items() if movers.isdisjoint((source.get(seat), target.get(seat)))}

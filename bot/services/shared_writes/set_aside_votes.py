@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from enum import StrEnum
-from typing import TypeVar
 
 from bot.rules.conduct.actors import get_deputy_limit
 from bot.rules.facts.record import Capacity, Channel
@@ -41,7 +40,6 @@ SET_ASIDE = frozenset({RECUSED, HOLDER_RECUSED, OVER_LIMIT, NEVER_THERE, MEMBER_
 """The reasons for which a vote on an open decision stops counting only for as long as they apply."""
 
 Vote = CastBallotFact | Statement
-_Cast = TypeVar("_Cast", CastBallotFact, ProxyVote)
 
 
 # Count a vote again once the reason for setting it aside has gone, and tell the people whose vote it is.
@@ -90,9 +88,9 @@ def list_set_aside(tx: Transaction, facts: DecisionFacts) -> list[Vote]:
     return [vote for vote in reversed(votes) if vote.ended in SET_ASIDE]
 
 
-def list_last_cast(votes: Iterable[_Cast]) -> list[_Cast]:
+def list_last_cast[Cast: (CastBallotFact, ProxyVote)](votes: Iterable[Cast]) -> list[Cast]:
     """Return each person's last ballot, or last vote with each proxy. A click that arrived late is never the last."""
-    last: dict[tuple[str, str], _Cast] = {}
+    last: dict[tuple[str, str], Cast] = {}
     for vote in votes:
         key = vote.cast_by, vote.proxy if isinstance(vote, ProxyVote) else ""
         clicks = (vote.action_ts, last[key].action_ts if key in last else "")

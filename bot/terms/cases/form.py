@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from datetime import date, datetime
-from typing import Annotated, Generic, Literal, Self, TypeVar
+from typing import Annotated, Literal, Self
 
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, PlainValidator, model_validator
 
@@ -388,10 +388,7 @@ class CloseWith(Form):
     financial_log: bool = False
 
 
-With = TypeVar("With", bound=Form)
-
-
-class ActCase(Case, Generic[With]):
+class ActCase[With: Form](Case):
     """A case that checks whether an act is in order. `with` holds the facts that the act needs."""
 
     act: Seat

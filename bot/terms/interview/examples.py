@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from functools import lru_cache
 from itertools import product
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from bot.rules.parsing.numbers import ALL, MAJORITY, Share
 from bot.rules.terms.parts import Terms
@@ -35,8 +35,6 @@ from bot.terms.interview.rule_data import (
 )
 from bot.terms.interview.topics import select_answers
 
-Situation = TypeVar("Situation")
-Situation_contra = TypeVar("Situation_contra", contravariant=True)
 _FRACTIONS = (
     (1, 5),
     (1, 4),
@@ -67,11 +65,11 @@ MEETING_DAY = date(2027, 3, 15)
 # outcome in at least one chosen situation, so a secretary who knows the real rule will disagree with the draft there.
 
 
-class Rule(Protocol[Situation_contra]):
-    def is_met(self, situation: Situation_contra, /) -> bool: ...
+class Rule[Situation](Protocol):
+    def is_met(self, situation: Situation, /) -> bool: ...
 
 
-def _cover(
+def _cover[Situation](
     draft: Rule[Situation], rivals: Iterable[Rule[Situation]], first: Sequence[Situation], others: Iterable[Situation]
 ) -> list[Situation]:
     """Return `first`, then add whichever of `others` exposes most rivals until none is left that can be exposed."""

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from itertools import groupby
-from typing import Any, TypeVar
+from typing import Any
 
 from bot.rules.editing.tidying import correct_head_counts
 from bot.rules.facts.findings import Finding
@@ -41,8 +41,6 @@ from bot.views.components.blocks import Block, actions, asking_first, button, co
 from bot.views.components.form import MAX_FIELDS, Field, question
 from bot.views.components.languages import channel_languages
 from storage.facts import Body, Draft, DraftState
-
-T = TypeVar("T")
 
 OUTSIDE = "outside"
 MAX_PARENT_NAME, ADDRESS = 100, 200
@@ -89,7 +87,7 @@ def read_page(view: Mapping[str, Any]) -> Page:
     return FIRST_PAGE
 
 
-def paginate(*groups: Sequence[T]) -> list[Sequence[T]]:
+def paginate[T](*groups: Sequence[T]) -> list[Sequence[T]]:
     """Return one page if everything fits. Otherwise each group starts a new page."""
     if sum(map(len, groups)) <= MAX_FIELDS:
         return [[field for group in groups for field in group]]

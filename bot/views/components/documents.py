@@ -46,7 +46,7 @@ def _label_cells(table: Table) -> Table:
     def label(heading: str, cell: Runs) -> Runs:
         return (Run(words=f"{heading}: "), *cell) if any(run.words.strip() for run in cell) else cell
 
-    return replace(table, rows=tuple(tuple(map(label, table.columns, row)) for row in table.rows))
+    return replace(table, rows=tuple(tuple(map(label, table.columns, row, strict=False)) for row in table.rows))
 
 
 def lines_of(parts: Iterable[Part]) -> list[str]:

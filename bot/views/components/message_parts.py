@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from html import escape
-from typing import Any, TypeVar
+from typing import Any
 
 from bot.services.briefs.decision import DecisionBrief
 from bot.text import Words
@@ -17,7 +17,6 @@ from storage.message_traits import Request
 Data = Mapping[str, object]
 Render = Callable[[Any, Data, "Words"], "Message | None"]
 """A view takes the recipient's brief (if any), the message's data and `Words`. None means nothing to send."""
-_View = TypeVar("_View", bound=Render)
 
 VIEW_BY_KIND: dict[str, Render] = {}
 EXPIRED_VIEW_BY_KIND: dict[str, Render] = {}
@@ -39,17 +38,17 @@ def text_of(data: Data, name: str) -> str:
     return value if isinstance(value, str) else ""
 
 
-def renders(*kinds: str) -> Callable[[_View], _View]:
+def renders[View: Render](*kinds: str) -> Callable[[View], View]:
     """Register a function as the view of these kinds of message, which `storage/message_kinds.py` declares."""
     return partial(_register, VIEW_BY_KIND, kinds)
 
 
-def renders_expired(*kinds: str) -> Callable[[_View], _View]:
+def renders_expired[View: Render](*kinds: str) -> Callable[[View], View]:
     """Register what replaces a sent message of these kinds, once its own view has nothing more to say."""
     return partial(_register, EXPIRED_VIEW_BY_KIND, kinds)
 
 
-def _register(views: dict[str, Render], kinds: tuple[str, ...], view: _View) -> _View:
+def _register[View: Render](views: dict[str, Render], kinds: tuple[str, ...], view: View) -> View:
     for kind in kinds:
         if kind in views:
             raise SecondViewError(kind)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime
-from typing import TypeVar
 
 from bot.rules.conduct.actors import to_consult
 from bot.rules.decision.quorum_questions import find_votes_needed
@@ -33,7 +32,6 @@ REASON = 500
 
 MAX_GUIDANCE_TITLE, SAID = 150, 500
 
-B = TypeVar("B")
 MAX_TRANSLATED_TITLE, TEXT = 150, 2900
 BOTH = "both"
 
@@ -410,7 +408,7 @@ def entered(about: DecisionBrief) -> dict[str, str]:
     }
 
 
-def read_in(about: B, words: Words) -> B:
+def read_in[B](about: B, words: Words) -> B:
     """Return a decision brief in the reader's language, if it was translated. Return anything else unchanged."""
     if not isinstance(about, DecisionBrief):
         return about

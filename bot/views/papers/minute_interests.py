@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from itertools import dropwhile
-from typing import TypeAlias
 
 from bot.documents.model import Para
 from bot.documents.model.paper import Part
@@ -24,7 +23,7 @@ from bot.views.papers.layout import runs
 from bot.views.papers.minute_parts import is_own_chair, list_moments, name_member, name_person, sort_as_taken
 from storage.facts import Conflict, InError, ItemConflict, ItemKind, ItemState, SittingState
 
-Entry: TypeAlias = Conflict | ItemConflict
+type Entry = Conflict | ItemConflict
 
 
 def list_declarations(part_one: Sequence[tuple[int, ItemBrief]], brief: MeetingBrief, words: Words) -> list[Part]:

@@ -6,7 +6,6 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby
-from typing import TypeAlias
 
 from bot.documents.model import Book, Bullets, Heading, Paper, Para, Run, Sheet, Table
 from bot.documents.model.paper import Part, Runs
@@ -24,7 +23,7 @@ from bot.views.papers.layout import NAME, make_sentence, runs
 from bot.views.papers.workbooks import describe_line, describe_wording, title_of_line
 from storage.facts import Act
 
-List: TypeAlias = tuple[str, int, Sequence[DecisionLine]]
+type List = tuple[str, int, Sequence[DecisionLine]]
 
 A_PAGE = 200
 """The maximum number of decisions on a page."""

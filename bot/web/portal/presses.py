@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from slack_sdk.web.async_client import AsyncWebClient
 
@@ -40,8 +40,6 @@ if TYPE_CHECKING:
     from storage.store import Store
     from storage.transaction import Transaction
 
-C = TypeVar("C", bound=Command)
-R = TypeVar("R")
 
 NEEDS_FRESH_CODE: frozenset[object] = frozenset(
     {sign, give_casting_vote, decline_casting_vote, change_own_address, issue_link_code}
@@ -155,7 +153,7 @@ class WebContext(HandlerContext):
     form_request: str = ""
     """The idempotency key of the form that this request has submitted."""
 
-    async def run(self, service: Callable[[Transaction, C], R], command: C) -> R:
+    async def run[C: Command, R](self, service: Callable[[Transaction, C], R], command: C) -> R:
         if service in NEEDS_FRESH_CODE and not self.is_fresh:
             raise StaleSignInError
         is_new: dict[str, bool] = {}

@@ -160,7 +160,7 @@ class Listener:
     app: AsyncApp
     rehearsal: SlackSimulator
     requests: list = field(default_factory=list)
-    statuses: "itertools.chain" = None
+    statuses: itertools.chain = None
     delay: float = 0.0
     headers: dict = field(default_factory=dict)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import parse_qsl
 
 from aiohttp import web
@@ -78,7 +78,7 @@ def sort_out(sent: Json, declared: tuple[Argument, ...], *, strict: bool) -> Jso
             continue
         try:
             converted[argument.name] = _convert(argument.kind, value)
-        except (TypeError, ValueError):
+        except TypeError, ValueError:
             problems.append(f"must provide a value of kind {argument.kind} [json-pointer:/{argument.name}]")
     if strict:
         known = {argument.name for argument in declared} | EVERYWHERE
@@ -201,10 +201,7 @@ def method(
     return enter
 
 
-T = TypeVar("T")
-
-
-def page(items: Sequence[T], cursor: str | None, limit: int | None, *, usual: int = 100) -> tuple[Sequence[T], Json]:
+def page[T](items: Sequence[T], cursor: str | None, limit: int | None, *, usual: int = 100) -> tuple[Sequence[T], Json]:
     """Return a page of items and the metadata with the next cursor. Raise `invalid_cursor` or `invalid_limit`."""
     size = usual if limit is None else limit
     if not 1 <= size <= PAGE:

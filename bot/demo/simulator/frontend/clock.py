@@ -110,7 +110,7 @@ class Clock:
         try:
             async with self.session.get(self.url, timeout=aiohttp.ClientTimeout(total=LOOK_SECONDS)) as response:
                 return self._sync(await response.json())
-        except (aiohttp.ClientError, TimeoutError, ValueError):
+        except aiohttp.ClientError, TimeoutError, ValueError:
             return None
 
     async def move(self, order: Json, *, tell: bool = True) -> Json:

@@ -140,7 +140,7 @@ class _Fonts(PDFResourceManager):
             # pdfminer asks with an empty `spec` for a font that the page does not define.
             if spec and font not in self.typefaces:
                 self.typefaces[font] = _Typeface(font, spec)
-        except (AssertionError, AttributeError, LookupError, TypeError, ValueError):
+        except AssertionError, AttributeError, LookupError, TypeError, ValueError:
             return super().get_font(None, {})
         return font
 

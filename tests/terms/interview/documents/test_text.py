@@ -238,7 +238,7 @@ def test_no_word_is_lost_or_moved_whatever_the_layout():
 )
 def test_a_lead_in_points_at_the_list_itself(markers, line, introduces):
     items = ["Eligibility: Members must live in the parish.", "Resignation: Members may resign. Notice is a month."]
-    document = read_text("\n".join([line, *map("{} {}".format, markers, items)]))
+    document = read_text("\n".join([line, *map("{} {}".format, markers, items, strict=False)]))
     assert {each.lead_in for each in document.sentences[1:]} == {line if introduces else ""}
 
 
