@@ -14,6 +14,8 @@ from bot.runtime.settings import SettingsError, read_settings
 from bot.terms.cases.run import Verdict, check
 from bot.terms.reading import load_terms
 from bot.terms.strict_yaml import ReadingError
+lazy from bot.app import Quorate
+lazy from bot.runtime.logs import protect_logs
 
 __all__ = [
     "Ballot",
@@ -47,9 +49,6 @@ async def run_app() -> AsyncIterator[str]:
     Raise SettingsError if a setting is missing or wrong.
     """
     settings = read_settings()
-    from bot.app import Quorate  # noqa: PLC0415 - the rest of the API needs neither Slack nor a database
-    from bot.runtime.logs import protect_logs  # noqa: PLC0415
-
     protect_logs(settings.quorate_log)
     app = Quorate(settings)
     await app.start()

@@ -11,6 +11,7 @@ from typing import Any
 from sqlalchemy import Connection, StaticPool, Text, create_engine, inspect, make_url, select, text, type_coerce
 
 from storage.facts.base import METADATA
+lazy from storage.database.server_connection import open_database
 
 Row = dict[str, Any]
 _OTHER_SESSIONS = text(
@@ -82,8 +83,6 @@ def open_snapshot(url: str) -> Iterator[Snapshot]:
         with closing(connect_read_only(Path(str(make_url(url).database)))) as file, read_sqlite(file) as snapshot:
             yield snapshot
         return
-    from storage.database.server_connection import open_database  # noqa: PLC0415  importing psycopg takes 0.1 s
-
     engine = open_database(url)
     try:
         with engine.connect() as connection:

@@ -38,6 +38,7 @@ from storage.queries.restoring import read_holds
 from storage.queries.upgrades import PENDING_UPGRADES
 from storage.recent_activity import RecentActivity
 from storage.transaction import Consequences, Transaction
+lazy from storage.database.postgres import PostgresEngine
 
 
 class Command(Protocol):
@@ -53,8 +54,6 @@ def create_engine(url: str) -> Engine:
     if scheme == "sqlite":
         return SqliteEngine(url)
     if scheme in ("postgresql", "postgres"):
-        from storage.database.postgres import PostgresEngine  # noqa: PLC0415  importing psycopg takes 0.1 s
-
         return PostgresEngine(url)
     raise ValueError(f"a database is sqlite:///path or postgresql://..., not {scheme}:...")
 

@@ -25,7 +25,7 @@ Ask = Callable[[str], str]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Wanted:
+class Erasure:
     """What to erase. `body` is a committee's key and `person` a Slack ID. Either `words` or `person` may be empty."""
 
     body: str
@@ -35,7 +35,7 @@ class Wanted:
     team: str = ""
 
 
-def erase_words(wanted: Wanted, *, database: str, out: TextIO, err: TextIO, ask: Ask | None = None) -> int:
+def erase_words(wanted: Erasure, *, database: str, out: TextIO, err: TextIO, ask: Ask | None = None) -> int:
     """Return 0 if the text was erased, 1 if nothing was, and 2 if the command could not run.
 
     With `ask`, the places are shown and must be confirmed first. Without it they are listed afterwards, with no quotes.
@@ -43,7 +43,7 @@ def erase_words(wanted: Wanted, *, database: str, out: TextIO, err: TextIO, ask:
     return run_with_store(database, partial(_erase, wanted=wanted, out=out, err=err, ask=ask), err)
 
 
-async def _erase(store: Store, *, wanted: Wanted, out: TextIO, err: TextIO, ask: Ask | None) -> int:
+async def _erase(store: Store, *, wanted: Erasure, out: TextIO, err: TextIO, ask: Ask | None) -> int:
     words, body = words_of(), await find_body(store, wanted.body, wanted.team)
     await upgrade_data(store)
     act = Act(team=body.team, person="", request="", via="terminal")

@@ -13,6 +13,8 @@ from functools import wraps
 from pathlib import Path
 from typing import Any
 
+lazy from bot.text import words
+
 
 class CommandError(Exception):
     """A command cannot run, and has changed nothing. The message is printed as one line, and the exit status is 2."""
@@ -66,6 +68,4 @@ def _create_staging_folder(folder: Path) -> Path:
         folder.mkdir(parents=True, exist_ok=True)
         return folder / Path(tempfile.mkdtemp(prefix=".quorate-", dir=folder)).name
     except OSError as error:
-        from bot.text import words  # noqa: PLC0415  # It would double the time that every command takes to start.
-
         raise CommandError(words().say("folder-unusable", folder=str(folder), reason=error.strerror)) from None

@@ -13,15 +13,15 @@ import sys
 from bot.demo.database import EmptyDatabase, prepare_empty_database
 from bot.runtime.settings import read_settings
 from bot.runtime.shutdown import ShutdownSignal
+lazy from bot.app import Quorate
+lazy from bot.demo.app import Demo
+lazy from bot.runtime.logs import set_up_logs
 
 
 def run_bot(_given: argparse.Namespace) -> int:
     """Run `quorate serve`: start the bot against Slack, and stop it on a signal."""
     settings = read_settings()
     gc.disable()
-    from bot.app import Quorate  # noqa: PLC0415  report bad settings before the slow imports
-    from bot.runtime.logs import set_up_logs  # noqa: PLC0415
-
     set_up_logs(settings.quorate_log)
 
     async def run() -> None:
@@ -56,8 +56,6 @@ def run_demo(given: argparse.Namespace, *, database: str) -> int:
 
 async def _run_one_demo(args: argparse.Namespace, source: str | EmptyDatabase, shutdown: ShutdownSignal) -> None:
     """Run until shutdown or a restart from the page. A named database cannot be reset, so it offers no restart."""
-    from bot.demo.app import Demo  # noqa: PLC0415
-
     restart = asyncio.Event()
     async with contextlib.AsyncExitStack() as stack:
         demo = Demo(

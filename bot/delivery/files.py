@@ -37,6 +37,8 @@ from bot.services.shared_writes.files import ORIGINAL
 from bot.text import words
 from bot.views.components.page_links import can_serve_pages, get_home_path
 from bot.views.papers.downloads import DOCUMENTS, drawn, file_name
+lazy from bot.documents.writers.pdf import has_missing_letters
+lazy from bot.evidence.bundle import BundleQuery, bundled
 
 if TYPE_CHECKING:
     from bot.documents.model import Book
@@ -176,8 +178,6 @@ def _can_copy(data: bytes) -> bool | None:
 
 async def _make_evidence_file(store: Store, act: Act, brief: DocumentBrief, language: str) -> MadeFile:
     """Bundle the body's current record as a zip. Its `document` is only the covering text, which is what is stored."""
-    from bot.evidence.bundle import BundleQuery, bundled  # noqa: PLC0415  rarely needed
-
     wording = words(language)
     data = await store.read(bundled, BundleQuery(act=act, body=brief.body.id))
     name = file_name(brief, wording, "zip")
@@ -215,8 +215,6 @@ def _write_file(
     data = written(document, cast("Form", form), letterhead)
     file = MadeFile(name=name, form=form, language=language, document=document, data=data)
     if form == "pdf" and isinstance(document, Paper):
-        from bot.documents.writers.pdf import has_missing_letters  # noqa: PLC0415  typst is slow to load
-
         return replace(file, has_missing_letters=has_missing_letters(document))
     return file
 

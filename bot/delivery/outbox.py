@@ -83,6 +83,7 @@ from storage.message_kinds import get_weight, has_trait
 from storage.message_traits import Restore, Weight
 from storage.proof.erasing import AFTER_ERASURE
 from storage.store import Store
+lazy from bot.delivery.slack_client import in_plain_words
 
 log = structlog.get_logger(__name__)
 
@@ -396,8 +397,6 @@ class Delivery:
         try:
             rendered = await self._render(message, audience, shared)
         except Exception as error:
-            from bot.delivery.slack_client import in_plain_words  # noqa: PLC0415  only needed after an error
-
             if in_plain_words(error) is not None:
                 raise
             await self._retries.handle_render_error(message, error)

@@ -31,6 +31,7 @@ from bot.views.papers import downloads as views
 from bot.views.papers.downloads import drawn
 from storage.facts import Act
 from storage.message_keys import get_subject
+lazy from bot.delivery.slack_client import in_plain_words
 
 if TYPE_CHECKING:
     from slack_sdk.web.async_client import AsyncWebClient
@@ -164,8 +165,6 @@ class Uploads:
                     ]
                 )
         except Exception as error:
-            from bot.delivery.slack_client import in_plain_words  # noqa: PLC0415  only needed after an error
-
             if in_plain_words(error) is not None:
                 raise
             raise NotDrawnError from error

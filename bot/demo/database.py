@@ -16,6 +16,9 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
+lazy from storage.migrations import migrate
+lazy from storage.store import create_engine
+
 
 @dataclass(frozen=True, slots=True)
 class EmptyDatabase:
@@ -50,9 +53,6 @@ def prepare_empty_database() -> Iterator[EmptyDatabase]:
 
 def _create(file: str) -> None:
     gc.disable()  # The process ends before its garbage matters.
-    from storage.migrations import migrate  # noqa: PLC0415  the first process must not wait for these imports
-    from storage.store import create_engine  # noqa: PLC0415
-
     database = create_engine(f"sqlite:///{file}").database
     migrate(database)
     database.dispose()  # Closing the last connection moves the write-ahead log into the file.

@@ -18,6 +18,7 @@ from urllib.parse import urlsplit
 
 from pydantic import AfterValidator, Field, SecretStr, TypeAdapter, ValidationError
 from pydantic_settings import BaseSettings, InitSettingsSource, PydanticBaseSettingsSource, SettingsConfigDict
+lazy from sqlalchemy import make_url
 
 from bot.rules.parsing.addresses import to_sendable
 
@@ -125,8 +126,6 @@ def _validate_site_url(value: str) -> str:
 
 def _validate_database_url(value: str) -> str:
     """Parse the URL as the store will. Errors never quote it, because it may contain a password."""
-    from sqlalchemy import make_url  # noqa: PLC0415  slow to import, and only this check needs it
-
     try:
         url = make_url(value)
     except Exception:  # noqa: BLE001  SQLAlchemy's error quotes the URL

@@ -15,6 +15,9 @@ from zoneinfo import ZoneInfo
 from babel import Locale, UnknownLocaleError
 from babel.core import get_global
 from babel.languages import get_official_languages
+lazy import holidays
+lazy from holidays import registry
+lazy from holidays.registry import COUNTRIES as COUNTRIES_KNOWN
 
 from bot.rules.parsing.days import DateOrder
 
@@ -122,8 +125,6 @@ def name_calendar(country: str, region: str) -> str | None:
 
 @cache
 def _load_country_names() -> dict[str, str]:
-    from holidays.registry import COUNTRIES as COUNTRIES_KNOWN  # noqa: PLC0415 - takes a fifth of a second
-
     return {
         entry[1]: " ".join(part if part in _LOWER_CASE_WORDS else part.capitalize() for part in name.split("_"))
         for name, entry in COUNTRIES_KNOWN.items()
@@ -134,8 +135,6 @@ def _load_regions(country: str) -> dict[str, str]:
     """Return the first name of each of a country's regions, by its code."""
     if country in COUNTRIES or country == NONE:
         return {}
-    import holidays  # noqa: PLC0415 - takes a fifth of a second
-
     calendar = getattr(holidays, _resolve_place(country)[0])
     names = {code: name for name, code in reversed(calendar.subdivisions_aliases.items())}
     return {code: names.get(code, code) for code in calendar.subdivisions}
@@ -143,8 +142,6 @@ def _load_regions(country: str) -> dict[str, str]:
 
 @cache
 def _load_holidays(country: str, year: int) -> frozenset[date]:
-    import holidays  # noqa: PLC0415 - takes a fifth of a second
-
     if country == NONE:
         return frozenset()
     years = range(year - 1, year + _YEARS_AHEAD + 1)
@@ -158,9 +155,6 @@ def _resolve_place(name: str) -> tuple[str, str | None]:
 
     Raise KeyError with the unrecognised part and the valid alternatives.
     """
-    import holidays  # noqa: PLC0415 - as above
-    from holidays import registry  # noqa: PLC0415
-
     known = registry.COUNTRIES
     country, _, part = (name if (coded := _CODE.fullmatch(name)) is None else f"{coded[1]},{coded[2]}").partition(",")
     codes = {_normalise(word): entry[1] for word, entry in known.items()} | {

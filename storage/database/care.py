@@ -11,6 +11,7 @@ from sqlalchemy import Engine, make_url, text
 from storage.database.pooler import has_pooler, shares_sessions
 from storage.database.schema import refuse_newer
 from storage.migrations import read_revisions, schema_is_current
+lazy from storage.database import server_connection, sqlite_file
 
 _NETWORK_FILESYSTEMS = frozenset(
     {"9p", "afs", "ceph", "cifs", "fuse.sshfs", "fuse.gcsfuse", "fuse.s3fs", "nfs", "nfs4", "smb3", "smbfs"}
@@ -38,8 +39,6 @@ class DatabaseHealth:
 
 def inspect_database(url: str) -> DatabaseHealth:
     """Inspect the database at `url`. Raises NewerSchemaError, or SQLAlchemy's error if it is unreachable."""
-    from storage.database import server_connection, sqlite_file  # noqa: PLC0415  load drivers only when needed
-
     backend = sqlite_file if make_url(url).get_backend_name() == "sqlite" else server_connection
     database = backend.open_database(url)
     try:

@@ -7,14 +7,13 @@ from datetime import datetime
 from sqlalchemy import inspect, make_url, update
 
 from storage import tables as t
+lazy from storage.database import server_connection, sqlite_file
 
 _INSTANCE = t.table_of(t.Instance)
 
 
 def record_backup(url: str, taken_at: datetime) -> None:
     """Store the time. A database from before 0.8.0, which is backed up for its upgrade, has no place for it."""
-    from storage.database import server_connection, sqlite_file  # noqa: PLC0415  load drivers only when needed
-
     database = (sqlite_file if make_url(url).get_backend_name() == "sqlite" else server_connection).open_database(url)
     try:
         with database.begin() as connection:

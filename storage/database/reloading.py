@@ -16,6 +16,7 @@ from sqlalchemy import Connection, Engine, text
 from sqlalchemy.exc import SQLAlchemyError
 
 from storage.database.failures import ForgetfulError, UnfinishedRestoreError
+lazy from storage.database.server_connection import open_database
 
 _CAN_IDENTIFY_SERVER = text("SELECT has_function_privilege('pg_control_system()', 'EXECUTE')")
 _SELECT_LOCATION = text(
@@ -56,8 +57,6 @@ def mark_as_backup(url: str) -> Iterator[None]:
 
 def _set_mark(url: str, *, old: str, new: str) -> None:
     """A database that can only be read, or is from before 0.8.0, must still be backed up."""
-    from storage.database.server_connection import open_database  # noqa: PLC0415  load the driver only when needed
-
     database = open_database(url)
     try:
         with suppress(SQLAlchemyError, ForgetfulError), database.begin() as connection:

@@ -17,6 +17,7 @@ from storage.database.connection import Sql, Upsert
 from storage.facts import Body, Person
 from storage.facts.base import table_of
 from storage.queries.scope import TransactionScope
+lazy from bot.rules.terms.reading import read_terms
 
 if TYPE_CHECKING:
     from datetime import datetime
@@ -99,8 +100,6 @@ _DELETE_OFFICER = delete(_offices).where(*[column == bindparam(column.name) for 
 
 @lru_cache(maxsize=512)
 def _parse_terms(words: str) -> Terms:
-    from bot.rules.terms.reading import read_terms  # noqa: PLC0415 - a store opens without the rules
-
     document = json.loads(words)
     return read_terms(document["terms"], document["fill"])
 

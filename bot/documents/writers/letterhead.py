@@ -11,6 +11,8 @@ from dataclasses import dataclass, field
 from difflib import get_close_matches
 from typing import TYPE_CHECKING, Any, Literal
 
+lazy from bot.documents.writers.letterhead_content import open_without_history
+
 if TYPE_CHECKING:
     from docx.document import Document
 
@@ -70,8 +72,6 @@ def unfit(file: bytes) -> list[Problem]:
 
 
 def _try_open(file: bytes) -> Document | None:
-    from bot.documents.writers.letterhead_content import open_without_history  # noqa: PLC0415 - python-docx is slow to load
-
     try:
         doc = open_without_history(file)
         _ = doc.styles, doc.sections[0], doc.settings

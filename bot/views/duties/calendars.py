@@ -10,6 +10,8 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
+lazy from icalendar import Calendar, Event, Timezone, TimezoneStandard
+
 from bot.rules.parsing.text import PLACE_LIMIT
 from bot.services.reminders.calendars import CalendarBrief, Entry, EntryKind, FeedBrief
 from bot.text import Words, kind_of_meeting, linked, own, plainly, strong
@@ -203,8 +205,6 @@ def what_of(brief: CalendarBrief, body: str, words: Words) -> str:
 
 def render_feed(brief: FeedBrief, words: Words) -> bytes:
     """Render a reader's calendar as iCalendar bytes. Times are in UTC, so clients need no time zone rules."""
-    from icalendar import Calendar  # noqa: PLC0415 - takes a tenth of a second, and only readers of feeds need it
-
     name = words.say("feed-all") if brief.body is None else own(brief.body.name, 100)
     feed = Calendar()
     feed.add("prodid", "-//Quorate//Calendar//EN")
@@ -225,8 +225,6 @@ def render_invitation(
     entry: Entry, languages: Sequence[Words], sender: str, recipient: str, now: datetime
 ) -> tuple[str, str]:
     """Return the method and text of an emailed invitation (RFC 5546). It has the same UID and sequence as the feed."""
-    from icalendar import Calendar  # noqa: PLC0415 - as above
-
     method = "CANCEL" if entry.cancelled else "REQUEST"
     event, *others = (_build_event(replace(entry, modified=now), words) for words in languages)
     summary = " / ".join(str(version["summary"]) for version in (event, *others))
@@ -249,8 +247,6 @@ def render_invitation(
 
 def _build_placeholder() -> Any:
     """Return an invisible UTC time zone component, because RFC 5545 section 3.6 forbids an empty calendar."""
-    from icalendar import Timezone, TimezoneStandard  # noqa: PLC0415 - as above
-
     zone, standard = Timezone(), TimezoneStandard()
     zone.add("tzid", "Etc/UTC")
     standard.add("dtstart", datetime(1970, 1, 1))  # noqa: DTZ001  # the format requires a local time
@@ -261,8 +257,6 @@ def _build_placeholder() -> Any:
 
 
 def _build_event(entry: Entry, words: Words) -> Any:
-    from icalendar import Event  # noqa: PLC0415 - as above
-
     event = Event()
     event.add("uid", f"{entry.uid}@{entry.body.team.lower()}.quorate")
     event.add("dtstamp", entry.modified.astimezone(UTC).replace(microsecond=0))

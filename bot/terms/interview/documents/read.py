@@ -21,6 +21,7 @@ from bot.terms.interview.documents.structure import build_document
 from bot.terms.interview.documents.text import read_paragraphs
 from bot.terms.interview.documents.word import read_word
 from bot.terms.interview.state import Document
+lazy from bot.terms.interview.documents.pdf import read_pdf
 
 __all__ = ["MAX_BYTES", "UnreadableDocumentError", "read_document", "read_in_background", "read_text"]
 
@@ -47,8 +48,6 @@ def read_document(data: bytes, name: str) -> Document:
     is_word = data.startswith(b"PK\x03\x04")
     if not is_word and not _PDF.search(data[:1024]):
         return read_text(_decode(data), name)
-    from bot.terms.interview.documents.pdf import read_pdf  # noqa: PLC0415 - the application itself never reads a PDF
-
     try:
         content = (*read_word(data), 0) if is_word else read_pdf(data)
     except UnreadableDocumentError:
